@@ -18,10 +18,10 @@ def configured(root):
     build = root / 'build/alone'
     subprocess.run(['cmake', '--preset', 'dev', '-B', build], cwd=root, check=True, stdout=subprocess.DEVNULL)
     entries = json.loads((build / 'compile_commands.json').read_text())
-    (build / 'moc').mkdir(exist_ok=True)
+    (build / 'empty').mkdir(exist_ok=True)
     for entry in entries:
-        (build / 'moc' / pathlib.Path(entry['file']).with_suffix('.moc').name).touch()
-        entry['command'] += f' -I{build}/moc'
+        (build / 'empty' / pathlib.Path(entry['file']).with_suffix('.moc').name).touch()
+        entry['command'] += f' -I{build}/empty'
     return entries
 
 
