@@ -60,7 +60,7 @@ base::Result<> Broker::open() {
     for (const auto& found : log_dir_->found()) {
         if (found.partition.topic == metadata::cluster_metadata_topic) continue;
         const base::TopicId id = found.topic_id.value_or(base::TopicId());
-        auto log = log_dir_->open_log(found.partition, id, {});
+        auto log = log_dir_->open_log(found);
         if (!log) return log.error();
         found_logs_.emplace(found.partition, FoundLog{id, std::move(*log)});
     }

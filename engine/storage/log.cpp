@@ -158,7 +158,7 @@ Result<> Log::write_groups(std::size_t& written) {
         take_folder(std::move(made));
     }
     // Before the batches: after kill -9 the file knows every epoch that the log holds.
-    if (epochs_unwritten_) {
+    if (epochs_unwritten_ || empty_epoch_unwritten_) {
         if (auto saved = write_epochs(); !saved) return saved;
     }
     if (std::exchange(gaps_due_, false)) {
@@ -282,7 +282,7 @@ void Log::note_index_files() {
 
 void Log::begin_epoch(LeaderEpoch epoch) {
     RIPARIUM_ASSERT(staged_.empty(), "an epoch begins between turns");
-    if (epochs_.assign(epoch, log_end_offset_)) epochs_unwritten_ = true;
+    if (epochs_.assign(epoch, log_end_offset_)) empty_epoch_unwritten_ = true;
 }
 
 Result<> Log::write_epochs() {
@@ -290,7 +290,7 @@ Result<> Log::write_epochs() {
     const fs::path path = folder_ / epochs_file;
     if (text != std::exchange(epochs_there_, {}))
         if (auto saved = replace_file(disk_, path, base::as_bytes(text), false); !saved) return saved;
-    epochs_unwritten_ = false;
+    epochs_unwritten_ = empty_epoch_unwritten_ = false;
     note_new_file(path);
     return {};
 }

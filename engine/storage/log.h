@@ -274,8 +274,7 @@ private:
     std::vector<Staged> staged_;
     Tail tail_;
     Offset log_start_offset_;
-    Offset log_end_offset_{0};
-    Offset next_offset_{0};
+    Offset log_end_offset_{0}, next_offset_{0};
     Offset recovery_point_;
     Offset cleaned_to_;
     bool compacting_ = false;
@@ -290,8 +289,9 @@ private:
     bool names_unsynced_ = false; ///< files were made, renamed or removed since the last sync of the folder
     std::vector<fs::path> unsynced_files_; ///< beside the segments
     bool epochs_unwritten_ = false;
-    std::string epochs_there_;  ///< in the file of a new folder
-    bool snapshot_due_ = false; ///< a segment was rolled
+    bool empty_epoch_unwritten_ = false; ///< matters with the next batch only: opening drops such epochs
+    std::string epochs_there_;           ///< in the file of a new folder
+    bool snapshot_due_ = false;          ///< a segment was rolled
     bool closed_ = false;
     Recovery recovery_;
     std::optional<Error> failure_;

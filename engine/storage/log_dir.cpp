@@ -128,6 +128,21 @@ std::optional<base::TopicId> LogDir::topic_id_in(const TopicPartition& partition
     return bytes ? decode_partition_metadata(base::as_text(*bytes)) : std::nullopt;
 }
 
+OpenOptions LogDir::as_left(const TopicPartition& partition, OpenOptions options) const {
+    options.recovery_point = offset_in(recovery_points_, partition);
+    options.log_start_offset = offset_in(log_starts_, partition);
+    options.cleaned_to = offset_in(cleaned_, partition);
+    options.clean = was_clean_;
+    return options;
+}
+
+Result<std::unique_ptr<Log>> LogDir::open_log(const FoundPartition& found) {
+    const OpenOptions options{
+        .topic_id = found.topic_id.value_or(base::TopicId()), .cache = cache_, .open_files = open_files_};
+    return Log::open(disk_, clock_, folder_of(found.partition), found.partition, {},
+                     as_left(found.partition, options));
+}
+
 Result<std::unique_ptr<Log>> LogDir::open_log(const TopicPartition& partition, base::TopicId topic_id,
                                               const LogConfig& config) {
     finish_removal(partition);
@@ -146,12 +161,7 @@ Result<std::unique_ptr<Log>> LogDir::open_log(const TopicPartition& partition, b
         }
     }
     OpenOptions options{.topic_id = topic_id, .cache = cache_, .open_files = open_files_};
-    if (ours) {
-        options.recovery_point = offset_in(recovery_points_, partition);
-        options.log_start_offset = offset_in(log_starts_, partition);
-        options.cleaned_to = offset_in(cleaned_, partition);
-        options.clean = was_clean_;
-    }
+    if (ours) options = as_left(partition, options);
     return Log::open(disk_, clock_, folder, partition, config, options);
 }
 

@@ -62,6 +62,8 @@ public:
     /// set aside.
     Result<std::unique_ptr<Log>> open_log(const TopicPartition& partition, base::TopicId topic_id,
                                           const LogConfig& config);
+    /// One of found(), before anything has changed here.
+    Result<std::unique_ptr<Log>> open_log(const FoundPartition& found);
     /// Notes, durably, to which topic a folder without partition.metadata belongs.
     Result<> claim(const TopicPartition& partition, base::TopicId topic_id);
     /// Renames the folder to `TOPIC-N.<id>-stray`: nothing is lost, nothing is served.
@@ -103,6 +105,7 @@ private:
     LogDir(Disk& disk, const base::Clock& clock, base::Rng& rng, fs::path folder);
 
     Result<> check_identity(const NodeIdentity& node);
+    OpenOptions as_left(const TopicPartition& partition, OpenOptions options) const;
     Result<> find_partitions();
     Result<> forget_clean_stop();
     std::optional<base::TopicId> topic_id_in(const TopicPartition& partition) const;

@@ -208,6 +208,10 @@ Result<bool> Log::scan(Segment& segment, bool last) {
     }
     log_end_offset_ = expected;
     const std::uint64_t good = scanner->position();
+    if (last && good == size && size < Segment::preallocate_from) {
+        segment.doubt_index_files();
+        return true;
+    }
     segment.remove_index_files();
     // Also when nothing is cut: this gives back what the crashed process had preallocated.
     if (auto cut = segment.truncate(good); !cut) return cut.error();

@@ -11,7 +11,6 @@ namespace storage {
 namespace {
 
 constexpr std::size_t offset_digits = 20;
-constexpr std::uint64_t preallocate_from = 1U << 20U;
 constexpr std::uint64_t preallocate_step = 16U << 20U;
 constexpr std::size_t index_file_limit = 512U << 20U;
 
@@ -101,6 +100,7 @@ void Segment::forget_index() {
 }
 
 bool Segment::load_index() {
+    if (doubted_) return false;
     const auto offsets = read_file(disk_, path(".index"), index_file_limit);
     const auto times = read_file(disk_, path(".timeindex"), index_file_limit);
     if (!offsets || !times) return false;
@@ -139,6 +139,7 @@ Result<> Segment::write_index() {
     const auto offsets = index_.encode_offsets();
     const auto times = index_.encode_times();
     index_files_ = true;
+    doubted_ = false;
     if (auto written = replace_file(disk_, path(".index"), offsets, false); !written) return written;
     return replace_file(disk_, path(".timeindex"), times, false);
 }
@@ -151,8 +152,15 @@ void Segment::remove_index_files() {
     }
 }
 
+void Segment::doubt_index_files() {
+    doubted_ = true;
+    // This one is not replaced where nothing was aborted.
+    if (auto removed = disk_.remove(path(".txnindex")); !removed)
+        base::log::warn("storage", "{}", removed.error().detail);
+}
+
 void Segment::unload_index() {
-    if (!index_files_) return;
+    if (!has_index_files()) return;
     index_.drop_entries();
     index_loaded_ = false;
     latest_known_ = true;

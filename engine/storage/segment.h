@@ -22,6 +22,9 @@ std::optional<base::Offset> parse_offset_file_name(std::string_view name, std::s
 
 class Segment {
 public:
+    /// A smaller one reserves no space ahead, unless its topic asks for that.
+    static constexpr std::uint64_t preallocate_from = 1U << 20U;
+
     Segment(Disk& disk, fs::path folder, base::Offset base, std::uint64_t size,
             base::TimestampMs modified_ms);
 
@@ -64,7 +67,7 @@ public:
     /// The index, read from its files when it is not in memory, rebuilt by a header scan when those are no
     /// good.
     Result<const SegmentIndex*> index(const LogConfig& config);
-    bool has_index_files() const { return index_files_; }
+    bool has_index_files() const { return index_files_ && !doubted_; }
     std::size_t index_entries() const { return index_.entries(); }
     /// Reads the index files. False when they are missing or cannot belong to this segment.
     bool load_index();
@@ -79,6 +82,9 @@ public:
     }
     /// The active segment's index files are stale as soon as it grows.
     void remove_index_files();
+    /// Of the active segment: they go with the next write, or are replaced at the end, and not while
+    /// thousands of logs open.
+    void doubt_index_files();
     /// Frees the memory of a closed segment's index; it comes back from the files.
     void unload_index();
     /// Closes the file; it opens again when needed. An idle partition holds no descriptor.
@@ -119,6 +125,7 @@ private:
     bool index_loaded_ = false;
     bool latest_known_ = false;
     bool index_files_ = true; ///< files may be there
+    bool doubted_ = false;
     std::uint64_t hint_position_ = 0;
     base::Offset hint_offset_{-1};
 };
