@@ -35,6 +35,7 @@ const std::set<std::string, std::less<>> hosted_only{"broker.heartbeat.interval.
                                                      "group.share.min.heartbeat.interval.ms",
                                                      "group.initial.rebalance.delay.ms",
                                                      "leader.imbalance.check.interval.seconds",
+                                                     "metadata.log.max.record.bytes.between.snapshots",
                                                      "replica.fetch.wait.max.ms"};
 
 using Properties = std::map<std::string, std::string, std::less<>>;

@@ -268,6 +268,8 @@ std::map<std::string, std::string, std::less<>> node_settings(const view::Cluste
         {"controller.quorum.election.timeout.ms", "200"},
         {"controller.quorum.fetch.timeout.ms", "600"},
         {"replica.fetch.wait.max.ms", "500"},
+        {"metadata.log.max.record.bytes.between.snapshots",
+         "2097152"}, // every node replays the rest at a start
         {"leader.imbalance.check.interval.seconds", "20"},
         {"default.replication.factor", std::to_string(replicas)},
         {"min.insync.replicas", in_sync},

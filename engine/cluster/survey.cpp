@@ -77,13 +77,30 @@ Assignments assignments_of(const metadata::ClusterImage& image) {
     return assigned;
 }
 
+/// Whether the log has a record behind `known`, or may have; without decoding one.
+bool goes_beyond(storage::Disk& disk, const fs::path& folder, Offset known) {
+    const auto entries = disk.list(folder);
+    if (!entries) return false;
+    std::optional<Offset> last;
+    for (const auto& entry : *entries) {
+        if (!entry.name.ends_with(".log")) continue;
+        const auto content = storage::read_file(disk, folder / entry.name, largest_segment);
+        if (!content) continue;
+        records::BatchWalker walk(*content);
+        while (const auto at = walk.next())
+            if (!at->header.control()) last = Offset(at->header.last_offset());
+    }
+    return !last || *last > known;
+}
+
 metadata::ClusterImage newest_image(storage::Disk& disk, const fs::path& data_dir) {
     metadata::ClusterImage newest;
     const auto entries = disk.list(data_dir);
     if (!entries) return {};
     for (const auto& entry : *entries) {
         const fs::path folder = data_dir / entry.name / metadata_folder;
-        if (!entry.name.starts_with("controller-") || !disk.exists(folder)) continue;
+        if (!entry.name.starts_with("controller-") || !goes_beyond(disk, folder, newest.last_offset()))
+            continue;
         metadata::ClusterImage image = Replay(disk).run(folder);
         if (image.last_offset() > newest.last_offset()) newest = std::move(image);
     }
