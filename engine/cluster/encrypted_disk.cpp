@@ -52,11 +52,12 @@ private:
     // With the mutex held:
     base::Result<> look();
     base::Result<std::size_t> read(std::span<Byte> into, std::uint64_t at);
-    base::Result<> write(std::vector<Byte> plain, std::uint64_t page_number);
+    base::Result<> write(std::span<const Bytes> plain, std::uint64_t page_number);
     base::Error damaged_at(std::uint64_t at) const {
         return {ErrorCode::kafka_storage_error,
-                fmt::format("{} was changed or damaged near byte {}: it cannot be decrypted", path_.string(),
-                            at)};
+                fmt::format("{} was changed or damaged near byte {}: it cannot be decrypted. Where another "
+                            "node has a replica, move {} away: it is then copied anew",
+                            path_.string(), at, path_.parent_path().string())};
     }
 
     const std::shared_ptr<storage::File> under_;
@@ -82,27 +83,27 @@ base::Result<> EncryptedFile::pwritev(std::span<const Bytes> parts, std::uint64_
             read(std::span(plain).first(std::min<std::size_t>(plain.size(), *before - begin)), begin);
         !got)
         return got.error();
-    for (const Bytes part : parts) plain.insert(plain.end(), part.begin(), part.end());
-    const std::uint64_t end = begin + plain.size();
+    std::vector<Bytes> all{Bytes(plain)};
+    std::uint64_t end = at;
+    for (const Bytes part : parts) end += all.emplace_back(part).size();
     if (end == at) return {};
+    std::vector<Byte> rest;
     if (end < *before) {
         const std::uint64_t last = SealedBlocks::begin_of(SealedBlocks::page_of(end - 1) + 1);
-        std::vector<Byte> rest(static_cast<std::size_t>(std::min(last, *before) - end));
+        rest.resize(static_cast<std::size_t>(std::min(last, *before) - end));
         if (const auto got = read(rest, end); !got) return got.error();
-        plain.insert(plain.end(), rest.begin(), rest.end());
+        all.emplace_back(rest);
     }
-    return write(std::move(plain), first);
+    return write(all, first);
 }
 
-base::Result<> EncryptedFile::write(std::vector<Byte> plain, std::uint64_t page_number) {
+base::Result<> EncryptedFile::write(std::span<const Bytes> plain, std::uint64_t page_number) {
     if (!blocks_) {
         const auto [id, key] = keys_->current();
         blocks_.emplace(*key, id);
     }
-    std::vector<Byte> stored;
-    stored.reserve(static_cast<std::size_t>(SealedBlocks::stored_for(plain.size())) + 2 * SealedBlocks::page);
-    blocks_->seal(page_number, plain, stored);
-    const Bytes whole(stored);
+    const base::Buffer stored = blocks_->seal(page_number, plain);
+    const Bytes whole = stored.bytes();
     return under_->pwritev({&whole, 1}, page_number * SealedBlocks::page);
 }
 
@@ -135,30 +136,32 @@ base::Result<> EncryptedFile::look() {
 base::Result<std::size_t> EncryptedFile::read(std::span<Byte> into, std::uint64_t at) {
     if (into.empty() || !blocks_) return std::size_t{0};
     const std::uint64_t first = SealedBlocks::page_of(at), last = SealedBlocks::page_of(at + into.size() - 1);
-    std::vector<Byte> stored(static_cast<std::size_t>(last - first + 1) * SealedBlocks::page);
-    const auto got = under_->pread(stored, first * SealedBlocks::page);
-    if (!got) return got;
-    stored.resize(*got);
-    std::array<Byte, SealedBlocks::page> page{};
+    // So few at a time that they are deciphered out of the processor's cache.
+    std::array<Byte, 16 * SealedBlocks::page> stored;
+    std::array<Byte, SealedBlocks::page> aside;
+    Bytes unread;
     std::size_t filled = 0;
-    for (std::uint64_t number = first; number <= last && filled < into.size(); ++number) {
-        const std::size_t begin = static_cast<std::size_t>(number - first) * SealedBlocks::page;
-        if (begin >= stored.size()) break;
-        Bytes one = Bytes(stored).subspan(begin, std::min(SealedBlocks::page, stored.size() - begin));
-        auto opened = blocks_->unseal(number, one, page);
+    for (std::uint64_t number = first; number <= last; ++number) {
+        const auto skip = static_cast<std::size_t>(at + filled - SealedBlocks::begin_of(number));
+        const bool whole = skip == 0 && into.size() - filled >= SealedBlocks::room_in(number);
+        SealedBlocks::Opened opened;
         // Another who has this file open may be replacing the page.
-        std::array<Byte, SealedBlocks::page> again{};
-        for (int tries = 0; opened.verdict == SealedBlocks::Verdict::wrong && tries < 3; ++tries) {
-            const auto more = under_->pread(again, number * SealedBlocks::page);
-            if (!more) return more;
-            opened = blocks_->unseal(number, Bytes(again).first(*more), page);
+        for (int tries = 0; opened.verdict == SealedBlocks::Verdict::wrong && tries < 4; ++tries) {
+            if (unread.empty() || tries > 0) {
+                const auto wanted =
+                    std::min<std::size_t>(stored.size(), (last - number + 1) * SealedBlocks::page);
+                const auto got = under_->pread(std::span(stored).first(wanted), number * SealedBlocks::page);
+                if (!got) return got;
+                unread = Bytes(stored).first(*got);
+            }
+            const Bytes one = unread.first(std::min(unread.size(), SealedBlocks::page));
+            unread = unread.subspan(one.size());
+            opened = blocks_->unseal(number, one, whole ? into.subspan(filled) : std::span<Byte>(aside));
         }
         if (opened.verdict == SealedBlocks::Verdict::wrong) return damaged_at(SealedBlocks::begin_of(number));
-        const auto skip = static_cast<std::size_t>(at + filled - SealedBlocks::begin_of(number));
         if (opened.size <= skip) break;
         const std::size_t count = std::min(opened.size - skip, into.size() - filled);
-        std::copy_n(page.begin() + static_cast<std::ptrdiff_t>(skip), count,
-                    into.begin() + static_cast<std::ptrdiff_t>(filled));
+        if (!whole) std::copy_n(aside.data() + skip, count, into.data() + filled);
         filled += count;
         if (opened.size < SealedBlocks::room_in(number)) break; // the last one
     }
@@ -186,7 +189,8 @@ base::Result<> EncryptedFile::truncate(std::uint64_t wanted) {
         const auto got = read(rest, SealedBlocks::begin_of(last));
         if (!got) return got.error();
         if (*got != rest.size()) return damaged_at(wanted);
-        if (auto written = write(std::move(rest), last); !written) return written;
+        const Bytes kept(rest);
+        if (auto written = write({&kept, 1}, last); !written) return written;
     }
     return under_->truncate(SealedBlocks::stored_for(wanted));
 }

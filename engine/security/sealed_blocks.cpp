@@ -3,9 +3,11 @@
 #include "security/openssl.h"
 
 #include <algorithm>
+#include <atomic>
 #include <cstdlib>
 #include <openssl/hmac.h>
 #include <openssl/rand.h>
+#include <utility>
 
 namespace security {
 
@@ -19,13 +21,6 @@ using BlockCipher = Owned<EVP_CIPHER_CTX, EVP_CIPHER_CTX_free>;
 constexpr std::array<Byte, 8> magic{'R', 'I', 'P', 'E', 'N', 'C', 0, 1};
 constexpr std::size_t id_at = 8, salt_at = 16, salt_size = 32;
 constexpr std::size_t page_nonce = 12, page_tag = 16;
-
-/// Making one costs more than encrypting a page does.
-EVP_CIPHER_CTX* context_of_this_thread() {
-    thread_local const BlockCipher cipher(EVP_CIPHER_CTX_new());
-    if (!cipher) std::abort();
-    return cipher.get();
-}
 
 /// Looked up once: that takes a lock.
 const EVP_CIPHER* aes_256_gcm() {
@@ -76,38 +71,61 @@ SealedBlocks::SealedBlocks(const SecretKey& key, Bytes first) {
 
 /// A key of its own: so nonces, which are random, need to differ within one file only.
 void SealedBlocks::derive(const SecretKey& key) {
+    static std::atomic<std::uint64_t> derived{0};
+    serial_ = ++derived;
     unsigned int size = 0;
     if (HMAC(EVP_sha256(), key.bytes().data(), SecretKey::size, head_.data(), head, own_.bytes().data(),
              &size) == nullptr)
         std::abort();
 }
 
-void SealedBlocks::seal(std::uint64_t number, Bytes clear, std::vector<Byte>& out) const {
-    EVP_CIPHER_CTX* const cipher = context_of_this_thread();
-    bool good = EVP_EncryptInit_ex(cipher, aes_256_gcm(), nullptr, own_.bytes().data(), nullptr) == 1;
+/// This thread's. Making one, or giving it a key, costs as much as encrypting a page does.
+EVP_CIPHER_CTX* SealedBlocks::keyed_cipher() const {
+    thread_local const BlockCipher cipher(EVP_CIPHER_CTX_new());
+    thread_local std::uint64_t keyed_by = 0;
+    if (std::exchange(keyed_by, serial_) != serial_ &&
+        (!cipher ||
+         EVP_EncryptInit_ex(cipher.get(), aes_256_gcm(), nullptr, own_.bytes().data(), nullptr) != 1))
+        std::abort();
+    return cipher.get();
+}
+
+base::Buffer SealedBlocks::seal(std::uint64_t number, std::span<const Bytes> parts) const {
+    std::size_t left = 0;
+    for (const Bytes part : parts) left += part.size();
+    if (left == 0) return {};
+    auto stored = base::Buffer::uninitialised(stored_for(begin_of(number) + left) - number * page);
+    Byte* out = stored.writable().data();
+    if (number == 0) out = std::copy(head_.begin(), head_.end(), out);
+    EVP_CIPHER_CTX* const cipher = keyed_cipher();
     // Drawing random bytes costs as much as encrypting a page, however few they are.
-    std::vector<Byte> nonces((clear.size() / room_in(0) + 1) * page_nonce);
-    good = good && RAND_bytes(nonces.data(), static_cast<int>(nonces.size())) == 1;
-    for (const Byte* nonce = nonces.data(); !clear.empty(); ++number, nonce += page_nonce) {
-        const Bytes part = clear.first(std::min(clear.size(), room_in(number)));
-        clear = clear.subspan(part.size());
-        if (number == 0) out.insert(out.end(), head_.begin(), head_.end());
-        const std::size_t at = out.size();
-        out.resize(at + block_head + part.size());
-        Byte* const block = out.data() + at;
-        base::store_be<std::uint32_t>(block + page_nonce + page_tag, static_cast<std::uint32_t>(part.size()));
+    std::vector<Byte> nonces((left / room_in(0) + 1) * page_nonce);
+    bool good = RAND_bytes(nonces.data(), static_cast<int>(nonces.size())) == 1;
+    auto next = parts.begin();
+    Bytes part;
+    for (const Byte* nonce = nonces.data(); left > 0; ++number, nonce += page_nonce) {
+        const std::size_t length = std::min(left, room_in(number));
+        left -= length;
+        Byte* const block = std::exchange(out, out + block_head);
+        std::copy_n(nonce, page_nonce, block);
+        base::store_be<std::uint32_t>(block + page_nonce + page_tag, static_cast<std::uint32_t>(length));
         std::array<Byte, 8> place{};
         base::store_be<std::uint64_t>(place.data(), number);
         int size = 0;
-        std::copy_n(nonce, page_nonce, block);
         good = good && EVP_EncryptInit_ex(cipher, nullptr, nullptr, nullptr, block) == 1 &&
-               EVP_EncryptUpdate(cipher, nullptr, &size, place.data(), static_cast<int>(place.size())) == 1 &&
-               EVP_EncryptUpdate(cipher, block + block_head, &size, part.data(),
-                                 static_cast<int>(part.size())) == 1 &&
-               EVP_EncryptFinal_ex(cipher, block + block_head + part.size(), &size) == 1 &&
+               EVP_EncryptUpdate(cipher, nullptr, &size, place.data(), static_cast<int>(place.size())) == 1;
+        for (const Byte* const end = out + length; out != end;) {
+            while (part.empty()) part = *next++;
+            const std::size_t count = std::min(part.size(), static_cast<std::size_t>(end - out));
+            good = good && EVP_EncryptUpdate(cipher, out, &size, part.data(), static_cast<int>(count)) == 1;
+            part = part.subspan(count);
+            out += count;
+        }
+        good = good && EVP_EncryptFinal_ex(cipher, out, &size) == 1 &&
                EVP_CIPHER_CTX_ctrl(cipher, EVP_CTRL_AEAD_GET_TAG, page_tag, block + page_nonce) == 1;
     }
     if (!good) std::abort(); // what is not encrypted must not be written
+    return stored;
 }
 
 SealedBlocks::Opened SealedBlocks::unseal(std::uint64_t number, Bytes stored, std::span<Byte> into) const {
@@ -116,14 +134,14 @@ SealedBlocks::Opened SealedBlocks::unseal(std::uint64_t number, Bytes stored, st
     const auto length = base::load_be<std::uint32_t>(stored.data() + page_nonce + page_tag);
     if (length == 0) return {Verdict::empty};
     if (length > stored.size() - block_head || length > into.size()) return {Verdict::wrong};
-    EVP_CIPHER_CTX* const cipher = context_of_this_thread();
+    EVP_CIPHER_CTX* const cipher = keyed_cipher();
     std::array<Byte, 8> place{};
     base::store_be<std::uint64_t>(place.data(), number);
     std::array<Byte, page_tag> tag{};
     std::copy_n(stored.data() + page_nonce, page_tag, tag.begin());
     int size = 0;
     const bool good =
-        EVP_DecryptInit_ex(cipher, aes_256_gcm(), nullptr, own_.bytes().data(), stored.data()) == 1 &&
+        EVP_DecryptInit_ex(cipher, nullptr, nullptr, nullptr, stored.data()) == 1 &&
         EVP_DecryptUpdate(cipher, nullptr, &size, place.data(), static_cast<int>(place.size())) == 1 &&
         EVP_DecryptUpdate(cipher, into.data(), &size, stored.data() + block_head, static_cast<int>(length)) ==
             1 &&

@@ -12,6 +12,8 @@
 
 #include <optional>
 
+struct evp_cipher_ctx_st; // OpenSSL's EVP_CIPHER_CTX
+
 namespace security {
 
 class SealedBlocks {
@@ -36,22 +38,25 @@ public:
     /// REQUIRES: key_id(first).
     SealedBlocks(const SecretKey& key, base::Bytes first);
 
-    /// Appends the pages for `clear`, which begins with a page's first byte.
-    void seal(std::uint64_t page_number, base::Bytes clear, std::vector<base::Byte>& out) const;
+    /// The pages for `parts`, one behind the other, of which the first begins with a page's first byte.
+    base::Buffer seal(std::uint64_t page_number, std::span<const base::Bytes> parts) const;
 
     enum class Verdict { good, empty, wrong };
     struct Opened {
         Verdict verdict = Verdict::wrong; ///< empty: nothing was ever written there
         std::size_t size = 0;
     };
-    /// `stored` is one page, or what there is of it; `into` has room for a page.
+    /// `stored` is one page, or what there is of it; `into` has room_in() it, and holds nonsense unless the
+    /// verdict is good.
     Opened unseal(std::uint64_t page_number, base::Bytes stored, std::span<base::Byte> into) const;
 
 private:
     void derive(const SecretKey& key);
+    evp_cipher_ctx_st* keyed_cipher() const;
 
     std::array<base::Byte, head> head_{};
     SecretKey own_;
+    std::uint64_t serial_ = 0; ///< of `own_`, among all of this process
 };
 
 } // namespace security
