@@ -40,7 +40,7 @@ Channel::Channel(Listener::State& owner, boost::asio::ip::tcp::socket socket, En
     : owner_(&owner), socket_(std::move(socket)), received_(owner.config.max_frame) {
     const bool logs_in = security::asks_login(owner.config.protocol);
     if (logs_in) received_.allow(std::min(owner.config.max_frame, owner.config.max_frame_before_login));
-    if (owner.config.tls) tls_ = std::make_unique<TlsSession>(owner.config.tls);
+    if (owner.config.tls) tls_ = std::make_shared<TlsSession>(owner.config.tls);
     id_ = next_id.fetch_add(1, std::memory_order_relaxed);
     remote_ = std::move(remote);
     caller.host = remote_.host;
@@ -75,6 +75,7 @@ void Channel::shut(CloseKind kind, std::string_view reason) {
     }
     socket_->close(ignored);
     socket_.reset();
+    step_.reset();
     tls_.reset();
     out_.clear();
     out_bytes_ = out_head_ = 0;
@@ -93,7 +94,7 @@ void Channel::shut(CloseKind kind, std::string_view reason) {
 void Channel::say_goodbye() {
     while (send_once()) {
     }
-    if (!tls_ || has_output()) return;
+    if (!tls_ || step_ || has_output()) return;
     tls_->finish();
     send_once();
 }
@@ -135,7 +136,7 @@ bool Channel::may_hand_out() const {
 }
 
 void Channel::read() {
-    if (!open_ || reading_ || eof_) return;
+    if (!open_ || reading_ || eof_ || step_) return;
     if (!may_hand_out()) {
         blocked_ = true;
         return;
@@ -177,7 +178,7 @@ void Channel::count_received(std::size_t bytes) {
 
 void Channel::admit_if_known() {
     const bool logs_in = security::asks_login(owner_->config.protocol);
-    if ((tls_ && !tls_->established()) || (logs_in && caller.principal == security::Principal())) return;
+    if ((tls_ && !shaken_) || (logs_in && caller.principal == security::Principal())) return;
     admitted_ = true;
     received_.allow(owner_->config.max_frame);
 }

@@ -3,9 +3,9 @@
 // and those on their way out. Private to engine/net. Loop thread only.
 
 #include "net/frame_buffer.h"
+#include "net/handshakes.h"
 #include "net/links.h"
 #include "net/listener.h"
-#include "net/tls_session.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <deque>
@@ -87,7 +87,7 @@ private:
     void wait_writable();
     void drop_output(std::size_t bytes);
     void finish_if_drained();
-    bool has_output() const { return out_bytes_ != 0 || (tls_ && tls_->unsent() != 0); }
+    bool has_output() const { return out_bytes_ != 0 || (tls_ && !step_ && tls_->unsent() != 0); }
     // channel_tls.cpp
     void read_sealed();
     void receive_sealed(const boost::system::error_code& error);
@@ -100,7 +100,9 @@ private:
 
     Listener::State* owner_; // valid while open_
     std::optional<boost::asio::ip::tcp::socket> socket_;
-    std::unique_ptr<TlsSession> tls_; // null: frames lie in the stream as they are
+    std::shared_ptr<TlsSession> tls_;   // null: frames lie in the stream as they are
+    std::optional<HandshakeStep> step_; // while there is one, `tls_` is not touched here
+    bool shaken_ = false;               // the handshake is over
 
     FrameBuffer received_;
     bool reading_ = false, blocked_ = false, resuming_ = false, eof_ = false, handing_out_ = false;
@@ -164,6 +166,7 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
     bool cut_off = false; ///< from outside clients
     bool deaf = false;    ///< who connects from outside is not heard by the system either
     std::unique_ptr<Links::Watch> link_watch;
+    std::shared_ptr<HandshakePool> handshakes; ///< from the first stranger on
 };
 
 } // namespace net

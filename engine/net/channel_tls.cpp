@@ -33,7 +33,7 @@ void Channel::read_sealed() {
     socket_->async_wait(boost::asio::socket_base::wait_read,
                         [self = shared_from_this()](const boost::system::error_code& error) {
                             self->reading_ = false;
-                            if (self->open_) self->receive_sealed(error);
+                            if (self->open_ && !self->step_) self->receive_sealed(error);
                         });
 }
 
@@ -50,7 +50,7 @@ void Channel::receive_sealed(const boost::system::error_code& error) {
         count_received(bytes);
         tls_->feed({to.data, bytes});
         unseal();
-        if (!open_) return;
+        if (!open_ || step_) return;
         tls_->keep_rest();
         if (bytes < to.size || blocked_ || eof_) break;
     }
@@ -59,7 +59,7 @@ void Channel::receive_sealed(const boost::system::error_code& error) {
 
 /// As far as frames can be handed out; the rest waits as it came.
 void Channel::unseal() {
-    if (handing_out_) return;
+    if (handing_out_ || step_) return;
     while (open_) {
         hand_out();
         if (!open_) return;
@@ -67,12 +67,12 @@ void Channel::unseal() {
             blocked_ = true;
             break;
         }
-        if (!tls_->established() && !shake_hands()) break;
+        if (!shaken_ && !shake_hands()) break;
         const std::size_t n = tls_->read(received_.room());
         if (n == 0) break;
         received_.received(n);
     }
-    if (!open_) return;
+    if (!open_ || step_) return;
     if (tls_->problem() != TlsProblem::none) return refuse_tls();
     if (tls_->unsent() != 0) mark_dirty();
     if (!tls_->ended() || eof_) return;
@@ -81,7 +81,21 @@ void Channel::unseal() {
 }
 
 bool Channel::shake_hands() {
-    if (!tls_->shake_hands()) return false;
+    if (caller.node) tls_->shake_hands(); // nodes do not queue behind strangers
+    if (tls_->problem() != TlsProblem::none || tls_->ended()) return false;
+    if (!tls_->established()) {
+        if (!tls_->has_input()) return false;
+        tls_->keep_rest();
+        if (!owner_->handshakes) owner_->handshakes = handshake_pool();
+        step_.emplace(*owner_->handshakes, owner_->loop, tls_, [this] {
+            const auto self = shared_from_this();
+            step_.reset();
+            unseal();
+            read();
+        });
+        return false;
+    }
+    shaken_ = true;
     const TlsPeer& peer = tls_->peer();
     if (peer.principal != security::Principal()) caller.principal = peer.principal;
     caller.node = caller.node || peer.node;

@@ -1,6 +1,6 @@
 #pragma once
 // TLS of one connection, without its socket: what came from the network is fed in, what is to go there is
-// gathered, and between them are the bytes of frames. Both ends use it. One owner, one thread. Errors:
+// gathered, and between them are the bytes of frames. Both ends use it. One thread at a time. Errors:
 // problem(), after which nothing more can be read or written, but what is unsent tells the other end why.
 // Source: RFC 8446, RFC 5246; DESIGN 8 (memory instead of sockets, many records to a write).
 
@@ -36,6 +36,7 @@ public:
     /// `bytes` came. They are read where they lie, until all are taken or kept.
     /// REQUIRES: those before were.
     void feed(base::Bytes bytes) { came_ = bytes; }
+    bool has_input() const { return !came_.empty(); }
     /// Those that are not taken yet may be overwritten from now on.
     void keep_rest();
     /// Fills `room`; 0: more has to come first, or it is over. REQUIRES: established.
