@@ -63,6 +63,9 @@ int change(const Call& call, const Owner& owner, const client::ConfigChanges& ch
     auto client = reach(call);
     if (!client) return client.error();
     const auto done = (*client)->wait((**client)->alter_config(owner.owner, changes));
+    if (!done && done.error().detail.find("dynamically") != std::string::npos)
+        return failed(done.error().detail +
+                      ". 'ripariumctl config roll' restarts a hosted cluster with them.");
     return done ? 0 : refused(done.error(), owner.words);
 }
 

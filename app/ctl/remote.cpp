@@ -165,6 +165,8 @@ void read(Request& request, const Call& call) {
             request.fail("broker storage wants its new size, as --storage-gib 100.");
     } else if (call.words == "listeners") {
         read_plan(request, call);
+    } else if (call.words == "config roll") {
+        request.texts("settings");
     } else if (call.words == "network only") {
         request.texts("rules");
     } else if (first == "link") {

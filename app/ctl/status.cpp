@@ -195,6 +195,14 @@ std::string status_text(const json::object& status) {
     }
     out += partitions_text(status);
     out += losses_text(status);
+    for (const json::object* problem : list(status, "problems")) {
+        if (text(*problem, "kind") == "restart_due")
+            out += "A change of listeners or settings is not finished: some nodes run as before. Ask for it "
+                   "once more.\n";
+        if (text(*problem, "kind") == "key_disabled")
+            out += fmt::format("Key {} is disabled: a node that has a file of it cannot start again.\n",
+                               text(*problem, "key"));
+    }
     const auto faults = list(status, "faults");
     if (!faults.empty()) out += "Faults you started:\n";
     for (const json::object* fault : faults) out += fault_text(*fault);

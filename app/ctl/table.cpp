@@ -173,6 +173,8 @@ std::vector<Command> config_commands() {
         {data, "config set", "WHAT... KEY=VALUE...", "changes settings while the cluster runs", Asks::brokers, config_set, {},
          "WHAT is `topic NAME`, `broker ID`, or `cluster`.\n  ripariumctl config set topic orders retention.ms=3600000"},
         {data, "config unset", "WHAT... KEY...", "back to the defaults", Asks::brokers, config_unset, {}, {}},
+        {data, "config roll", "KEY=VALUE...", "changes what nodes read when they start", Asks::host, remote, {},
+         "They restart one by one. A KEY without a value goes back to its default.\n  ripariumctl config roll auto.create.topics.enable=true"},
     };
 }
 

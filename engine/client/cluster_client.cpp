@@ -31,9 +31,10 @@ Topic topic_of(const wire::MetadataResponse::MetadataResponseTopic& from) {
     return topic;
 }
 
-wire::MetadataRequest metadata_request(const std::optional<std::vector<std::string>>& topics) {
+wire::MetadataRequest metadata_request(const std::optional<std::vector<std::string>>& topics,
+                                       bool may_create) {
     wire::MetadataRequest request;
-    request.allow_auto_topic_creation = false;
+    request.allow_auto_topic_creation = may_create;
     if (!topics) return request;
     request.topics.emplace();
     for (const std::string& name : *topics) {
@@ -174,9 +175,10 @@ void ClusterClient::State::close() {
 
 // ---- metadata
 
-Awaitable<base::Result<Metadata>> ClusterClient::State::learn(std::optional<std::vector<std::string>> names) {
+Awaitable<base::Result<Metadata>> ClusterClient::State::learn(std::optional<std::vector<std::string>> names,
+                                                              bool may_create) {
     const auto self = shared_from_this();
-    const wire::MetadataRequest request = metadata_request(names);
+    const wire::MetadataRequest request = metadata_request(names, may_create);
     wire::MetadataResponse response;
     const auto done = co_await ask_any(request, response);
     if (!done) co_return done.error();

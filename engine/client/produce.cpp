@@ -161,6 +161,11 @@ Awaitable<base::Result<Produced>> write_batch(std::shared_ptr<ClusterClient::Sta
 }
 
 Awaitable<base::Result<Topic>> topic_to_write(std::shared_ptr<ClusterClient::State> state, std::string name) {
+    if (!state->topics.contains(name)) { // as any producer: auto.create.topics.enable decides
+        const std::vector<std::string> asked(1, name);
+        const auto learnt = co_await state->learn(asked, true);
+        if (learnt && !learnt->topics.empty() && learnt->topics[0].partitions.empty()) state->forget(name);
+    }
     auto topic = co_await state->topic(name);
     if (topic && topic->partitions.empty())
         co_return base::Error(kafka::ErrorCode::leader_not_available,

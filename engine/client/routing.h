@@ -58,7 +58,8 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
                                   wire::Message& response);
 
     /// One attempt to learn of all topics, or of `topics`; what is learnt stays in the cache.
-    Awaitable<base::Result<Metadata>> learn(std::optional<std::vector<std::string>> topics);
+    Awaitable<base::Result<Metadata>> learn(std::optional<std::vector<std::string>> topics,
+                                            bool may_create = false);
     /// From the cache, or learnt. Waits a little for a topic that does not exist yet.
     Awaitable<base::Result<Topic>> topic(std::string name);
     /// One attempt. Error: LEADER_NOT_AVAILABLE, UNKNOWN_TOPIC_OR_PARTITION.

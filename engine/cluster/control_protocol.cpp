@@ -134,6 +134,18 @@ What parse_listeners(Arguments& args) {
     return view::Command(command);
 }
 
+/// KEY=VALUE sets, KEY takes away.
+What parse_settings(Arguments& args) {
+    view::AlterConfig command;
+    command.owner.kind = view::ConfigOwner::all_brokers;
+    for (const std::string& text : args.texts("settings")) {
+        const auto equals = text.find('=');
+        command.changes[text.substr(0, equals)] =
+            equals == text.npos ? std::nullopt : std::optional(text.substr(equals + 1));
+    }
+    return view::Command(command);
+}
+
 What link_set(Arguments& args) {
     view::SetLink command;
     command.from_az = args.text("from", true);
@@ -225,6 +237,7 @@ std::map<std::string, Parser, std::less<>> make_table() {
     };
     table["maintenance stop"] = [](Arguments&) -> What { return view::Command(view::StopMaintenance{}); };
     table["listeners"] = parse_listeners;
+    table["config roll"] = parse_settings;
     table["network only"] = [](Arguments& args) -> What {
         return view::Command(view::SetNetworkRules{args.texts("rules")});
     };

@@ -68,6 +68,7 @@ EmbeddedCluster::Host::Host(view::ClusterLayout layout, EmbeddedOptions options)
     memory_ = ledger_.glance(data_dir_.path(), given_);
     layout_ = memory_->layout;
     if (const auto planned = plan_nodes(); !planned) row_.address_note = planned.error().detail;
+    claim_ = {}; // who only looks at a cluster does not keep another process from serving it
     hide_addresses();
     feed_.put(row_);
     control_.start();
@@ -105,6 +106,8 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
     if (std::holds_alternative<view::StopCluster>(command)) return stop(ticket);
     if (std::holds_alternative<view::Graduate>(command)) return graduate(ticket);
     if (answer_about_keys(ticket, command)) return;
+    if (const auto* ways = std::get_if<view::SwitchListeners>(&command); ways && !fleet_)
+        return answers_.answer(ticket, switch_while_stopped(ways->plan));
     if (const auto* steer = std::get_if<view::SteerApplication>(&command))
         return answers_.answer(ticket, applications_.steer(*steer, application_bootstrap_));
     if (row_.state != view::ClusterState::running)
@@ -124,7 +127,7 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
     }
     if (const auto* rules = std::get_if<view::SetNetworkRules>(&command))
         return set_network_rules(ticket, rules->rules);
-    if (answer_about_security(ticket, command)) return;
+    if (answer_about_security(ticket, command) || answer_about_settings(ticket, command)) return;
     if (node_commands_->run(ticket, command) || maintenance_->run(ticket, command) ||
         membership_->run(ticket, command))
         return;
@@ -305,6 +308,7 @@ void EmbeddedCluster::Host::running() {
     node_commands_.emplace(*fleet_, faults_, overview_, answers_, waits_);
     const auto show = [this](std::optional<view::MaintenanceProgress> progress) {
         row_.maintenance = progress;
+        if (rolling_out_) show_shape();
         feed_.put(row_);
     };
     maintenance_.emplace(*fleet_, *node_commands_, overview_, answers_, waits_, clock_, show);
@@ -327,6 +331,7 @@ void EmbeddedCluster::Host::each_second() {
     if (show_network_rules()) feed_.put(row_);
     follow_certificates();
     follow_keys();
+    if (!row_.outdated.empty() && !rolling_out_) follow_restarts();
     second_.set_after(std::chrono::seconds(1), [this] { each_second(); });
 }
 
@@ -336,9 +341,7 @@ void EmbeddedCluster::Host::spread_leaders() {
     const auto in_sync = [this] { return overview_.out_of_sync() == 0; };
     waits_.until(in_sync, std::chrono::seconds(30), [this](bool all) {
         if (!all || !client_ || overview_.away_from_home() == 0) return;
-        const view::Ticket ticket = next_ticket_++;
-        answers_.route(ticket, [](const view::AnswerKind&) {}); // nobody asked
-        client_->run(ticket, view::ElectLeaders{});
+        client_->run(ticket_for([](const view::AnswerKind&) {}), view::ElectLeaders{}); // nobody asked
     });
 }
 
@@ -375,8 +378,9 @@ void EmbeddedCluster::Host::keep_losses() {
 void EmbeddedCluster::Host::show_shape() {
     row_.name = layout_.name;
     row_.layout = layout_;
-    row_.bootstrap = bootstrap_of(plan_.brokers);
-    row_.security = security_row(layout_, plan_.brokers);
+    const std::vector<node::Config> brokers = brokers_as_they_run();
+    row_.bootstrap = bootstrap_of(brokers);
+    row_.security = security_row(layout_, brokers);
     row_.security.can = {true, true, true, true, true, true, !data_dir_.temporary()};
     row_.security.at_rest = at_rest().row();
     show_network_rules();
@@ -413,9 +417,7 @@ void EmbeddedCluster::Host::graduate(view::Ticket ticket) {
 void EmbeddedCluster::Host::open_control_socket() {
     ControlSocket::Cluster cluster;
     cluster.submit = [this](view::Command command, ControlSocket::Cluster::Taker taker) {
-        const view::Ticket ticket = next_ticket_++;
-        answers_.route(ticket, std::move(taker));
-        run(ticket, std::move(command));
+        run(ticket_for(std::move(taker)), std::move(command));
     };
     cluster.rows = [this] {
         follow_certificates(); // who has changed them asks, to know that it holds
@@ -482,12 +484,13 @@ void EmbeddedCluster::Host::torn_down() {
     maintenance_.reset();
     node_commands_.reset();
     row_.maintenance.reset();
+    row_.outdated.clear();
     if (fleet_) {
         fleet_.reset();
         faults_.lift_all();
         overview_.end();
     }
-    if (const auto ticket = std::exchange(switching_, {}))
+    if (const auto ticket = std::exchange(rolling_out_, {}))
         answers_.fail(*ticket, ErrorCode::operation_not_attempted, "The cluster was stopped.");
     claim_ = {};
     if (std::exchange(again_, false)) return begin();

@@ -65,9 +65,19 @@ private:
     void connect_client();
     void let_applications_in();
     void restart_controllers(std::size_t from, NodeHost::Done done);
-    void listeners_switched(const view::AnswerKind& outcome);
+    void rolled_out(const view::AnswerKind& outcome);
     base::Result<NodePlan> nodes_listening_as(const view::ClusterLayout& wanted, const std::string& host);
-    void switch_listeners(view::Ticket ticket, const view::ListenerPlan& plan);
+    base::Result<> may_roll_out();
+    void roll_out(view::Ticket ticket, view::ClusterLayout wanted);
+    const node::Config& as_it_runs(const node::Config& broker);
+    std::vector<node::Config> brokers_as_they_run();
+    void follow_restarts();
+    base::Result<> switch_while_stopped(const view::ListenerPlan& plan);
+    void alter_all_brokers(view::Ticket ticket, view::AlterConfig command);
+    /// False: not a command of this kind.
+    bool answer_about_settings(view::Ticket ticket, const view::Command& command);
+    /// A new one, whose answer goes to `taker`.
+    view::Ticket ticket_for(Answers::Taker taker);
     /// False: not a command of this kind.
     bool answer_about_security(view::Ticket ticket, const view::Command& command);
     void try_connection(view::Ticket ticket, const view::TryConnection& trial);
@@ -118,10 +128,10 @@ private:
     view::ClusterRow row_;
     NodePlan plan_;
     std::optional<NodeTls> node_tls_;
-    std::optional<view::Ticket> switching_; ///< who changes the listeners
-    std::string public_host_;               ///< empty: only this machine reaches the cluster
-    std::string client_listener_;           ///< where `client_` comes in
-    std::string application_bootstrap_;     ///< empty while stopped
+    std::optional<view::Ticket> rolling_out_; ///< who changes listeners or settings
+    std::string public_host_;                 ///< empty: only this machine reaches the cluster
+    std::string client_listener_;             ///< where `client_` comes in
+    std::string application_bootstrap_;       ///< empty while stopped
     std::shared_ptr<net::NetworkRules> network_rules_ = std::make_shared<net::NetworkRules>();
     Ledger ledger_;
     AddressBook address_book_;

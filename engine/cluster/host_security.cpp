@@ -82,8 +82,9 @@ void EmbeddedCluster::Host::follow_certificates() {
 
 void EmbeddedCluster::Host::connect_client() {
     SessionClient::Way way;
-    client_listener_ = plan_.brokers.front().in_cluster_listener;
-    for (const node::Config& config : plan_.brokers)
+    const std::vector<node::Config> brokers = brokers_as_they_run();
+    client_listener_ = brokers.front().in_cluster_listener;
+    for (const node::Config& config : brokers)
         for (const node::Listener& one : config.listeners)
             if (one.name == client_listener_) way.bootstrap.push_back(one.endpoint);
     way.links = fleet_->shared_links();
@@ -104,105 +105,11 @@ void EmbeddedCluster::Host::let_applications_in() {
     applications_.come_in_with(std::move(*security));
 }
 
-/// Error: also for a port that is taken, on which a broker would not come back.
-base::Result<NodePlan> EmbeddedCluster::Host::nodes_listening_as(const view::ClusterLayout& wanted,
-                                                                 const std::string& host) {
-    NodePlan nodes = plan_;
-    for (node::Config& node : nodes.brokers) {
-        const std::vector<node::Listener> before = node.listeners;
-        listen_as(node, wanted);
-        reach_out(node, wanted.listeners, host);
-        for (const node::Listener& one : node.listeners)
-            if (std::ranges::count(before, one.endpoint, &node::Listener::endpoint) == 0 &&
-                !net::can_bind(one.endpoint))
-                return base::Error(ErrorCode::invalid_request,
-                                   "Another program listens on " + one.endpoint.text() +
-                                       ". Stop that one first; nothing was changed.");
-    }
-    for (node::Config& node : nodes.controllers) listen_as(node, wanted);
-    const auto certificates = static_cast<net::ClientCertificate>(wanted.listeners.certificate);
-    for (auto* const kind : {&nodes.controllers, &nodes.brokers})
-        for (node::Config& node : *kind)
-            if (const auto ready = node_tls_->equip(node, certificates); !ready) return ready.error();
-    return nodes;
-}
-
-/// Nodes restart one after the other: clients that know more than one broker go on. Who calls a node speaks
-/// what that one speaks by then.
-void EmbeddedCluster::Host::switch_listeners(view::Ticket ticket, const view::ListenerPlan& plan) {
-    view::ClusterLayout wanted = layout_;
-    wanted.listeners = plan;
-    if (const auto problems = view::problems_of(wanted); !problems.empty())
-        return answers_.fail(ticket, ErrorCode::invalid_request, problems[0].sentence);
-    if (row_.maintenance || switching_)
-        return answers_.fail(ticket, ErrorCode::invalid_request,
-                             "Brokers are being restarted already. Wait until they are back.");
-    // Or some would go on listening as before, and be shown as secured.
-    for (const NodeHost* node : fleet_->all())
-        if (node->state() != NodeHost::State::up || node->busy() || node->frozen())
-            return answers_.fail(ticket, ErrorCode::invalid_request,
-                                 node->config().name +
-                                     " is not running. Bring it back first; nothing was changed.");
-    const auto host = public_host(plan.reach);
-    if (!host) return answers_.fail(ticket, host.error().code, host.error().detail);
-    auto planned = nodes_listening_as(wanted, *host);
-    if (!planned) return answers_.fail(ticket, planned.error().code, planned.error().detail);
-    NodePlan& nodes = *planned;
-    const bool inside = is_in_cluster_tls(wanted) != is_in_cluster_tls(layout_);
-    std::swap(layout_, wanted);
-    std::swap(plan_, nodes);
-    if (const auto kept = keep(); !kept) {
-        std::swap(layout_, wanted);
-        std::swap(plan_, nodes);
-        return answers_.answer(ticket, kept);
-    }
-    public_host_ = *host;
-    switching_ = ticket;
-    for (const auto* const kind : {&plan_.controllers, &plan_.brokers})
-        for (const node::Config& node : *kind) fleet_->reconfigure(node);
-    const view::Ticket rounds = next_ticket_++;
-    answers_.route(rounds, [this](const view::AnswerKind& what) { listeners_switched(what); });
-    const auto restart_brokers = [this, rounds](const base::Result<>& done) {
-        if (!done || !maintenance_) return answers_.answer(rounds, done);
-        maintenance_->run(rounds, view::StartMaintenance());
-    };
-    restart_controllers(inside ? 0 : plan_.controllers.size(), restart_brokers);
-}
-
-void EmbeddedCluster::Host::restart_controllers(std::size_t from, NodeHost::Done done) {
-    if (from >= plan_.controllers.size()) return done({});
-    const view::NodeRef ref{view::NodeKind::controller, plan_.controllers[from].id.value};
-    const auto led = [this] {
-        return std::ranges::any_of(overview_.rows().controllers, &view::ControllerRow::active);
-    };
-    const auto back = [this, from, led, done](const base::Result<>& started) {
-        if (!started) return done(started);
-        waits_.until(led, std::chrono::seconds(30),
-                     [this, from, done](bool) { restart_controllers(from + 1, done); });
-    };
-    node_commands_->stop(*fleet_->node(ref), [this, ref, back](const base::Result<>&) {
-        if (node_commands_) node_commands_->start(*fleet_->node(ref), back);
-    });
-}
-
-void EmbeddedCluster::Host::listeners_switched(const view::AnswerKind& outcome) {
-    const auto ticket = std::exchange(switching_, {});
-    if (row_.state == view::ClusterState::running) {
-        if (client_listener_ != plan_.brokers.front().in_cluster_listener) connect_client();
-        for (const node::Config& broker : plan_.brokers) overview_.address(broker.id, broker.endpoint.text());
-        brokers_changed();
-    }
-    if (!ticket) return;
-    const auto* cut_short = std::get_if<view::Failed>(&outcome);
-    if (!cut_short) return answers_.answer(*ticket, outcome);
-    answers_.fail(*ticket, cut_short->code,
-                  cut_short->detail +
-                      " Brokers that were not restarted still listen as before: stop and start the cluster.");
-}
-
 bool EmbeddedCluster::Host::answer_about_security(view::Ticket ticket, const view::Command& command) {
     if (const auto* ways = std::get_if<view::SwitchListeners>(&command)) {
-        switch_listeners(ticket, ways->plan);
+        view::ClusterLayout wanted = layout_;
+        wanted.listeners = ways->plan;
+        roll_out(ticket, std::move(wanted));
         return true;
     }
     if (const auto* trial = std::get_if<view::TryConnection>(&command)) {
@@ -243,6 +150,7 @@ void EmbeddedCluster::Host::try_connection(view::Ticket ticket, const view::TryC
     }
     if (!trial.user.empty()) {
         security::Credentials login;
+        login.mechanism = trial.mechanism;
         login.user = trial.user;
         login.password = trial.password;
         options.login = std::make_shared<const security::Credentials>(std::move(login));

@@ -44,6 +44,11 @@ NodeHost::NodeHost(view::NodeRef ref, node::Config config, Services services)
 
 NodeHost::~NodeHost() = default;
 
+void NodeHost::reconfigure(node::Config config) {
+    if (!before_) before_ = config_;
+    config_ = std::move(config);
+}
+
 // ---- the queue
 
 void NodeHost::perform(std::function<void()> operation) {
@@ -77,6 +82,7 @@ void NodeHost::open(Done done) {
             done(base::Error(kafka::ErrorCode::operation_not_attempted, config_.name + " is running."));
             return ended();
         }
+        before_.reset();
         if (ref_.kind == view::NodeKind::broker)
             life_ = std::make_unique<LifeOf<broker::Broker>>(config_, services_);
         else

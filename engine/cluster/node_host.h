@@ -40,7 +40,9 @@ public:
     view::NodeRef ref() const { return ref_; }
     const node::Config& config() const { return config_; }
     /// For the next open().
-    void reconfigure(node::Config config) { config_ = std::move(config); }
+    void reconfigure(node::Config config);
+    /// What it runs with, where that is no longer config().
+    const node::Config* outdated() const { return life_ && before_ ? &*before_ : nullptr; }
 
     /// Makes the node and reads its folder on the disk pool. After an error the node is down again.
     void open(Done done);
@@ -69,6 +71,7 @@ private:
 
     view::NodeRef ref_;
     node::Config config_;
+    std::optional<node::Config> before_;
     Services services_;
     std::unique_ptr<Life> life_;
     State state_ = State::down;

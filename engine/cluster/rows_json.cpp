@@ -96,11 +96,25 @@ const char* word(view::Severity severity) {
     return words[static_cast<std::size_t>(severity)];
 }
 const char* word(view::ProblemKind kind) {
-    static constexpr const char* words[] = {
-        "az_cut",         "link_impaired",      "broker_lost",      "controller_lost", "no_active_controller",
-        "quorum_at_edge", "disk_full",          "disk_nearly_full", "disk_slow",       "partitions_offline",
-        "writes_refused", "writes_wait",        "under_replicated", "at_min_isr",      "records_lost",
-        "records_cut",    "coordinator_damaged"};
+    static constexpr const char* words[] = {"az_cut",
+                                            "link_impaired",
+                                            "broker_lost",
+                                            "controller_lost",
+                                            "no_active_controller",
+                                            "quorum_at_edge",
+                                            "disk_full",
+                                            "disk_nearly_full",
+                                            "disk_slow",
+                                            "partitions_offline",
+                                            "writes_refused",
+                                            "writes_wait",
+                                            "under_replicated",
+                                            "at_min_isr",
+                                            "records_lost",
+                                            "records_cut",
+                                            "coordinator_damaged",
+                                            "restart_due",
+                                            "key_disabled"};
     return words[static_cast<std::size_t>(kind)];
 }
 
@@ -257,6 +271,7 @@ json::object problem_json(const view::Problem& problem) {
     if (problem.node) object["node"] = {{"kind", word(problem.node->kind)}, {"id", problem.node->id}};
     if (!problem.az.empty()) object["az"] = problem.az;
     if (!problem.to_az.empty()) object["to_az"] = problem.to_az;
+    if (problem.kind == view::ProblemKind::key_disabled) object["key"] = problem.total;
     if (problem.partitions.count == 0) return object;
     object["partitions"] = problem.partitions.count;
     if (problem.losses.empty()) return object;

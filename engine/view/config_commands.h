@@ -52,6 +52,7 @@ struct ConfigEntry {
     std::string documentation;
     std::optional<std::string> default_value; ///< what it would be without the owner's own setting
     ConfigSource default_source = ConfigSource::default_value; ///< who says so
+    bool restarts = false; ///< nodes read it when they start: a change restarts them, one after the other
 };
 /// Of all brokers: each key that a broker has, with what holds where no broker has its own.
 struct ConfigAnswer {

@@ -38,8 +38,10 @@ public:
         made.partitions = set_;
         for (const std::int32_t id : missed_) {
             NodeTrouble cause = trouble_of(rows, {NodeKind::broker, id});
-            if (cause.trouble == Trouble::none)
+            if (cause.trouble == Trouble::none) {
                 cause.trouble = apart_.contains(id) ? Trouble::apart : Trouble::behind;
+                cause.since_ms.reset(); // that is when it came online
+            }
             made.causes.push_back(cause);
         }
         return made;
@@ -217,6 +219,18 @@ void add_damaged(const RowStore& rows, std::vector<Problem>& found) {
     if (made.partitions.count > 0) found.push_back(std::move(made));
 }
 
+void add_unfinished(const ClusterRow& cluster, std::vector<Problem>& found) {
+    if (!cluster.outdated.empty() && !cluster.maintenance)
+        found.push_back(
+            {.kind = ProblemKind::restart_due, .total = static_cast<std::int32_t>(cluster.outdated.size())});
+    if (!cluster.security.at_rest) return;
+    for (const KeyRow& key : cluster.security.at_rest->keys)
+        if (key.use == KeyUse::disabled || key.use == KeyUse::to_be_deleted)
+            found.push_back({.kind = ProblemKind::key_disabled,
+                             .severity = Severity::info,
+                             .total = static_cast<std::int32_t>(key.id)});
+}
+
 } // namespace
 
 std::vector<Problem> problems_of(const RowStore& rows) {
@@ -229,9 +243,11 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     add_losses(rows, ProblemKind::records_lost, Severity::warning, &RecordLoss::committed, found);
     add_losses(rows, ProblemKind::records_cut, Severity::info, &RecordLoss::uncommitted, found);
     add_damaged(rows, found);
-    std::stable_sort(found.begin(), found.end(), [](const Problem& a, const Problem& b) {
-        return std::tuple(-static_cast<int>(a.severity), a.kind) <
-               std::tuple(-static_cast<int>(b.severity), b.kind);
+    add_unfinished(rows.cluster, found);
+    std::ranges::stable_sort(found, {}, [](const Problem& it) {
+        // Nobody has done that to the broker: it follows from what became of the controllers.
+        const bool follows = it.trouble == Trouble::fenced && !it.fault;
+        return std::tuple(-static_cast<int>(it.severity), follows ? ProblemKind::quorum_at_edge : it.kind);
     });
     return found;
 }

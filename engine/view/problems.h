@@ -29,6 +29,8 @@ enum class ProblemKind {
     records_lost,         ///< that were committed: `partitions`, `losses`, `records`
     records_cut,          ///< that never were: `partitions`, `losses`, `records`
     coordinator_damaged,  ///< groups or transactions of `partitions` are not served: their log is damaged
+    restart_due,          ///< a change was cut short: `total` nodes run as before it
+    key_disabled,         ///< a node with a file of key `total` would not start again
 };
 
 /// Partitions that share a problem.

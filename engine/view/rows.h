@@ -54,6 +54,8 @@ struct ClusterRow {
     ClusterLayout layout;          ///< as it is now; brokers come and go while it runs
     std::vector<Finding> findings; ///< of the last start
     bool addresses_taken = false;  ///< why it `failed`: StartCluster::new_addresses would help
+    /// They run with listeners or settings that the layout has no longer, until they restart.
+    std::vector<NodeRef> outdated;
     SecurityRow security;
 };
 

@@ -63,7 +63,7 @@ struct SecurityAbilities {
 };
 
 struct SecurityRow {
-    ListenerPlan plan;                  ///< in force
+    ListenerPlan plan;                  ///< in force, but for ClusterRow::outdated
     std::vector<ListenerRow> listeners; ///< by kind, closed ones too; empty: not known
     SecurityAbilities can;
     std::string authority_file;   ///< PEM of the authority that signed the brokers; empty: there is none yet

@@ -14,7 +14,8 @@ namespace view {
 
 // ---- commands
 
-/// Opens and closes ways in; brokers restart one after the other, as ClusterRow::maintenance tells.
+/// Opens and closes ways in; brokers restart one after the other, as ClusterRow::maintenance tells. The plan
+/// that is in force finishes a change that was cut short. A stopped cluster keeps it for its start.
 struct SwitchListeners {
     ListenerPlan plan;
 };
@@ -75,6 +76,7 @@ struct RenewCertificate {
     std::string serial;
     std::int32_t days = 365;
     std::string folder;
+    std::string password; ///< of the PKCS12 files; empty: there are none
 };
 /// Another root authority signs from now on: nodes get new certificates at once, and clients need theirs
 /// anew.
@@ -111,6 +113,7 @@ struct TryConnection {
     ListenerKind listener = ListenerKind::plaintext;
     std::string user, password; ///< of `scram` and `sasl_plaintext`
     std::string certificate;    ///< a PEM file with the client's certificate and key; empty: none
+    std::string mechanism = "SCRAM-SHA-512";
 };
 
 // ---- answers

@@ -144,6 +144,32 @@ class Secured(unittest.TestCase):
         self.assertIn('nothing was changed', ctl(self.data, 'listeners', 'tls')[2])
         self.assertEqual(list(status(self.data)['cluster']['listeners']), ['plaintext'])
 
+    def test_a_switch_that_was_cut_short_says_so_and_can_be_finished(self):
+        self.serve('plaintext', preset='ha')
+        owner(self.data, 'topic', 'create', 'orders:3')
+        owner(self.data, 'disk', 'full', '3')  # maintenance waits for its replicas
+        owner(self.data, 'produce', 'orders', given='x')
+        with subprocess.Popen([CTL, '--data-dir', self.data, 'listeners', 'tls']) as switch:
+            until(lambda: ctl(self.data, 'maintenance', 'stop') and switch.poll(), 'the end of the switch')
+        self.assertIn('plaintext', status(self.data)['cluster']['listeners'])
+        self.assertIn('not finished', owner(self.data, 'status'))
+        owner(self.data, 'heal')
+        owner(self.data, 'listeners', 'tls')
+        self.assertEqual(list(status(self.data)['cluster']['listeners']), ['tls'])
+        self.assertNotIn('not finished', owner(self.data, 'status'))
+
+    def test_what_nodes_read_at_their_start_is_rolled_out_and_kept(self):
+        self.serve('plaintext')
+        self.assertIn('config roll', ctl(self.data, 'config', 'set', 'cluster', 'auto.create.topics.enable=true')[2])
+        self.assertIn('perhaps', ctl(self.data, 'config', 'roll', 'auto.create.topics.enable=perhaps')[2])
+        owner(self.data, 'config', 'roll', 'auto.create.topics.enable=true')
+        owner(self.data, 'produce', 'first', given='x')
+        self.server.stop()
+        self.serve('plaintext')
+        owner(self.data, 'produce', 'second', given='x')
+        owner(self.data, 'config', 'roll', 'auto.create.topics.enable')
+        self.assertIn('false', owner(self.data, 'config', 'describe', 'broker', '1', 'auto.create.topics.enable'))
+
     def test_no_rule_locks_the_owner_out(self):
         self.serve('plaintext,scram')
         owner(self.data, 'acl', 'allow', '--principal', 'User:alice', '--operation', 'all', '--cluster')

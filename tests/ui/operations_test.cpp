@@ -107,8 +107,8 @@ private slots:
         row.maintenance = view::MaintenanceProgress{2, 1, 6, true};
         f.session().feed().put(row);
         f.settle();
-        QVERIFY(f.said(&f.window())
-                    .contains(u"Waits until every replica of broker 2 is in sync · 1 of 6 brokers done"_s));
+        QVERIFY(
+            f.said(&f.window()).contains(u"Waits until every replica is in sync · 1 of 6 brokers done"_s));
         row.maintenance =
             view::MaintenanceProgress{2, 1, 6, false, QDateTime::currentMSecsSinceEpoch() + 90'500};
         f.session().feed().put(row);

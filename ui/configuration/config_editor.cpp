@@ -249,6 +249,10 @@ void ConfigEditor::send(const ConfigModel::Changes& changes, std::optional<Confi
 // ---- before it is saved
 
 QString ConfigEditor::warning() const {
+    for (const auto& [name, value] : model_.changes())
+        if (model_.entry(model_.find(name))->restarts)
+            return tr("Nodes read %1 when they start: saving restarts them, one after the other.")
+                .arg(qt(name));
     if (owner_.kind != view::ConfigOwner::topic) return {};
     const auto wanted = model_.changes().find("min.insync.replicas");
     const auto topic = cluster_.bridge().topics().find({owner_.name});
@@ -332,7 +336,9 @@ void ConfigEditor::describeCurrent() {
     if (text.isEmpty()) text = tr("%1 has no description.").arg(qt(it->name));
     QString reason = reason_;
     if (it->read_only) {
-        reason = tr("Brokers read it when they start: set it under broker_config in the .riparium file.");
+        reason = owner_.kind != view::ConfigOwner::all_brokers
+                     ? tr("Brokers read it when they start: it is changed under All brokers.")
+                     : tr("It follows from the cluster’s layout and listeners.");
         text += u' ' + reason;
     }
     documentation_->setText(text);

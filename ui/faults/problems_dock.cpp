@@ -69,6 +69,12 @@ void followRemedy(ClusterContext& cluster, const view::Problem& problem, const P
     case Remedy::dismiss:
         submitTold(cluster, view::DismissLosses{}, window);
         return;
+    case Remedy::restart:
+        submitTold(cluster, view::SwitchListeners{cluster.bridge().cluster().layout.listeners}, window);
+        return;
+    case Remedy::keys:
+        cluster.go(u"security"_s, {u"keys"_s});
+        return;
     case Remedy::partitions:
         break;
     }
@@ -251,7 +257,7 @@ void ProblemsDock::refreshMaintenance() {
     maintenanceBar_->setValue(now->done);
     const QString broker = QString::number(now->broker);
     QString text = tr("Restarts broker %1").arg(broker);
-    if (now->waiting_for_isr) text = tr("Waits until every replica of broker %1 is in sync").arg(broker);
+    if (now->waiting_for_isr) text = tr("Waits until every replica is in sync");
     if (now->down_until_ms) {
         const qint64 left = std::max<qint64>(0, *now->down_until_ms - QDateTime::currentMSecsSinceEpoch());
         text = tr("Holds broker %1 down for another %2").arg(broker, format::durationMs(left / 1000 * 1000));

@@ -198,7 +198,7 @@ void writeLosses(const view::Problem& it, qint64 nowMs, ProblemText& out) {
     } else {
         out.title = it.records == 1 ? Problems::tr("%1 was cut from a replica").arg(records)
                                     : Problems::tr("%1 were cut from replicas").arg(records);
-        detail << Problems::tr("their leader died before the others had them; producers with acks=all were "
+        detail << Problems::tr("the leader changed before the others had them; producers with acks=all were "
                                "not told that they are written");
     }
     if (const QString when = ago(it.since_ms, nowMs); !when.isEmpty()) detail << when;
@@ -218,6 +218,12 @@ void writeDamaged(const view::Problem& it, ProblemText& out) {
 }
 
 } // namespace
+
+QString outdatedText(const view::ClusterRow& cluster) {
+    QStringList names;
+    for (const view::NodeRef& node : cluster.outdated) names << nodeName(node);
+    return names.join(u", "_s);
+}
 
 QString causesText(const std::vector<view::NodeTrouble>& causes, qint64 nowMs) {
     QStringList parts;
@@ -269,6 +275,16 @@ ProblemText textOf(const view::Problem& problem, const view::RowStore& rows, qin
         break;
     case ProblemKind::coordinator_damaged:
         writeDamaged(problem, out);
+        break;
+    case ProblemKind::restart_due:
+        out.title = Problems::tr("A change of listeners or settings is not finished");
+        out.detail = Problems::tr("still as before it: %1").arg(outdatedText(rows.cluster));
+        out.links.push_back({Problems::tr("Finish it"), Remedy::restart, {}});
+        break;
+    case ProblemKind::key_disabled:
+        out.title = Problems::tr("Key %1 is disabled").arg(problem.total);
+        out.detail = Problems::tr("a node that has a file of this key cannot start again");
+        out.links.push_back({Problems::tr("Show keys"), Remedy::keys, {}});
         break;
     }
     out.detail = capitalised(out.detail);

@@ -18,6 +18,8 @@ enum class Remedy {
     what_if,    ///< what if Problem::node dies
     timeline,
     dismiss, ///< DismissLosses
+    restart, ///< of those that run as before a change
+    keys,    ///< their tab
 };
 struct ProblemLink {
     QString text;
@@ -32,6 +34,8 @@ struct ProblemText {
 
 /// `nowMs` for "12 s ago". `rows` for the words of faults.
 ProblemText textOf(const view::Problem& problem, const view::RowStore& rows, qint64 nowMs);
+/// "Broker 2, Broker 3".
+QString outdatedText(const view::ClusterRow& cluster);
 /// "broker 2 frozen 12 s ago, broker 3 catching up"; empty without causes.
 QString causesText(const std::vector<view::NodeTrouble>& causes, qint64 nowMs);
 

@@ -50,6 +50,10 @@ QString whyNotMove(const ClusterContext& cluster) {
 
 QString whyNotSecure(const ClusterContext& cluster, bool view::SecurityAbilities::*part) {
     using Abilities = view::SecurityAbilities;
+    const bool rests =
+        cluster.state() == view::ClusterState::stopped || cluster.state() == view::ClusterState::failed;
+    if (rests && part == &Abilities::listeners && cluster.bridge().cluster().security.can.listeners)
+        return {};
     QString incapable = Reasons::tr("This cluster cannot be asked to try a connection.");
     if (part == &Abilities::listeners)
         incapable = Reasons::tr("The listeners of this cluster cannot be switched from here.");

@@ -179,7 +179,8 @@ void ListenerPicture::show(const view::SecurityRow& row, const view::ListenerPla
         lane.willChange = open != row.plan.is_open(kind) || (open && certificateChanges);
         lane.open->setChecked(open);
         lane.demand->setText(open ? tr("demands %1").arg(listenerDemand(kind, plan.certificate))
-                                  : tr("closed"));
+                             : address.isEmpty() ? tr("closed")
+                                                 : tr("still open"));
         lane.address->setText(lane.willChange && open ? tr("opens when it is applied")
                               : lane.willChange       ? tr("closes when it is applied")
                                                       : address);
@@ -214,7 +215,8 @@ void ListenerPicture::paintLane(QPainter& painter, view::ListenerKind kind, cons
     const QRectF gate = lane.gate->geometry();
     const qreal y = gate.center().y();
     const qreal left = gate.left() + 12, right = brokers_->geometry().left();
-    const bool open = plan_.is_open(kind);
+    // No wall where a broker still listens.
+    const bool open = plan_.is_open(kind) || (!lane.willChange && !lane.address->isHidden());
     const style::StateColors& state = !open ? colors.neutral : encrypts(kind) ? colors.ok : colors.warning;
     const qreal end = open ? right : left + (right - left) * 0.55;
     painter.setPen(QPen(open ? state.shape : colors.line, open && encrypts(kind) ? 5 : 2,

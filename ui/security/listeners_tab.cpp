@@ -1,5 +1,6 @@
 #include "ui/security/listeners_tab.h"
 
+#include "ui/models/problem_text.h"
 #include "ui/models/security_text.h"
 #include "ui/models/sentences.h"
 #include "ui/panes/reasons.h"
@@ -118,11 +119,17 @@ QWidget* ListenersTab::buildRules() {
 QString ListenersTab::consequence() const {
     const view::ListenerPlan& before = cluster_.bridge().cluster().security.plan;
     const view::ListenerPlan& after = picture_->plan();
+    if (const view::ClusterRow& row = cluster_.bridge().cluster(); after == before && !row.outdated.empty())
+        return tr("The last change is not finished. Still as before it: %1.").arg(outdatedText(row));
     if (after == before) return tr("Switch a listener to change who gets in, and how.");
     QStringList closed;
     for (const view::ListenerKind kind : view::listener_kinds)
         if (before.is_open(kind) && !after.is_open(kind)) closed << listenerTitle(kind);
-    QString sentence = tr("Brokers restart one after the other; clients go on with the others meanwhile.");
+    QString sentence =
+        !cluster_.isRunning() ? tr("It holds from the next start on.")
+        : cluster_.layout().broker_count() == 1
+            ? tr("The broker restarts; clients wait for it meanwhile.")
+            : tr("Brokers restart one after the other; clients go on with the others meanwhile.");
     if (!closed.isEmpty())
         sentence +=
             u' ' + tr("Who comes by %1 is cut off: give those clients a new configuration first (Connect).")
@@ -154,12 +161,13 @@ void ListenersTab::refresh() {
     mend_->setVisible(!broken.empty() && reason.isEmpty());
     consequence_->setText(reason.isEmpty() ? consequence() : reason);
     discard_->setVisible(changes);
-    enableUnless(apply_, !reason.isEmpty() ? reason
-                         : applying_       ? tr("Being applied…")
-                         : !changes        ? tr("Nothing is changed.")
-                         : impossible      ? ruleText(broken.front())
-                         : forbidden       ? tr("MSK does not allow this: see above.")
-                                           : QString());
+    enableUnless(apply_, !reason.isEmpty()                                           ? reason
+                         : applying_                                                 ? tr("Being applied…")
+                         : !changes && !cluster_.bridge().cluster().outdated.empty() ? QString()
+                         : !changes   ? tr("Nothing is changed.")
+                         : impossible ? ruleText(broken.front())
+                         : forbidden  ? tr("MSK does not allow this: see above.")
+                                      : QString());
     showProgress();
 }
 

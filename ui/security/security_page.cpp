@@ -70,7 +70,11 @@ void SecurityPage::refresh() {
     const view::SecurityRow& row = cluster_.bridge().cluster().security;
     QStringList open;
     for (const view::ListenerKind kind : view::listener_kinds)
-        if (row.plan.is_open(kind)) open << listenerTitle(kind);
+        if ((row.plan.is_open(kind) && cluster_.bridge().cluster().outdated.empty()) ||
+            std::ranges::any_of(row.listeners, [&](const view::ListenerRow& it) {
+                return it.kind == kind && !it.bootstrap.empty();
+            }))
+            open << listenerTitle(kind);
     const QString everybody = row.plan == view::ListenerPlan{} && !row.network_rules
                                   ? tr("Anybody on this machine gets in, without saying who it is")
                                   : tr("Open: %1").arg(open.join(u", "_s));

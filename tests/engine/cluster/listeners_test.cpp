@@ -1,4 +1,5 @@
 #include "client/waiting_client.h"
+#include "cluster/document.h"
 #include "cluster/embedded_cluster.h"
 #include "engine/cluster/watcher.h"
 #include "net/tls.h"
@@ -108,6 +109,21 @@ private slots:
         QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
         QVERIFY(!watch.cluster.security.at_rest);
         QVERIFY(is<view::Failed>(watch.ask(topic("orders", 1)))); // it is still there
+    }
+
+    void a_stopped_cluster_starts_with_the_listeners_that_it_was_given_meanwhile() {
+        cluster::EmbeddedOptions kept = options("stopped.data");
+        kept.document = kept.data_dir.parent_path() / "stopped.riparium";
+        QVERIFY(cluster::save_document(kept.document, *view::preset("single")));
+        cluster::EmbeddedCluster session(*view::preset("single"), kept);
+        Watcher watch(session);
+        QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
+        QVERIFY(is<view::Done>(watch.ask(view::StopCluster{})));
+        QVERIFY(is<view::Failed>(watch.ask(view::SwitchListeners{{.plaintext = false}})));
+        QVERIFY(is<view::Done>(watch.ask(view::SwitchListeners{{.plaintext = false, .tls = true}})));
+        QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
+        QVERIFY(bootstrap(watch, view::ListenerKind::plaintext).empty());
+        QVERIFY(learn(watch, view::ListenerKind::tls));
     }
 
     void a_program_that_was_started_meanwhile_keeps_no_address() {

@@ -176,6 +176,13 @@ private slots:
         QCOMPARE(it.trouble, Trouble::fenced);
         QVERIFY(it.fault == slow);
     }
+    void dead_controllers_are_told_before_the_brokers_that_miss_them() {
+        RowStore rows = three_azs();
+        for (auto& [key, row] : rows.controllers) row.state = NodeState::offline;
+        rows.brokers[{1}].state = NodeState::fenced;
+        QCOMPARE(kinds(rows).front(), ProblemKind::controller_lost);
+        QCOMPARE(kinds(rows).back(), ProblemKind::broker_lost);
+    }
     void a_broker_that_maintenance_holds_down_is_not_called_offline() {
         RowStore rows = three_azs();
         rows.brokers[{2}].state = NodeState::offline;
