@@ -218,6 +218,12 @@ Result<view::GraduateAnswer> graduate(storage::Disk& disk, const fs::path& data_
             fmt::format("What {} holds is encrypted, and Apache Kafka cannot read it. With --master-key FILE "
                         "it is written anew without encryption, as by `ripariumctl decrypt`.",
                         data_dir.string()));
+    for (const std::string& user : scram_users(disk, data_dir))
+        if (names_a_node(user))
+            return Error(ErrorCode::invalid_request,
+                         fmt::format("Apache Kafka would take the user {} for a node, and let it do "
+                                     "everything. Remove that user first.",
+                                     user));
     const fs::path folder = fs::absolute(data_dir / graduate_folder);
     if (const auto made = disk.make_folder(folder); !made) return made.error();
     if (list->layout) {

@@ -150,6 +150,9 @@ base::Result<security::Identity> Secrets::issue(const security::Wanted& wanted) 
     if (!authority_now) return authority_now.error();
     auto made = security::issue(*authority_now, wanted);
     if (!made) return made;
+    if (const auto facts = security::describe(made->certificates); facts && names_a_node(facts->subject))
+        return base::Error(ErrorCode::invalid_request,
+                           facts->subject + " is how a node of the cluster is called. Choose another name.");
     if (auto kept = keep(made->certificates); !kept) return kept.error();
     return made;
 }
@@ -193,7 +196,8 @@ base::Result<std::map<std::string, security::CertificateFacts>> Secrets::nodes()
         const auto text = read_private_file(at->path());
         if (!text) return text.error();
         auto facts = security::describe(*text);
-        if (facts && facts->node) all.emplace(at->path().stem().string(), std::move(*facts));
+        if (facts && (facts->node || at->path().stem().extension() == ".own"))
+            all.emplace(at->path().stem().string(), std::move(*facts));
     }
     return all;
 }
@@ -275,6 +279,11 @@ base::Result<> Secrets::import_served(const std::string& name, const security::I
         if (auto done = write_trusted(*own); !done) return done;
     }
     return write_identity(folder_ / (name + ".own.pem"), folder_ / (name + ".own.key"), identity);
+}
+
+bool names_a_node(std::string_view principal) {
+    const std::string_view kind = principal.substr(0, principal.find_last_not_of("0123456789") + 1);
+    return kind != principal && (kind == "CN=broker-" || kind == "CN=controller-");
 }
 
 } // namespace cluster

@@ -6,10 +6,11 @@
 //
 //   ca.pem ca.key         the cluster's own authority, or one that was imported with its key
 //   ca.crl                what it revoked; always there
-//   trusted.pem           ca.pem and others.pem, the authorities that people brought: what clients are to
-//   trust NODE.pem NODE.key     broker-1 ...: signed by ca.pem NODE.own.pem, .key    what people brought for
-//   this node, for its clients; only when there is some issued/SERIAL.pem     every client's certificate,
-//   never its key
+//   others.pem            the authorities that people brought
+//   trusted.pem           ca.pem and others.pem: what clients are to trust
+//   NODE.pem NODE.key     broker-1 ...: signed by ca.pem
+//   NODE.own.pem, .key    what people brought for this node to show to its clients
+//   issued/SERIAL.pem     every client's certificate, never its key
 
 #include "security/certificates.h"
 
@@ -55,7 +56,7 @@ public:
     };
     /// What clients have, newest first.
     base::Result<std::vector<Issued>> issued() const;
-    /// What nodes have of this authority, by name.
+    /// What nodes have, by name; "broker-1.own" is what people brought for it.
     base::Result<std::map<std::string, security::CertificateFacts>> nodes() const;
     /// By serial, or by subject: then all of this subject. Returns how many. Running brokers refuse them as
     /// soon as they have read revocations() again.
@@ -82,5 +83,8 @@ private:
     std::filesystem::path folder_;
     const base::Clock& clock_;
 };
+
+/// "CN=broker-1": how Apache Kafka would know a node after graduation, and so a super user.
+bool names_a_node(std::string_view principal);
 
 } // namespace cluster

@@ -117,6 +117,13 @@ bool has_acls(storage::Disk& disk, const fs::path& data_dir) {
     return !newest_image(disk, data_dir).acls().by_id().empty();
 }
 
+std::set<std::string> scram_users(storage::Disk& disk, const fs::path& data_dir) {
+    const metadata::ClusterImage image = newest_image(disk, data_dir);
+    std::set<std::string> names;
+    for (const auto& [key, credential] : image.scram_credentials()) names.insert(key.first);
+    return names;
+}
+
 std::set<std::int32_t> broker_folders(storage::Disk& disk, const fs::path& data_dir) {
     std::set<std::int32_t> found;
     const auto entries = disk.list(data_dir);

@@ -12,6 +12,7 @@ namespace cluster {
 Assignments survey_metadata(storage::Disk& disk, const std::filesystem::path& data_dir);
 /// Likewise.
 bool has_acls(storage::Disk& disk, const std::filesystem::path& data_dir);
+std::set<std::string> scram_users(storage::Disk& disk, const std::filesystem::path& data_dir);
 
 /// The brokers that have a folder there.
 std::set<std::int32_t> broker_folders(storage::Disk& disk, const std::filesystem::path& data_dir);

@@ -184,6 +184,13 @@ class Secured(unittest.TestCase):
         self.assertTrue(self.line('plaintext').is_heard())
         self.assertFalse(self.line('plaintext', source=first_of(self.listeners['tls'].split(',')[1])).is_heard())
 
+    def test_no_client_graduates_under_the_name_of_a_node(self):
+        self.serve('scram')
+        self.assertIn('another name', ctl(self.data, 'certificate', 'issue', '--name', 'broker-1', '--out', self.folder)[2])
+        owner(self.data, 'user', 'add', 'CN=controller-101')
+        self.server.stop()
+        self.assertIn('Remove that user', ctl(self.data, 'graduate')[2])
+
     def test_a_listener_has_its_own_limit(self):
         self.serve('plaintext,sasl_plaintext', '--config', 'listener.name.sasl_plaintext.max.connections=2')
         self.assertEqual([self.line('sasl_plaintext').is_heard() for _ in range(3)], [True, True, False])
