@@ -134,7 +134,7 @@ int certificate_list(const Call& call) {
     boost::json::array all;
     Table table{"SUBJECT", "SERIAL", "UNTIL", "STATE"};
     const auto name = call.value("--name");
-    const auto add = [&](const security::CertificateFacts& facts, bool revoked, const char* good) {
+    const auto add = [&](const security::CertificateFacts& facts, bool revoked, const std::string& good) {
         if (name && facts.subject != subject_named(*name)) return;
         all.push_back(facts_json(facts, revoked));
         table.row({facts.subject, facts.serial, day_of(facts.period.until),
@@ -142,7 +142,8 @@ int certificate_list(const Call& call) {
                    : facts.period.until <= now ? "expired"
                                                : good});
     };
-    for (const auto& [node, facts] : *nodes) add(facts, false, "node");
+    for (const auto& [node, facts] : *nodes)
+        add(facts, false, facts.node ? "node" : "shown by " + node.substr(0, node.find('.')));
     for (const auto& each : *issued) add(each.facts, each.revoked, "client");
     if (call.has("--json")) return print_json(all);
     return print(all.empty() ? "Nobody has a certificate: 'ripariumctl certificate issue' makes one.\n"
@@ -164,7 +165,8 @@ int certificate_revoke(const Call& call) {
     if (*count == 0)
         return failed(fmt::format("No certificate {} that still counts was issued here.", which));
     (void)ask_status(*data_dir_of(call)); // a cluster that runs has taken it up when it answers
-    return print(how_many(static_cast<std::int64_t>(*count), "certificate") + " revoked\n");
+    return print(how_many(static_cast<std::int64_t>(*count), "certificate") +
+                 " revoked; connections that are open stay\n");
 }
 
 int certificate_import(const Call& call) {
@@ -175,18 +177,31 @@ int certificate_import(const Call& call) {
     if (!secrets) return secrets.error();
     const security::Identity identity{*certificates, *key};
     const auto broker = call.value("--broker");
-    if (!broker) {
-        const auto done = secrets->import_authority(identity);
-        return done ? 0 : failed(done.error().detail);
-    }
+    const auto told = [&](const base::Result<>& done, const std::string& sentence) {
+        if (!done) return failed(done.error().detail);
+        (void)ask_status(*data_dir_of(call)); // a cluster that runs has taken it up when it answers
+        return print(sentence);
+    };
+    if (!broker)
+        return told(secrets->import_authority(identity),
+                    "It signs from now on: clients need their files anew.\n");
+    if (std::error_code error;
+        !integer(*broker) || !fs::exists(fs::path(*data_dir_of(call)) / ("broker-" + *broker), error))
+        return failed(fmt::format("There is no broker {}.", *broker));
+    const auto facts = security::describe(*certificates);
+    if (!facts) return failed(facts.error().detail);
+    if (facts->names.empty())
+        return failed("It names no address (subjectAltName), so clients would refuse it.");
     std::string authorities;
     if (const auto file = call.value("--authority")) {
         auto text = text_of_file(*file);
         if (!text) return failed(text.error().detail);
         authorities = std::move(*text);
     }
-    const auto done = secrets->import_served("broker-" + *broker, identity, authorities);
-    return done ? 0 : failed(done.error().detail);
+    return told(
+        secrets->import_served("broker-" + *broker, identity, authorities),
+        fmt::format("Broker {} shows it from now on. Clients that check names accept it only at {}.\n",
+                    *broker, fmt::join(facts->names, ", ")));
 }
 
 } // namespace ctl

@@ -50,9 +50,10 @@ net::TlsContext::Identify by_rules(security::PrincipalRules rules) {
 
 } // namespace
 
-Result<NodeTls::Context> NodeTls::kept(Result<Context> made) {
-    if (made) given_.push_back(*made);
-    return made;
+Result<net::TlsFiles> NodeTls::files_of(const std::string& node, bool inner) {
+    const auto shown = inner ? secrets_.node(node, names_[node]) : secrets_.served(node, names_[node]);
+    if (!shown) return shown.error();
+    return net::TlsFiles{shown->certificates, shown->key, secrets_.authority(), secrets_.revocations()};
 }
 
 Result<> NodeTls::equip(node::Config& node, net::ClientCertificate certificates) {
@@ -75,22 +76,17 @@ Result<> NodeTls::equip(node::Config& node, net::ClientCertificate certificates)
         names.insert(names.end(), {last.endpoint.host, "host.docker.internal", "host.containers.internal"});
     const auto own = secrets_.node(node.name, names);
     if (!own) return own.error();
-    const auto served = secrets_.served(node.name, names);
-    if (!served) return served.error();
-
-    const net::TlsFiles among_nodes{own->certificates, own->key, secrets_.authority(),
-                                    secrets_.revocations()};
-    const net::TlsFiles for_clients{served->certificates, served->key, secrets_.authority(),
-                                    secrets_.revocations()};
     for (node::Listener& one : node.listeners) {
         if (!encrypts(one.protocol)) continue;
         const bool inner = one.name == node.in_cluster_listener || one.name == node::controller_listener;
         // Who logs in by name needs no certificate.
         const auto asked = asks_login(one.protocol) ? net::ClientCertificate::none : certificates;
-        auto context =
-            inner ? kept(net::TlsContext::server(among_nodes, net::ClientCertificate::required, only_nodes))
-                  : kept(net::TlsContext::server(for_clients, asked, by_rules(*rules)));
+        const auto files = files_of(node.name, inner);
+        if (!files) return files.error();
+        auto context = inner ? net::TlsContext::server(*files, net::ClientCertificate::required, only_nodes)
+                             : net::TlsContext::server(*files, asked, by_rules(*rules));
         if (!context) return context.error();
+        given_.push_back({*context, node.name, inner});
         one.tls = std::move(*context);
     }
     return calls->reload();
@@ -116,14 +112,19 @@ Result<> NodeTls::reload_if_changed() {
 }
 
 Result<> NodeTls::reload() {
-    std::erase_if(given_, [](const auto& context) { return context.expired(); });
+    std::erase_if(given_, [](const Given& one) { return one.context.expired(); });
     Result<> first;
     // Another authority may sign by now.
     for (const auto& [name, names] : names_)
         if (const auto own = secrets_.node(name, names); !own) return own.error();
-    for (const auto& weak : given_)
-        if (const auto context = weak.lock())
-            if (const auto loaded = context->reload(); !loaded && first) first = loaded;
+    for (const Given& one : given_) {
+        const auto context = one.context.lock();
+        if (!context) continue;
+        // With a certificate that has expired meanwhile, what was revoked still counts.
+        const auto files = files_of(one.node, one.inner);
+        if (const auto loaded = files ? context->reload(*files) : context->reload(); !loaded && first)
+            first = loaded;
+    }
     for (const auto& [name, context] : calls_)
         if (context->is_ready())
             if (const auto loaded = context->reload(); !loaded && first) first = loaded;

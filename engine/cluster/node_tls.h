@@ -33,10 +33,15 @@ public:
 
 private:
     using Context = std::shared_ptr<net::TlsContext>;
-    base::Result<Context> kept(base::Result<Context> made);
+    struct Given {
+        std::weak_ptr<net::TlsContext> context;
+        std::string node;
+        bool inner = false; ///< among nodes
+    };
+    base::Result<net::TlsFiles> files_of(const std::string& node, bool inner);
 
     Secrets secrets_;
-    std::vector<std::weak_ptr<net::TlsContext>> given_;     ///< for listeners
+    std::vector<Given> given_;                              ///< for listeners
     std::map<std::string, Context> calls_;                  ///< of each node
     std::map<std::string, std::vector<std::string>> names_; ///< in the certificate of each node
     std::filesystem::file_time_type taken_up_{};            ///< the state of the folder

@@ -168,8 +168,8 @@ std::shared_ptr<TlsContext> TlsContext::client_later(TlsFiles files) {
         new TlsContext(std::move(files), false, ClientCertificate::none, nobody, true));
 }
 
-Result<> TlsContext::reload() {
-    auto fresh = make_context(files_, server_, clients_);
+Result<> TlsContext::reload(const TlsFiles& files) {
+    auto fresh = make_context(files, server_, clients_);
     if (!fresh) return fresh.error();
     const std::lock_guard lock(mutex_);
     context_ = std::move(*fresh);

@@ -53,7 +53,9 @@ public:
     TlsContext& operator=(const TlsContext&) = delete;
 
     /// Reads the files again. After an error everything stays as it was.
-    base::Result<> reload();
+    base::Result<> reload() { return reload(files_); }
+    /// The same with others in their place, this time.
+    base::Result<> reload(const TlsFiles& files);
 
     bool is_ready() const { return current() != nullptr; }
     bool is_server() const { return server_; }

@@ -210,11 +210,12 @@ class Secured(unittest.TestCase):
 
     def test_who_signed_a_brokers_certificate_signs_no_client(self):
         self.serve('mtls')
-        self.server.stop()
         certificate, key = self.authority_of_our_own('Public')
+        self.assertIn('no broker 7', ctl(self.data, 'certificate', 'import', certificate, key, '--broker', '7')[2])
         owner(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--authority', certificate)
-        self.serve('mtls')
-        openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', certificate, '-key', key, input=b'')
+        self.assertRegex(owner(self.data, 'certificate', 'list'), 'CN=Public.*shown by broker-1')
+        met = openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', certificate, '-key', key, input=b'')
+        self.assertRegex(met.stdout, b'subject=CN ?= ?Public')
         audited(self.data, cause='certificate_unknown_ca')
 
     def test_run_gives_its_command_a_configuration_for_each_listener(self):
