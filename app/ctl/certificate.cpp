@@ -5,9 +5,9 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "app/ctl/which.h"
+#include "cluster/certificate_commands.h"
 #include "cluster/client_files.h"
 #include "cluster/node_list.h"
-#include "cluster/private_files.h"
 #include "cluster/secrets.h"
 
 #include <boost/json.hpp>
@@ -55,10 +55,12 @@ int days_of(const Call& call) {
     return 0;
 }
 
-int print_files(const Call& call, const base::Result<std::vector<std::string>>& files) {
-    if (!files) return failed(files.error().detail);
+int print_files(const Call& call, cluster::Secrets& secrets, const view::Command& command) {
+    const view::AnswerKind answer = cluster::answer_about_certificates(secrets, "DEFAULT", command);
+    if (const auto* refusal = std::get_if<view::Failed>(&answer)) return failed(refusal->detail);
     std::string text;
-    for (const std::string& name : *files) text += (fs::path(*call.value("--out")) / name).string() + '\n';
+    for (const std::string& name : std::get<view::FilesAnswer>(answer).files)
+        text += (fs::path(*call.value("--out")) / name).string() + '\n';
     return print(text);
 }
 
@@ -97,15 +99,9 @@ int certificate_issue(const Call& call) {
         fs::exists(there, error))
         return failed(
             fmt::format("{} is there already. Choose another folder, or take it away.", there.string()));
-    security::Wanted wanted;
-    wanted.subject = subject_named(*subject);
-    wanted.period = security::days_from(base::SystemClock().wall_ms(), days);
-    const auto made = secrets->issue(wanted);
-    if (!made) return failed(made.error().detail);
-    const auto trusted = cluster::read_private_file(secrets->trusted());
-    if (!trusted) return failed(trusted.error().detail);
     return print_files(
-        call, cluster::write_client_files(*folder, *made, *trusted, cluster::default_store_password));
+        call, *secrets,
+        view::IssueCertificate{subject_named(*subject), days, *folder, cluster::default_store_password});
 }
 
 int certificate_renew(const Call& call) {
@@ -115,12 +111,9 @@ int certificate_renew(const Call& call) {
     if (days == 0) return exit_usage;
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
-    const auto made = secrets->renew(call.arguments[0], days);
-    if (!made) return failed(made.error().detail);
-    const auto trusted = cluster::read_private_file(secrets->trusted());
-    if (!trusted) return failed(trusted.error().detail);
     return print_files(
-        call, cluster::renew_client_files(*folder, *made, *trusted, cluster::default_store_password));
+        call, *secrets,
+        view::RenewCertificate{call.arguments[0], days, *folder, cluster::default_store_password});
 }
 
 int certificate_list(const Call& call) {

@@ -58,9 +58,7 @@ struct CertificateDeeds {
         if (!made) return failed(made.error());
         return told(command.folder, [&](const std::string& trusted) {
             auto files = write_client_files(command.folder, *made, trusted, command.password);
-            // Nobody got its key: it is not to be listed as one that counts.
-            if (const auto facts = security::describe(made->certificates); !files && facts)
-                (void)secrets.revoke(facts->serial);
+            if (!files) take_back(made->certificates);
             return files;
         });
     }
@@ -68,7 +66,9 @@ struct CertificateDeeds {
         const auto made = secrets.renew(command.serial, command.days);
         if (!made) return failed(made.error());
         return told(command.folder, [&](const std::string& trusted) {
-            return renew_client_files(command.folder, *made, trusted, {});
+            auto files = renew_client_files(command.folder, *made, trusted, command.password);
+            if (!files) take_back(*made);
+            return files;
         });
     }
     Answer operator()(const view::RevokeCertificate& command) const {
@@ -93,6 +93,10 @@ struct CertificateDeeds {
     }
 
 private:
+    /// Nobody got it: it is not to be listed as one that counts.
+    void take_back(const std::string& certificate) const {
+        if (const auto facts = security::describe(certificate)) (void)secrets.revoke(facts->serial);
+    }
     template <class Write>
     Answer told(const std::string& folder, Write write) const {
         const auto trusted = read_private_file(secrets.trusted());

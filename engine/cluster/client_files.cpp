@@ -40,7 +40,12 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
         if (auto added = add_store(files, name + ".p12", security::key_store(identity, name, password));
             !added)
             return added.error();
-        if (auto added = add_store(files, "ca.p12", security::trust_store(trusted, password)); !added)
+        // Another client in this folder may open ca.p12 with another password.
+        std::error_code error;
+        const bool own = password != default_store_password && fs::exists(folder / "ca.p12", error);
+        if (auto added =
+                add_store(files, own ? name + "-ca.p12" : "ca.p12", security::trust_store(trusted, password));
+            !added)
             return added.error();
     }
     std::vector<std::string> names;
@@ -93,6 +98,15 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
     const auto facts = security::describe(certificate);
     if (!facts) return facts.error();
     const std::string name = file_name_for(facts->subject);
+    std::error_code error;
+    if (!fs::exists(folder / (name + ".pem"), error))
+        return base::Error(
+            ErrorCode::invalid_request,
+            fmt::format("Choose the folder that holds {}.pem: the key is in that file.", name));
+    if (password.empty() && fs::exists(folder / (name + ".p12"), error))
+        return base::Error(
+            ErrorCode::invalid_request,
+            fmt::format("{}.p12 would keep the old certificate: renew it as PKCS12 too.", name));
     const auto kept = read_private_file(folder / (name + ".pem"));
     if (!kept) return kept.error();
     const security::Identity identity{certificate, security::key_in(*kept)};

@@ -4,6 +4,7 @@
 
 #include <QCoreApplication>
 #include <QDialogButtonBox>
+#include <QDir>
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
@@ -109,6 +110,12 @@ QString savePrivately(const QString& path, const QByteArray& content) {
                          file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner) &&
                          file.write(content) >= 0 && file.commit();
     return written ? QString() : file.errorString();
+}
+
+QString typedPath(const QString& text) {
+    QString path = text.trimmed();
+    if (path == u'~' || path.startsWith(u"~/")) path.replace(0, 1, QDir::homePath());
+    return QDir::cleanPath(path);
 }
 
 } // namespace ui

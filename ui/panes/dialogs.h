@@ -48,4 +48,7 @@ void askWhatToOpen(QWidget* context, const QString& title, const QStringList& fi
 /// Writes a file that only its owner may read. Gives why it could not, or nothing.
 QString savePrivately(const QString& path, const QByteArray& content);
 
+/// What a person has typed for a path, "~/" being the home folder.
+QString typedPath(const QString& text);
+
 } // namespace ui

@@ -51,13 +51,10 @@ CertificateDialog::CertificateDialog(ClusterContext& cluster, std::optional<view
     }
     form->addRow(tr("Valid for"), days_);
     form->addRow(tr("Folder"), buildFolder());
-    if (!renewed_) {
-        form->addRow(QString(), java_);
-        form->addRow(QString(), password_);
-    }
-    for (QWidget* field : {static_cast<QWidget*>(name_), static_cast<QWidget*>(principal_),
-                           static_cast<QWidget*>(java_), static_cast<QWidget*>(password_)})
-        if (renewed_) field->hide();
+    form->addRow(QString(), java_);
+    form->addRow(QString(), password_);
+    name_->setHidden(renewed_.has_value());
+    principal_->setHidden(renewed_.has_value());
     column->addLayout(form);
     note_ = new QLabel(this);
     note_->setWordWrap(true);
@@ -102,7 +99,7 @@ void CertificateDialog::follow() {
     password_->setToolTip(java_->isChecked() ? QString() : tr("Only PKCS12 files have a password."));
     principal_->setText(subject().isEmpty() ? tr("Access rules will know it by this name.")
                                             : tr("Access rules know it as User:%1").arg(subject()));
-    const bool absolute = QDir::isAbsolutePath(folder_->text().trimmed());
+    const bool absolute = QDir::isAbsolutePath(typedPath(folder_->text()));
     enableUnless(issue_, !renewed_ && subject().isEmpty() ? tr("Type a name.")
                          : !absolute                      ? tr("Choose a folder.")
                          : java_->isChecked() && password_->text().size() < 6
@@ -112,13 +109,10 @@ void CertificateDialog::follow() {
 
 void CertificateDialog::issue() {
     enableUnless(issue_, tr("Being written…"));
-    const std::string folder = folder_->text().trimmed().toStdString();
-    view::Command command =
-        view::RenewCertificate{renewed_ ? renewed_->serial : std::string(), days_->value(), folder};
-    if (!renewed_)
-        command =
-            view::IssueCertificate{subject().toStdString(), days_->value(), folder,
-                                   java_->isChecked() ? password_->text().toStdString() : std::string()};
+    const std::string folder = typedPath(folder_->text()).toStdString();
+    const std::string password = java_->isChecked() ? password_->text().toStdString() : std::string();
+    view::Command command = view::IssueCertificate{subject().toStdString(), days_->value(), folder, password};
+    if (renewed_) command = view::RenewCertificate{renewed_->serial, days_->value(), folder, password};
     cluster_.bridge().submit(std::move(command), this, [this](const view::AnswerKind& answer) {
         if (const auto* files = std::get_if<view::FilesAnswer>(&answer)) {
             emit written(*files);
@@ -129,6 +123,7 @@ void CertificateDialog::issue() {
         note_->setText(failed ? failureSentence(*failed) : QString());
         style::setTone(note_, style::Tone::bad);
         note_->setVisible(failed != nullptr);
+        resize(width(), std::max(height(), layout()->totalHeightForWidth(width())));
     });
 }
 

@@ -1,5 +1,6 @@
 #include "ui/windows/new_cluster_dialog.h"
 
+#include "ui/panes/dialogs.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"
 #include "ui/windows/cluster_shelf.h"
@@ -26,12 +27,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QString expanded(const QString& typed) {
-    if (typed == "~"_L1) return QDir::homePath();
-    if (typed.startsWith("~/"_L1)) return QDir::homePath() + typed.mid(1);
-    return QDir::cleanPath(typed);
-}
 
 QString defaultFolder(const QString& name) {
     return u"~/Riparium/"_s + name;
@@ -258,7 +253,7 @@ QWidget* NewClusterDialog::buildFoot() {
 }
 
 QString NewClusterDialog::folder() const {
-    return expanded(folder_->text().trimmed());
+    return typedPath(folder_->text().trimmed());
 }
 
 QString NewClusterDialog::dataDir() const {

@@ -191,11 +191,13 @@ private slots:
 
         const auto next = at.secrets.renew(at.secrets.issued()->front().facts.serial, 700);
         QVERIFY(next);
-        QVERIFY(renew_client_files(out, *next, trusted, {}));
+        QVERIFY(!renew_client_files(out, *next, trusted, {})); // the PKCS12 file would stay behind
+        QVERIFY(renew_client_files(out, *next, trusted, default_store_password));
         QCOMPARE(text_in(out / "my_app_1.pem"), identity.key + *next);
         const auto other =
             security::make_authority("CN=my app/1", security::days_from(at.clock.wall_ms(), 9));
-        QVERIFY(!renew_client_files(out, other->certificates, trusted, {})); // another key's
+        QVERIFY(
+            !renew_client_files(out, other->certificates, trusted, default_store_password)); // another key's
     }
 
     void names_of_files_are_harmless() {
