@@ -49,6 +49,10 @@ base::Result<> AuditLog::append(const std::string& lines) {
         if (!opened) return opened.error();
         size = 0;
     }
+    using std::filesystem::perms;
+    std::error_code not_a_real_disk;
+    if (*size == 0) // it names users and topics
+        std::filesystem::permissions(file(0), perms::owner_read | perms::owner_write, not_a_real_disk);
     const std::array<base::Bytes, 1> parts{base::as_bytes(lines)};
     return (*opened)->pwritev(parts, *size);
 }
