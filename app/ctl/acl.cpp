@@ -3,6 +3,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "client/acls.h"
+#include "view/acl_text.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -148,6 +149,20 @@ security::Authorizer::Settings authorizer_settings(client::WaitingClient& client
     return settings;
 }
 
+/// Empty: it can apply.
+std::string_view why_never_applies(const Acl& acl) {
+    constexpr std::string_view sentences[] = {
+        "", "--principal begins with User:, written so.",
+        "the subject of a certificate has no space after its commas.",
+        "--host is one address, as 127.0.0.1: neither a name nor a range.",
+        "* is no pattern within a name: give its beginning, and --prefixed."};
+    const view::Acl rule{{static_cast<view::ResourceKind>(acl.resource), acl.name,
+                          static_cast<view::PatternKind>(acl.pattern)},
+                         acl.principal,
+                         acl.host};
+    return sentences[static_cast<std::size_t>(view::slip_in(rule))];
+}
+
 std::string reason_of(const security::Verdict& verdict) {
     switch (verdict.ground) {
     case security::Ground::acl:
@@ -195,6 +210,9 @@ int acl_add(const Call& call) {
             return usage_error(fmt::format("Nobody can {} a {}.", wire::word(operations->front()),
                                            wire::word(resource.type)));
     }
+    for (const Acl& acl : acls)
+        if (const auto why = why_never_applies(acl); !why.empty())
+            return usage_error(fmt::format("This rule would never apply: {}", why));
     auto client = reach(call);
     if (!client) return client.error();
     const auto done = (*client)->wait(client::create_acls(***client, acls));

@@ -55,7 +55,8 @@ std::string_view remedy_for(ErrorCode code) {
     case ErrorCode::topic_authorization_failed:
     case ErrorCode::cluster_authorization_failed:
     case ErrorCode::group_authorization_failed:
-        return "ripariumctl comes without a name and a password.";
+        return "ripariumctl comes without a name and a password. With --data-dir it comes as the owner where "
+               "nodes speak TLS: 'ripariumctl listeners LISTENERS --in-cluster tls'.";
     default:
         return {};
     }

@@ -167,4 +167,27 @@ base::Result<std::vector<Acl>> parse_acl_list(std::string_view text) {
     return acls;
 }
 
+AclSlip slip_in(const Acl& acl) {
+    if (acl.principal.starts_with("user:") || acl.principal.starts_with("USER:"))
+        return AclSlip::principal_type;
+    if (const auto comma = acl.principal.find(", ");
+        acl.principal.find('=') < comma && comma != std::string::npos && acl.principal[comma - 1] != '\\')
+        return AclSlip::spaced_subject;
+    const bool v6 = std::ranges::count(acl.host, ':') > 1;
+    if (acl.host != "*" &&
+        acl.host.find_first_not_of(v6 ? "0123456789abcdef:." : "0123456789.") != std::string::npos)
+        return AclSlip::host_no_address;
+    const ResourcePattern& it = acl.resource;
+    const bool all = it.name == "*" && it.pattern == PatternKind::literal;
+    return it.kind == ResourceKind::topic && !all && it.name.find('*') != std::string::npos
+               ? AclSlip::star_in_name
+               : AclSlip::none;
+}
+
+bool covers(const ResourcePattern& pattern, const ResourcePattern& named) {
+    if (pattern.kind != named.kind) return false;
+    if (pattern.pattern == PatternKind::prefixed) return named.name.starts_with(pattern.name);
+    return pattern.name == "*" || (pattern.name == named.name && pattern.pattern == named.pattern);
+}
+
 } // namespace view

@@ -127,6 +127,8 @@ QString AccessMatrix::text(const Cell& cell) const {
     for (const view::Operation operation : allowed)
         if (!isImplied(operation, allowed)) said << operationText(operation);
     if (!denied.isEmpty()) said << tr("not %1").arg(denied.join(u", "_s));
+    if (std::ssize(allowed) + denied.size() == static_cast<qsizetype>(cell.count))
+        return tr("everything but %1").arg(denied.join(u", "_s));
     return said.isEmpty() ? QString(format::none) : said.join(u", "_s);
 }
 

@@ -38,11 +38,22 @@ QLabel* wordsBelow(QWidget* parent, style::Tone tone) {
     return label;
 }
 
-/// Whether a rule of `pattern` speaks of all that `named` means.
-bool covers(const view::ResourcePattern& pattern, const view::ResourcePattern& named) {
-    if (pattern.kind != named.kind) return false;
-    if (pattern.pattern == view::PatternKind::prefixed) return named.name.starts_with(pattern.name);
-    return pattern.name == "*" || (pattern.name == named.name && pattern.pattern == named.pattern);
+/// Empty: all can apply.
+QString whyNeverApplies(const std::vector<view::Acl>& acls) {
+    for (const view::Acl& acl : acls) switch (view::slip_in(acl)) {
+        case view::AclSlip::principal_type:
+            return AllowDialog::tr("Who: it begins with “User:”, written so.");
+        case view::AclSlip::spaced_subject:
+            return AllowDialog::tr("Who: the subject of a certificate has no space after its commas.");
+        case view::AclSlip::host_no_address:
+            return AllowDialog::tr("From: one address, as 127.0.0.1. Ranges belong under Network.");
+        case view::AclSlip::star_in_name:
+            return AllowDialog::tr(
+                "Name: * is no pattern here. Type the beginning, and tick the box below it.");
+        case view::AclSlip::none:
+            break;
+        }
+    return {};
 }
 
 } // namespace
@@ -231,7 +242,10 @@ void AllowDialog::follow() {
         tr("There was no rule for %1, so everybody could use it. From the first rule on, only those with a "
            "rule can.")
             .arg(open.join(u", "_s)));
-    enableUnless(save_, acls.empty() ? tr("A name is missing.") : QString());
+    const QString slip = whyNeverApplies(acls);
+    if (!slip.isEmpty()) preview_->setText(slip);
+    style::setTone(preview_, slip.isEmpty() ? style::Tone::muted : style::Tone::bad);
+    enableUnless(save_, acls.empty() ? tr("A name is missing.") : slip);
     // Words that wrap ask for their height only when the dialog opens.
     if (isVisible()) resize(width(), std::max(height(), layout()->totalHeightForWidth(width())));
 }

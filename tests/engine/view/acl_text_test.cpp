@@ -27,6 +27,19 @@ const std::vector<view::Acl> rules{
 class AclTextTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_rule_that_could_never_apply_is_known_by_its_slip() {
+        const auto slip = [](const char* topic, const char* who, const char* host) {
+            return view::slip_in({{view::ResourceKind::topic, topic}, who, host});
+        };
+        for (const char* host : {"*", "127.0.0.1", "0:0:0:0:0:0:0:1"})
+            QCOMPARE(slip("*", "User:bob", host), view::AclSlip::none);
+        for (const char* host : {"localhost", "127.0.0.0/8", "127.0.0.1:9092"})
+            QCOMPARE(slip("a", "User:bob", host), view::AclSlip::host_no_address);
+        QCOMPARE(slip("a", "user:bob", "*"), view::AclSlip::principal_type);
+        QCOMPARE(slip("a", "User:CN=a, O=b", "*"), view::AclSlip::spaced_subject);
+        QCOMPARE(slip("a", "User:CN=a\\, b", "*"), view::AclSlip::none);
+        QCOMPARE(slip("a*", "User:bob", "*"), view::AclSlip::star_in_name);
+    }
     void what_is_written_is_read_back() {
         const auto read = view::parse_acl_list(view::acl_list(rules));
         QVERIFY(read);
