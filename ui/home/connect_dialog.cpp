@@ -120,6 +120,23 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &ConnectDialog::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ConnectDialog::refresh);
     chooseListener();
+    learnMechanisms();
+}
+
+void ConnectDialog::learnMechanisms() {
+    const view::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
+    if (!plan.scram && !plan.sasl_plaintext) return;
+    cluster_.bridge().submit(view::DescribeUsers{}, this, [this](const view::AnswerKind& answer) {
+        onlySha256_.clear();
+        if (const auto* told = std::get_if<view::UsersAnswer>(&answer))
+            for (const view::User& user : told->users)
+                if (!user.iterations.contains(view::ScramMechanism::sha_512)) onlySha256_ << qt(user.name);
+        showTexts();
+    });
+}
+
+std::string ConnectDialog::mechanism() const {
+    return onlySha256_.contains(user_->text()) ? "SCRAM-SHA-256" : "SCRAM-SHA-512";
 }
 
 /// Nothing to choose where there is only one.
@@ -157,6 +174,7 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
         edit->setPlaceholderText(name);
         in->layout()->addWidget(edit);
         connect(edit, &QLineEdit::textChanged, this, &ConnectDialog::showTexts);
+        connect(edit, &QLineEdit::textChanged, this, [this] { result_->clear(); });
         return edit;
     };
     for (QWidget** part : {&login_, &own_}) {
@@ -165,6 +183,7 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
         row->setContentsMargins(0, 0, 0, 0);
     }
     user_ = line(tr("User"), as.user, login_);
+    connect(user_, &QLineEdit::editingFinished, this, &ConnectDialog::learnMechanisms);
     password_ = line(tr("Password: it goes into the text below, and nowhere else"), as.password, login_);
     certificate_ = line(tr("File with the client's certificate and key (PEM)"), {}, own_);
     auto* choose = new QPushButton(tr("Choose…"), own_);
@@ -259,8 +278,9 @@ std::vector<ConnectDialog::Text> ConnectDialog::texts() const {
     access.bootstrap = bootstrap().toStdString();
     access.encrypted = isEncrypted(kind);
     access.authority = cluster_.bridge().cluster().security.authority_file;
-    if (!own_->isHidden()) access.certificate = certificate_->text().trimmed().toStdString();
+    if (!own_->isHidden()) access.certificate = typedPath(certificate_->text()).toStdString();
     if (asksLogin(kind)) {
+        access.mechanism = mechanism();
         access.user = user_->text().isEmpty() ? "USER" : user_->text().toStdString();
         access.password = password_->text().isEmpty() ? "PASSWORD" : password_->text().toStdString();
     }
@@ -342,14 +362,19 @@ void ConnectDialog::saveFiles() {
 }
 
 void ConnectDialog::tryIt() {
+    if (!own_->isHidden() && certificate_->text().trimmed().isEmpty() &&
+        cluster_.bridge().cluster().security.plan.certificate == view::ClientCertificate::required)
+        return say(tr("Choose the client’s certificate first. One is issued under Security, Certificates."),
+                   false);
     enableUnless(try_, tr("Connecting…"));
     view::TryConnection command;
     command.listener = listener();
     if (asksLogin(command.listener)) {
+        command.mechanism = mechanism();
         command.user = user_->text().toStdString();
         command.password = password_->text().toStdString();
     }
-    if (!own_->isHidden()) command.certificate = certificate_->text().trimmed().toStdString();
+    if (!own_->isHidden()) command.certificate = typedPath(certificate_->text()).toStdString();
     cluster_.bridge().submit(std::move(command), this, [this](const view::AnswerKind& answer) {
         showTexts();
         const auto* failed = std::get_if<view::Failed>(&answer);

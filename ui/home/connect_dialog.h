@@ -51,9 +51,12 @@ private:
         QString client, note, file, code;
     };
     std::vector<Text> texts() const;
+    void learnMechanisms();
+    std::string mechanism() const;
 
     ClusterContext& cluster_;
-    QString topic_; ///< of the examples
+    QString topic_;          ///< of the examples
+    QStringList onlySha256_; ///< users without a password for SCRAM-SHA-512
     std::vector<CopyField*> fields_;
     QLabel* explain_ = nullptr;
     QButtonGroup* listeners_ = nullptr;

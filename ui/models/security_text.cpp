@@ -349,7 +349,8 @@ QString refusalRemedy(const view::AccessRefused& it) {
     case view::RefusalCause::mechanism_off:
         return SecurityText::tr("Set sasl.mechanism to SCRAM-SHA-512 in the client.");
     case view::RefusalCause::user_unknown:
-        return SecurityText::tr("Add the user, or correct the name in the client.");
+        return SecurityText::tr("Add the user, or correct the name or sasl.mechanism in the client: a user "
+                                "is known only by the mechanisms that it has a password for.");
     case view::RefusalCause::password_wrong:
         return SecurityText::tr("Correct it in the client, or set a new one.");
     case view::RefusalCause::token_invalid:

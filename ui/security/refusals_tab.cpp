@@ -161,9 +161,12 @@ void RefusalsTab::refresh() {
               {format::number(it.times), it.times, tr("Since %1").arg(format::absoluteTime(it.firstMs))}}});
     std::ranges::sort(lines, {}, &Line::key);
     const bool any = !lines.empty();
+    // At the top the newest is followed, unless the hand is on its way to the button.
+    const bool follows =
+        table_->currentIndex().row() <= 0 && std::ssize(lines) > model_.rowCount() && !underMouse();
     model_.set(std::move(lines));
     stack_->setCurrentWidget(any ? static_cast<QWidget*>(table_) : empty_);
-    if (any && !table_->currentIndex().isValid()) table_->setCurrentIndex(sorted_.index(0, 0));
+    if (any && (follows || !table_->currentIndex().isValid())) table_->setCurrentIndex(sorted_.index(0, 0));
     refreshDetail();
     emit countChanged();
 }

@@ -81,6 +81,12 @@ void UsersTab::add(const QString& proposed) {
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         list_->question().ask();
         const ConnectAs who{view::ListenerKind::scram, dialog->name(), dialog->password()};
+        if (const view::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
+            !plan.scram && !plan.sasl_plaintext)
+            return list_->banner().say(
+                Banner::Kind::warning,
+                tr("%1 is added, but no listener asks for a password yet.").arg(who.user),
+                tr("Show listeners"), [this] { cluster_.go(u"security"_s, {u"listeners"_s}); });
         list_->banner().say(
             Banner::Kind::info, tr("%1 can log in now.").arg(who.user), tr("Connect…"),
             [this, who] { openDialog(cluster_, new ConnectDialog(cluster_, who, window())); });
