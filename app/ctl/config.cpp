@@ -3,9 +3,11 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "cluster/config_questions.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
+#include <iostream>
 
 namespace ctl {
 
@@ -60,6 +62,11 @@ boost::system::result<Owner, int> owner_of(const Call& call) {
 }
 
 int change(const Call& call, const Owner& owner, const client::ConfigChanges& changes) {
+    // Kafka takes any name here, for the sake of its plug-ins.
+    const bool of_topic = owner.owner.type == ConfigOwner().type;
+    for (const auto& [key, value] : changes)
+        if (!(of_topic && value) && !cluster::is_setting(key))
+            std::cerr << fmt::format("ripariumctl: Apache Kafka has no setting {}: is it misspelt?\n", key);
     auto client = reach(call);
     if (!client) return client.error();
     const auto done = (*client)->wait((**client)->alter_config(owner.owner, changes));

@@ -76,7 +76,7 @@ bool read_start(const Call& call, Wanted& wanted) {
         if (!time)
             return usage_error("--since wants a time, as 10min (ago), 2026-05-04 or \"2026-05-04 10:30\"."),
                    false;
-        query.start_value = *time;
+        query.start_value = std::max<std::int64_t>(0, *time);
     }
     return true;
 }

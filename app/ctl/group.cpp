@@ -51,7 +51,7 @@ std::string or_question(const Offsets& offsets, const TopicPartition& place) {
 /// A group with what it has still to read.
 struct Standing {
     client::GroupDetails group;
-    Offsets committed, ends;
+    Offsets committed, starts, ends;
     std::map<TopicPartition, const client::GroupMember*> owners;
 
     /// Nothing: it has committed nothing there, or the end is not known.
@@ -60,6 +60,9 @@ struct Standing {
         const auto own = committed.find(place);
         if (end == ends.end() || own == committed.end()) return {};
         return std::max<std::int64_t>(0, end->second - own->second);
+    }
+    bool is_partial() const {
+        return std::ranges::any_of(committed, [this](const auto& own) { return !ends.contains(own.first); });
     }
     /// Nothing: it is known of no partition.
     std::optional<std::int64_t> lag() const {
@@ -88,8 +91,15 @@ base::Result<Standing> standing_of(client::WaitingClient& client, const std::str
     Offsets places = it.committed;
     for (const client::GroupMember& member : it.group.members)
         for (const TopicPartition& place : member.partitions) places.emplace(place, -1);
+    // A partition without a leader hides neither the group nor the others.
+    if (const auto known = client.wait(client->metadata()))
+        for (const client::Topic& topic : known->topics)
+            for (const client::Partition& one : topic.partitions)
+                if (one.leader < 0) places.erase({topic.name, one.index});
     auto ends = offsets_at(client, places, client::latest);
-    if (ends) it.ends = std::move(*ends); // a partition without a leader hides no group
+    if (!ends) return it;
+    it.ends = std::move(*ends);
+    if (auto starts = offsets_at(client, places, client::earliest)) it.starts = std::move(*starts);
     return it;
 }
 
@@ -102,6 +112,12 @@ std::string text_of(const Standing& it) {
     std::string out = fmt::format("{}: {}, {}, {}\n", it.group.id, it.group.state,
                                   how_many(std::ssize(it.group.members), "member"),
                                   it.lag() ? how_many(*it.lag(), "record") + " behind" : "lag not known");
+    std::int64_t deleted = 0;
+    for (const auto& [place, start] : it.starts)
+        if (it.committed.contains(place))
+            deleted += std::max<std::int64_t>(0, start - it.committed.at(place));
+    if (it.is_partial()) out += "Where END is ? the lag is not known, and not counted.\n";
+    if (deleted > 0) out += fmt::format("Of these, deleted before it read them: {}.\n", deleted);
     Table table{"TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER"};
     Offsets places = it.ends;
     places.insert(it.committed.begin(), it.committed.end());
@@ -150,8 +166,9 @@ base::Result<Offsets> asked_places(client::WaitingClient& client, const Call& ca
     if (call.has("--to-earliest")) return offsets_at(client, now, client::earliest);
     if (call.has("--to-latest")) return offsets_at(client, now, client::latest);
     if (const auto text = call.value("--to-time")) {
-        auto places =
-            offsets_at(client, now, point_in_time(*text, base::SystemClock().wall_ms()).value_or(0));
+        auto places = offsets_at(
+            client, now,
+            std::max<std::int64_t>(0, point_in_time(*text, base::SystemClock().wall_ms()).value_or(0)));
         if (!places) return places.error();
         for (auto& [place, offset] : *places)
             if (offset < 0)
@@ -233,7 +250,7 @@ int group_list(const Call& call) {
             continue; // gone meanwhile, or no consumers
         if (!it) return refused_group(it.error(), row.id);
         table.row({row.id, it->group.state, row.type, std::to_string(it->group.members.size()),
-                   lag_text(it->lag())});
+                   lag_text(it->lag()) + (it->lag() && it->is_partial() ? "+" : "")});
         all.push_back({{"group", row.id},
                        {"state", it->group.state},
                        {"type", row.type},

@@ -1,5 +1,6 @@
 #include "app/ctl/output.h"
 #include "app/ctl/which.h"
+#include "base/rng.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -28,6 +29,8 @@ client::ClusterOptions options_of(const cluster::OwnWay& way, base::Duration all
     options.missing_topic_timeout = patience_for_topics;
     options.connection.client_id = "ripariumctl";
     options.connection.connect_timeout = patience_to_reach;
+    options.first_partition =
+        static_cast<std::uint32_t>(base::Rng::from_system().next()); // or every run fills the same
     return options;
 }
 

@@ -85,6 +85,8 @@ int quota_set(const Call& call) {
         if (!value)
             return usage_error(
                 fmt::format("quota set wants limits, as producer_byte_rate=10MB/s, not {}.", text));
+        if (!text.substr(0, equals).ends_with("_byte_rate") && text.find('B', equals) != text.npos)
+            return usage_error(fmt::format("{} is a plain number, not bytes.", text.substr(0, equals)));
         changes[text.substr(0, equals)] = *value;
     }
     return change_quota(call, owner, changes);

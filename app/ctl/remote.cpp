@@ -250,6 +250,18 @@ std::optional<int> show(const std::string& line, bool as_json) {
     return 0;
 }
 
+json::array brokers_on(const std::string& data_dir) {
+    const auto status = ask_status(data_dir);
+    return status ? status->at("brokers").as_array() : json::array();
+}
+
+void name_newest_broker(const std::string& data_dir, const json::array& before) {
+    const auto id = [](const json::value& broker) { return broker.at("id").as_int64(); };
+    for (const json::value& one : brokers_on(data_dir))
+        if (std::ranges::count(before, id(one), id) == 0)
+            std::cout << fmt::format("broker {} at {}\n", id(one), one.at("address").as_string().c_str());
+}
+
 } // namespace
 
 int remote(const Call& call) {
@@ -261,12 +273,14 @@ int remote(const Call& call) {
     if (!confirmed(call)) return failed("Nothing was done.");
     const auto socket = cluster::connect_control_socket(*data_dir);
     if (!socket) return failed(socket.error().detail);
+    const json::array before = call.words == "broker add" ? brokers_on(*data_dir) : json::array();
     const json::object line{{"id", 1}, {"command", request.command}, {"args", request.args}};
     std::optional<int> code;
     if (send_line(*socket, json::serialize(line) + '\n'))
         code =
             read_lines(*socket, [&](const std::string& answer) { return show(answer, call.has("--json")); });
     ::close(*socket);
+    if (code == 0 && call.words == "broker add") name_newest_broker(*data_dir, before);
     // Whoever follows events is told of nothing more when the cluster has stopped.
     if (!code && request.args.contains("follow")) return 0;
     return code ? *code : failed("The cluster stopped before it answered.");

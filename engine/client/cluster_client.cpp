@@ -100,7 +100,7 @@ Awaitable<bool> Retry::pause() {
 // ---- connections
 
 ClusterClient::State::State(boost::asio::io_context& c, const base::Clock& k, ClusterOptions o)
-    : context(c), clock(k), options(std::move(o)) {}
+    : context(c), clock(k), options(std::move(o)), next_partition(options.first_partition) {}
 
 Awaitable<base::Result<std::shared_ptr<Connection>>>
 ClusterClient::State::own_connection(net::Endpoint endpoint) {

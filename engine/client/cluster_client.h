@@ -25,6 +25,7 @@ struct ClusterOptions {
     /// How long a topic that does not exist is waited for: creating one takes a moment to be seen everywhere.
     base::Duration missing_topic_timeout = std::chrono::seconds(3);
     base::Duration retry_pause = std::chrono::milliseconds(20); ///< doubles up to a second
+    std::uint32_t first_partition = 0; ///< where records without a key begin their round
 
     ClusterOptions() = default;
 };

@@ -72,7 +72,7 @@ ScanQuery GroupReader::State::query_for(const TopicPartitions& mine,
 
 Awaitable<base::Result<>> GroupReader::State::read(TopicPartitions mine) {
     const auto self = shared_from_this();
-    const auto committed = co_await group_offsets(client, what.group);
+    const auto committed = co_await group_offsets(client, what.group, what.query.read_committed);
     if (!committed) co_return committed.error();
     std::shared_ptr<Scan> scan;
     reading = !mine.empty(); // there may be more members than partitions

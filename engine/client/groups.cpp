@@ -109,12 +109,16 @@ Awaitable<base::Result<GroupDetails>> describe_group(const ClusterClient& cluste
     co_return sharing;
 }
 
-Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterClient& cluster,
-                                                                std::string id) {
+Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterClient& cluster, std::string id,
+                                                                bool stable) {
     const StatePtr state = cluster.state();
     wire::OffsetFetchRequest request; // of all topics
     request.group_id = id;
+    request.require_stable = stable;
     const auto judge = [](const wire::OffsetFetchResponse& response) {
+        for (const auto& topic : response.topics)
+            for (const auto& partition : topic.partitions)
+                if (partition.error_code != 0) return broker_error(partition.error_code);
         return response.error_code == 0 ? no_error() : broker_error(response.error_code);
     };
     const auto done = co_await ask_coordinator<wire::OffsetFetchResponse>(state, group_coordinator, id,
@@ -123,7 +127,6 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
     std::vector<GroupOffset> offsets;
     for (const auto& topic : done->topics)
         for (const auto& partition : topic.partitions) {
-            if (partition.error_code != 0) co_return broker_error(partition.error_code);
             if (partition.committed_offset < 0) continue;
             GroupOffset& offset = offsets.emplace_back();
             offset.topic = topic.name;

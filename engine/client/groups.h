@@ -54,8 +54,10 @@ struct GroupIdentity {
 Awaitable<base::Result<std::vector<GroupRow>>> list_groups(const ClusterClient& cluster);
 /// Error: GROUP_ID_NOT_FOUND.
 Awaitable<base::Result<GroupDetails>> describe_group(const ClusterClient& cluster, std::string id);
-/// What it has committed, by topic and partition; nothing for a group that does not exist.
-Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterClient& cluster, std::string id);
+/// What it has committed, by topic and partition; nothing for a group that does not exist. `stable`: waits
+/// for transactions that commit some (KIP-447).
+Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterClient& cluster, std::string id,
+                                                                bool stable = false);
 /// Makes the group go on from there. Error: UNKNOWN_MEMBER_ID while it has other members, who would overwrite
 /// it.
 Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std::string id,

@@ -1,5 +1,7 @@
 #include "cluster/config_questions.h"
 
+#include "metadata/config_definition.h"
+
 #include <algorithm>
 
 namespace cluster {
@@ -94,6 +96,10 @@ Awaitable<base::Result<view::ConfigAnswer>> describe_config(client::ClusterClien
 
 Awaitable<base::Result<>> alter_config(client::ClusterClient& client, const view::AlterConfig& command) {
     return client.alter_config(asked_owner(command.owner), command.changes, command.only_check);
+}
+
+bool is_setting(std::string_view key) {
+    return metadata::find_topic_config(key) || metadata::find_listener_config(key);
 }
 
 } // namespace cluster

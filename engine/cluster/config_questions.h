@@ -14,4 +14,7 @@ client::Awaitable<base::Result<view::ConfigAnswer>> describe_config(client::Clus
 client::Awaitable<base::Result<>> alter_config(client::ClusterClient& client,
                                                const view::AlterConfig& command);
 
+/// Apache Kafka has such a key, for topics or for brokers.
+bool is_setting(std::string_view key);
+
 } // namespace cluster

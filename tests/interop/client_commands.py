@@ -56,6 +56,22 @@ class ClientCommands:
         self.assertIn('no other beginning', self.ctl('consume', 'jobs', '--group', 'nightly', '--tail', '1', code=2))
         self.assertIn('topic nowhere', self.ctl('consume', 'nowhere', '--group', 'nightly', code=1))
 
+    def test_a_reader_of_committed_records_waits_for_offsets_in_a_transaction(self):
+        self.topic_to_read('pending')
+        self.ctl('group', 'reset', 'patient', '--topic', 'pending', '--to-time', '1960-01-01')
+        kafka, where = clients.confluent_kafka, {'bootstrap.servers': self.server.bootstrap}
+        producer = kafka.Producer({**where, 'transactional.id': 'patient'})
+        producer.init_transactions(60)
+        producer.begin_transaction()
+        group = kafka.Consumer({**where, 'group.id': 'patient'}).consumer_group_metadata()
+        producer.send_offsets_to_transaction([kafka.TopicPartition('pending', 0, 8)], group, 60)
+        with subprocess.Popen([CTL, 'consume', 'pending', '--group', 'patient', '--committed'], env=self.environment(),
+                              stdout=subprocess.PIPE, text=True) as reader:
+            while reader.poll() is None and 'Stable' not in self.ctl('group', 'describe', 'patient'):
+                pass
+            producer.commit_transaction(60)
+            self.assertEqual(reader.stdout.read(), 'x\n' * 2)
+
     def test_two_readers_of_a_group_share_its_partitions(self):
         self.ctl('topic', 'create', 'shared:2')
         readers = [subprocess.Popen([CTL, 'consume', 'shared', '--group', 'team', '--follow'], env=self.environment(),

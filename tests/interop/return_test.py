@@ -67,8 +67,8 @@ class Return(unittest.TestCase):
         client = clients.admin(running)
         client.create_topics([topic])['orders'].result(30)
         clients.Confluent.produce(running, 'orders', RECORDS, acks='all')
-        self.assertEqual(ctl(data, 'broker', 'add', 'b', '--storage-gib', '20'), (0, '', ''))
-        self.assertEqual(ctl(data, 'broker', 'add', 'c', '--storage-gib', '30'), (0, '', ''))
+        self.assertRegex(ctl(data, 'broker', 'add', 'b', '--storage-gib', '20')[1], r'^broker \d at 127')
+        self.assertRegex(ctl(data, 'broker', 'add', 'c', '--storage-gib', '30')[1], r'^broker \d at 127')
         self.assertEqual(ctl(data, 'broker', 'remove', '2'), (0, '', ''))
         alter(running, 'topic', 'orders', 'retention.ms', '123456789')
         alter(running, 'broker', '1', 'log.retention.ms', '987654321')
@@ -115,7 +115,7 @@ class Return(unittest.TestCase):
     def test_a_folder_is_not_reshaped_by_another_preset_or_document(self):
         data = self.path('data')
         with Server('--preset', 'ha', '--data-dir', data):
-            self.assertEqual(ctl(data, 'broker', 'add', 'b'), (0, '', ''))
+            self.assertRegex(ctl(data, 'broker', 'add', 'b')[1], r'^broker \d at 127')
             before = [(row['id'], row['az'], row['address']) for row in status(data)['brokers']]
         kept = snapshot(data)
         for arguments, remedy in ((['--preset', 'dev'], 'leave --preset out'),
@@ -169,7 +169,7 @@ class Return(unittest.TestCase):
                 if done:
                     self.assertIn(new, now)
                 self.assertEqual(set(clients.admin(running).list_topics(timeout=30).brokers), now)
-                self.assertEqual(ctl(data, 'broker', 'add', 'c'), (0, '', ''))
+                self.assertRegex(ctl(data, 'broker', 'add', 'c')[1], r'^broker \d at 127')
                 self.assertEqual(len(addresses(data)), len(now) + 1)
 
     def test_a_document_may_give_its_own_cluster_another_name(self):
