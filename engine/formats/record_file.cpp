@@ -48,7 +48,8 @@ bool RecordFile::read_line(std::string& line) {
     for (int c = file_.rdbuf()->sbumpc(); c != std::char_traits<char>::eof(); c = file_.rdbuf()->sbumpc()) {
         ++position_;
         if (c == '\n') {
-            if (line.ends_with('\r')) line.pop_back();
+            carriage_return_ = line.ends_with('\r');
+            if (carriage_return_) line.pop_back();
             ++line_;
             return true;
         }
@@ -102,7 +103,7 @@ std::optional<std::vector<std::string>> RecordFile::read_row(std::string line) {
     bool quoted = false;
     for (std::size_t i = 0; i < line.size() || quoted; ++i) {
         if (i == line.size()) { // a field that goes on in the next line
-            row.back() += '\n';
+            row.back() += carriage_return_ ? "\r\n" : "\n";
             std::string more;
             if (!read_line(more) || row.back().size() > longest_line) return {};
             line = std::move(more);

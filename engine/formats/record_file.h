@@ -43,6 +43,7 @@ private:
     std::vector<std::string> names_; ///< of the columns
     std::int64_t position_ = 0, size_ = 0, line_ = 0;
     bool too_long_ = false;
+    bool carriage_return_ = false; ///< stood before the end of the last line
 };
 
 } // namespace formats

@@ -53,7 +53,7 @@ private slots:
     }
     void csv_has_quotes_commas_and_lines_within_fields() {
         QCOMPARE(read("\xef\xbb\xbfkey,value\r\na,\"1,\"\"2\"\"\r\n3\"\r\nb,\r\n", RecordFile::Kind::csv),
-                 std::string("a=1,\"2\"\n3;b=;"));
+                 std::string("a=1,\"2\"\r\n3;b=;"));
         QCOMPARE(read("key,value\na,\"b\n", RecordFile::Kind::csv),
                  std::string("line 2: a quote is not closed"));
         QCOMPARE(read("key,value\na\n", RecordFile::Kind::csv),
