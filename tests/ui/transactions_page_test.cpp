@@ -71,6 +71,15 @@ view::Transaction overOne() {
 class TransactionsPageTest : public QObject {
     Q_OBJECT
 private slots:
+    void what_two_transactions_hold_back_is_counted_once() {
+        TransactionsRig rig;
+        view::Transaction later = openOne();
+        later.id = "later";
+        later.places[0].first_offset = 950;
+        rig.tell({openOne(), later});
+        QVERIFY(std::ranges::count(rig.page.findChildren<QLabel*>(), u"2 open · 100 records held back"_s,
+                                   &QLabel::text) == 1);
+    }
     void an_open_transaction_is_told_with_what_it_holds_back() {
         TransactionsRig rig;
         const auto held = rig.sent<view::DescribeTransactions>().back().second.held_back;

@@ -43,7 +43,7 @@ struct Totals {
     std::int64_t topics = 0, internal = 0;                  ///< the cluster keeps its own state in those
     std::int64_t partitions = 0, replicas = 0, records = 0; ///< of `topics`
     std::int64_t internalPartitions = 0;
-    bool known = false; ///< it has run since the window was opened
+    bool known = false; ///< a cluster that is stopped does not tell what it holds
 };
 
 Totals totalsOf(const SessionBridge& bridge) {
@@ -65,7 +65,7 @@ Totals totalsOf(const SessionBridge& bridge) {
         t.replicas += std::int64_t{row.partitions} * row.replication_factor;
         t.records += row.records;
     }
-    t.known = bridge.cluster().state == view::ClusterState::running || t.used > 0 || !bridge.topics().empty();
+    t.known = bridge.cluster().state == view::ClusterState::running || !bridge.topics().empty();
     return t;
 }
 

@@ -55,8 +55,10 @@ void RepeatedQuestion::sayStale() {
     auto* column = qobject_cast<QVBoxLayout*>(page_.layout());
     if (!answered_ || !column) return;
     if (!stale_) column->insertWidget(0, stale_ = new Banner(&page_));
-    stale_->say(Banner::Kind::warning, tr("The brokers do not answer: this is what they said at %1.")
-                                           .arg(answeredAt_.toString(Qt::ISODate)));
+    stale_->say(
+        Banner::Kind::warning,
+        tr("The brokers do not answer: this is what they said at %1. Ages and lags count on from there.")
+            .arg(answeredAt_.toString(Qt::ISODate)));
 }
 
 void RepeatedQuestion::followState() {

@@ -47,7 +47,8 @@ QString transactionStateHelp(const view::Transaction& transaction) {
         return TransactionWords::tr("Its end is decided, and being written to each partition.");
     if (state.starts_with("Complete")) return TransactionWords::tr("The last one of this id is over.");
     if (state == "Empty")
-        return TransactionWords::tr("The producer has introduced itself and written nothing.");
+        return TransactionWords::tr(
+            "Nothing was written since its producer introduced itself, or since it was aborted by hand.");
     return {};
 }
 

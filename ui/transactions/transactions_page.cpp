@@ -175,11 +175,15 @@ void TransactionsPage::refresh() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;
     qint64 open = 0, hanging = 0, held = 0;
+    std::map<view::PartitionKey, qint64> heldIn; // by the oldest one there
     for (const view::Transaction& it : transactions_) {
         const qint64 behind = heldBack(cluster_, it);
         open += isOpen(it) ? 1 : 0;
         hanging += hangs(it) ? 1 : 0;
-        held += behind;
+        for (const view::TransactionPlace& place : it.places) {
+            qint64& most = heldIn[{place.topic, place.partition}];
+            most = std::max(most, heldBack(cluster_, place));
+        }
         if (onlyOpen_->isChecked() && !isOpen(it)) continue;
         const qint64 age = it.started_ms ? std::max<qint64>(0, now - *it.started_ms) : -1;
         const QString help = tr("Producer id %1, epoch %2").arg(it.producer_id).arg(it.producer_epoch);
@@ -188,8 +192,8 @@ void TransactionsPage::refresh() {
              {{hangs(it) ? tr("producer %1").arg(it.producer_id) : qt(it.id), {}, {}},
               {transactionStateText(it), {}, transactionStateHelp(it)},
               {u"%1/%2"_s.arg(it.producer_id).arg(it.producer_epoch), qlonglong{it.producer_id}, help},
-              {age >= 0 ? format::durationMs(age / 1000 * 1000) : QString(format::none), age,
-               it.started_ms ? format::absoluteTime(*it.started_ms) : QString()},
+              {age >= 0 ? format::durationMs(std::max<qint64>(1, age / 1000) * 1000) : QString(format::none),
+               age, it.started_ms ? format::absoluteTime(*it.started_ms) : QString()},
               {it.timeout_ms > 0 ? format::durationMs(it.timeout_ms) : QString(format::none),
                it.timeout_ms,
                {}},
@@ -198,6 +202,7 @@ void TransactionsPage::refresh() {
     }
     std::ranges::sort(lines, {}, &Line::key);
     model_.set(std::move(lines));
+    for (const auto& [key, count] : heldIn) held += count;
     QStringList summary;
     if (!transactions_.empty()) summary << tr("%1 open").arg(format::number(open));
     if (hanging > 0) summary << tr("%1 hanging").arg(format::number(hanging));
