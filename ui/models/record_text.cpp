@@ -88,7 +88,7 @@ QString cellText(base::Bytes bytes, std::size_t limit) {
     QString text = QString::fromUtf8(raw(head));
     for (QChar& c : text) {
         // Few fonts have pictures of these, and every text has them.
-        if (c == u'\n') c = u'↵';
+        if (c == u'\n' || c == QChar::LineSeparator || c == QChar::ParagraphSeparator) c = u'↵';
         if (c == u'\r' || c == u'\t') c = u' ';
         if (c.unicode() == 0x7f) c = QChar(0x2421);
         if (c.unicode() < 0x20) c = QChar(static_cast<char16_t>(0x2400 + c.unicode())); // control pictures

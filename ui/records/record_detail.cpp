@@ -249,14 +249,17 @@ void RecordDetail::refresh(bool whole) {
     showText(decoded);
     showJson(decoded);
     showFormat(decoded);
-    pickTab(!json_.isEmpty(), decoded.format != formats::Format::hex);
+    // The first tab says why the chosen format does not fit.
+    const bool misfit = decoder.format() != formats::Format::automatic && !decoded.tried.empty();
+    pickTab(!json_.isEmpty() || misfit, decoded.format != formats::Format::hex);
 }
 
 void RecordDetail::showText(const formats::Decoded& decoded) {
     using formats::Format;
     if (!part())
-        text_->setPlainText(which_->currentIndex() == 0 ? tr("null: a tombstone, compaction deletes this key")
-                                                        : tr("null: no key"));
+        text_->setPlainText(which_->currentIndex() == 0
+                                ? tr("null: no value; in a compacted topic a tombstone")
+                                : tr("null: no key"));
     else if (decoded.format == Format::hex)
         text_->setPlainText(hexText(part()->bytes(), 4096));
     else if (decoded.format == Format::text || decoded.format == Format::json)

@@ -307,12 +307,14 @@ QString RecordsTab::statusText() const {
         parts << (std::holds_alternative<view::LiveTail>(asked_.start)
                       ? tr("stopped")
                       : tr("stopped before the end: there may be more"));
-    parts << (last_.total > 0
+    // `total` counts offsets: compaction and transactions leave some without a record.
+    parts << (last_.total > 0 && (!last_.finished || last_.cancelled || last_.scanned == last_.total)
                   ? tr("scanned %1 of %2").arg(format::number(last_.scanned), format::number(last_.total))
                   : tr("scanned %1").arg(format::number(last_.scanned)));
     if (isFiltered())
         parts << (last_.next.empty() ? tr("matched %1") : tr("matched %1 so far: see the next page"))
                      .arg(format::number(last_.matched));
+    if (asked_.read_committed) parts << tr("committed records only");
     if (model_.dropped() > 0) parts << tr("the last %1 are kept").arg(format::number(model_.rowCount()));
     if (elapsedMs_ > 0 || last_.bytes_read > 0)
         parts << tr("%1 read in %2")
@@ -420,6 +422,9 @@ void RecordsTab::refreshEmpty() {
     else if (records() > 0)
         empty_->set(u"document"_s, tr("No records here"),
                     tr("The topic has records, but none from this place on in these partitions."), {});
+    else if (std::ranges::any_of(last_.ends, [](const view::RecordPlace& end) { return end.offset > 0; }))
+        empty_->set(u"document"_s, tr("No records are left"),
+                    tr("Those that it had were deleted, by retention or by hand."), tr("Produce a record"));
     else
         empty_->set(u"document"_s, tr("No records here yet"),
                     tr("Write one by hand, or point a producer at the cluster."), tr("Produce a record"));

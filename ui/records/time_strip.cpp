@@ -35,6 +35,7 @@ QSize TimeStrip::sizeHint() const {
 void TimeStrip::ask() {
     if (asking_ || !whyNotConsume(cluster_).isEmpty()) return;
     asking_ = true;
+    asked_.start();
     view::CountByTime question;
     question.topic = topic_.toStdString();
     cluster_.bridge().submit(std::move(question), this, [this](const view::AnswerKind& answer) {
@@ -59,6 +60,8 @@ void TimeStrip::appear() {
 void TimeStrip::showSpan(std::pair<qint64, qint64> times) {
     if (span_ == times) return;
     span_ = times;
+    if (span_.second > times_.to_ms && asked_.isValid() && asked_.hasExpired(3000))
+        ask(); // records come live
     update();
 }
 

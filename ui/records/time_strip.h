@@ -4,6 +4,7 @@
 
 #include "ui/panes/cluster_context.h"
 
+#include <QElapsedTimer>
 #include <QWidget>
 #include <optional>
 
@@ -48,6 +49,7 @@ private:
     std::pair<qint64, qint64> span_{0, -1};
     std::optional<int> pointer_; ///< x
     bool asking_ = false, room_ = true;
+    QElapsedTimer asked_;
 };
 
 } // namespace ui

@@ -121,7 +121,11 @@ QString TopicsModel::text(const view::TopicRow& row, int column) const {
     case partitions:
         return format::number(row.partitions);
     case records:
-        return format::number(row.records);
+        // Offsets are counted, and compaction leaves some without a record.
+        return (row.records > 1 && row.cleanup_policy.find("compact") != std::string::npos
+                    ? QStringLiteral("≤ ")
+                    : QString()) +
+               format::number(row.records);
     case size:
         return format::bytes(row.size);
     case rate:
