@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "support/test_program.h"
+#include "ui/configuration/config_editor.h"
 #include "ui/records/payload_edit.h"
 #include "ui/records/produce_dock.h"
 #include "ui/records/produce_draft.h"
@@ -532,6 +533,19 @@ private slots:
         for (const QLabel* label : pane.findChildren<QLabel*>())
             said = said || label->text().contains(QStringLiteral("There is no topic"));
         QVERIFY(said);
+    }
+    void edits_of_a_configuration_wait_while_another_topic_is_looked_at() {
+        Context context;
+        ui::TopicPane pane(*context.cluster);
+        pane.open({QStringLiteral("orders")});
+        ui::ConfigModel& model = pane.config()->model();
+        model.setEntries({{.name = "retention.ms", .value = "1000", .type = 5}});
+        QVERIFY(model.setData(model.find("retention.ms", ui::ConfigModel::value), 2000, Qt::EditRole));
+        pane.open({QStringLiteral("empty")});
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        QVERIFY(pane.config()->model().changes().empty());
+        pane.open({QStringLiteral("orders")});
+        QCOMPARE(pane.config()->model().changes().size(), 1U);
     }
     void the_log_dock_filters_and_tells_facts_as_sentences() {
         ui::LogSource source;

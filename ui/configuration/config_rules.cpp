@@ -183,7 +183,12 @@ QString categoryTitle(ConfigCategory category) {
 
 QStringList choicesOf(const view::ConfigEntry& entry) {
     if (entry.type == booleanType) return {u"true"_s, u"false"_s};
-    if (entry.name.ends_with("cleanup.policy")) return {u"delete"_s, u"compact"_s, u"compact,delete"_s};
+    if (entry.name.ends_with("cleanup.policy")) {
+        QStringList policies{u"delete"_s, u"compact"_s, u"compact,delete"_s};
+        if (entry.value && !policies.contains(qt(*entry.value)))
+            policies << qt(*entry.value); // in another order, or none
+        return policies;
+    }
     if (entry.name == "compression.type")
         return {u"producer"_s, u"uncompressed"_s, u"gzip"_s, u"snappy"_s, u"lz4"_s, u"zstd"_s};
     if (entry.name.ends_with("message.timestamp.type")) return {u"CreateTime"_s, u"LogAppendTime"_s};

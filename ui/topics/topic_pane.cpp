@@ -72,6 +72,8 @@ void TopicPane::open(const QStringList& path) {
 }
 
 void TopicPane::showTopic(const QString& name) {
+    const bool keep = config_ && !config_->model().changes().empty();
+    if (keep) unsaved_.insert(topic_, config_);
     topic_ = name;
     const int tab = QSettings().value(lastTab, recordsTab).toInt();
     {
@@ -79,11 +81,13 @@ void TopicPane::showTopic(const QString& name) {
         while (tabs_->count() > 0) {
             QWidget* old = tabs_->widget(0);
             tabs_->removeTab(0);
-            old->deleteLater();
+            if (!keep || old != config_) old->deleteLater();
         }
         records_ = new RecordsTab(cluster_, name, tabs_);
         partitions_ = new PartitionsTab(cluster_, name, tabs_);
-        config_ = new ConfigEditor(cluster_, {view::ConfigOwner::topic, name.toStdString()}, tabs_);
+        config_ = unsaved_.take(name);
+        if (!config_)
+            config_ = new ConfigEditor(cluster_, {view::ConfigOwner::topic, name.toStdString()}, tabs_);
         tabs_->addTab(records_, tr("Records"));
         tabs_->addTab(partitions_, tr("Partitions"));
         tabs_->addTab(config_, tr("Configuration"));
@@ -93,7 +97,7 @@ void TopicPane::showTopic(const QString& name) {
         tabs_->setCurrentIndex(recordsTab);
         records_->showPartition(partition);
     });
-    connect(&config_->model(), &ConfigModel::changesChanged, this, &TopicPane::refresh);
+    connect(&config_->model(), &ConfigModel::changesChanged, this, &TopicPane::refresh, Qt::UniqueConnection);
     name_->setText(name);
     ProduceDraft::of(cluster_).follow(name);
 }

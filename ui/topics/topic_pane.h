@@ -5,6 +5,8 @@
 #include "ui/panes/cluster_context.h"
 #include "ui/panes/page.h"
 
+#include <QHash>
+
 class QLabel;
 class QPushButton;
 class QStackedWidget;
@@ -49,6 +51,7 @@ private:
     RecordsTab* records_ = nullptr;
     PartitionsTab* partitions_ = nullptr;
     ConfigEditor* config_ = nullptr;
+    QHash<QString, ConfigEditor*> unsaved_; ///< of topics that were left with edits
 };
 
 } // namespace ui

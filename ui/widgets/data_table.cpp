@@ -4,6 +4,7 @@
 
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QMetaMethod>
 #include <QScopedValueRollback>
 #include <QSettings>
 #include <algorithm>
@@ -231,6 +232,8 @@ void DataTable::growWithCells(int column, int characters) {
 
 void DataTable::keyPressEvent(QKeyEvent* event) {
     if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && currentIndex().isValid()) {
+        // Where a row opens nothing, Enter is the dialog's.
+        event->setAccepted(isSignalConnected(QMetaMethod::fromSignal(&DataTable::rowActivated)));
         emit rowActivated(currentIndex());
         return;
     }
