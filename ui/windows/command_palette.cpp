@@ -83,6 +83,11 @@ void CommandPalette::collect(const PaneRegistry& registry, ClusterShelf& shelf, 
             entries_.push_back(
                 {name, tr("Topic"), {}, {}, [cluster, name] { cluster->go(u"topic"_s, {name}); }});
         }
+        for (const auto& [key, row] : cluster->bridge().groups()) {
+            const QString name = QString::fromStdString(key.id);
+            entries_.push_back(
+                {name, tr("Group"), {}, {}, [cluster, name] { cluster->go(u"group"_s, {name}); }});
+        }
     }
     for (const ActionInfo& action : registry.actions()) {
         if (action.needsCluster && !cluster) continue;
