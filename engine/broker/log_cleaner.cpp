@@ -63,6 +63,7 @@ void LogCleaner::look() {
 void LogCleaner::begin(Partition& partition, storage::CompactionPlan plan) {
     partition_ = &partition;
     partition.log()->begin_compaction(plan);
+    plan.replica_away = partition.assignment().isr.size() < partition.assignment().replicas.size();
     const storage::Compaction::Options options{.map_bytes = settings_.map_bytes, .secret = rng_.next()};
     compaction_ = std::make_shared<storage::Compaction>(services_.disk, std::move(plan),
                                                         services_.clock.wall_ms(), options);

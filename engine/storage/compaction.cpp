@@ -213,7 +213,11 @@ bool Compaction::stays(const records::BatchHeader& header, const records::RawRec
     if (record.key_length < 0) return false;
     const auto newest = map_.find(key_of(record));
     if (newest && offset < *newest) return false;
-    return record.value_length >= 0 || !header.delete_horizon() || now_ < header.base_timestamp;
+    return record.value_length >= 0 || !has_had_its_time(header);
+}
+
+bool Compaction::has_had_its_time(const records::BatchHeader& header) const {
+    return header.delete_horizon() && header.base_timestamp <= now_ && !plan_.replica_away;
 }
 
 Result<> Compaction::clean_batch() {
@@ -224,7 +228,7 @@ Result<> Compaction::clean_batch() {
     // Markers without a transaction go, like tombstones, when readers have had time to see them.
     const bool needless =
         header.control() ? transactions_.is_needless(header) : transactions_.is_aborted(header);
-    const bool due = !header.control() || (header.delete_horizon() && header.base_timestamp <= now_);
+    const bool due = !header.control() || has_had_its_time(header);
     if (needless && due) return keep_header ? put(emptied(header)) : Result<>();
 
     const auto payload = plain_records(header, batch);

@@ -46,7 +46,9 @@ struct CompactionPlan {
     std::unordered_map<base::ProducerId, LastBatch> producers;
     std::uint64_t clean_bytes = 0;
     std::uint64_t dirty_bytes = 0;
-    bool overdue = false;          ///< max.compaction.lag.ms has passed
+    bool overdue = false; ///< max.compaction.lag.ms has passed
+    /// No tombstone or marker goes: without it that replica would keep what was deleted or aborted.
+    bool replica_away = false;
     std::uint64_t truncations = 0; ///< of the log until then
 
     double dirty_ratio() const {
@@ -108,6 +110,7 @@ private:
     void keys_read();
     Result<std::optional<CleanedSegment>> clean();
     void begin_group();
+    bool has_had_its_time(const records::BatchHeader& header) const;
     Result<> clean_batch();
     bool ends_group() const;
     bool is_last_of_producer(const records::BatchHeader& header) const;

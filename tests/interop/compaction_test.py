@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A compacted topic on a served cluster: it shrinks on every replica, and real clients read the newest value of each key."""
+import json
 import pathlib
 import time
 import unittest
@@ -9,6 +10,7 @@ import confluent_kafka
 import kafka
 import segments
 import server
+from by_hand import owner, until
 from confluent_kafka.admin import NewTopic
 
 KEYS = 50
@@ -76,6 +78,20 @@ class Compaction(unittest.TestCase):
         expected = table((key, value) for key, value, _ in records)
         self.assertEqual(self.read(self.confluent), expected)
         self.assertEqual(self.read(self.python), expected)
+
+    def test_a_deleted_key_does_not_come_back_with_a_replica_that_was_away(self):
+        def ctl(*words, **options):
+            return owner(self.folder, *words, **options)
+        settings = ('cleanup.policy=compact', 'segment.ms=1', 'delete.retention.ms=1', 'min.cleanable.dirty.ratio=0.01')
+        ctl('topic', 'create', 'away:1:3', *(word for setting in settings for word in ('--config', setting)))
+        ctl('produce', 'away', '--key', 'gone', given='x')
+        ctl('broker', 'stop', '3')
+        ctl('produce', 'away', '--key', 'gone', '--tombstone')
+        until(lambda: ctl('produce', 'away', '--key', 'other', given='y') or self.server.stderr().count('away-0: compaction') > 10, 'rounds')
+        ctl('heal')
+        ctl('reassign', 'away', '0', '3')
+        records = map(json.loads, ctl('consume', 'away', '--json').splitlines())
+        self.assertEqual(table((one['key'], one['value']) for one in records), {'other': 'y'})
 
 
 if __name__ == '__main__':
