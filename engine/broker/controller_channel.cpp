@@ -81,7 +81,11 @@ void ControllerChannel::set_state(view::NodeState state) {
 void ControllerChannel::show_state() {
     const metadata::BrokerRegistration* self = image_.broker(config_.id);
     const bool registered = self && broker_epoch_ >= 0 && self->epoch == broker_epoch_;
-    const bool heard = services_.clock.now() < last_contact_ + setting_ms("broker.session.timeout.ms");
+    // A controller that takes over gives everybody a new session: the silence of an election fences nobody.
+    const auto election = setting_ms("controller.quorum.fetch.timeout.ms") +
+                          2 * setting_ms("controller.quorum.election.timeout.ms");
+    const bool heard =
+        services_.clock.now() < last_contact_ + election + setting_ms("broker.session.timeout.ms");
     if (registered && !self->fenced && heard)
         set_state(view::NodeState::online);
     else if (registered || state_ != view::NodeState::starting)
