@@ -42,7 +42,7 @@ private:
     int loud_ = 0;
 };
 
-#if defined(__SANITIZE_THREAD__) || defined(__SANITIZE_ADDRESS__)
+#ifdef RIPARIUM_SANITIZED
 constexpr long overhead = 20; // the sanitizers' own books
 #else
 constexpr long overhead = 1;
