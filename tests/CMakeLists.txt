@@ -1,4 +1,5 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Test)
+riparium_precompile(qt LINKS Qt6::Core HEADERS <QCoreApplication> <QDateTime> <QDebug> <QDir> <QMetaEnum> <QVariant>)
 add_subdirectory(rules)
 add_subdirectory(support)
 add_subdirectory(fuzz)

@@ -1,2 +1,2 @@
-riparium_library(controller LINKS riparium_node)
+riparium_library(controller ASIO LINKS riparium_node)
 riparium_cold(riparium_controller)

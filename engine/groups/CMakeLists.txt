@@ -1,1 +1,2 @@
 riparium_library(groups LINKS riparium_records)
+riparium_cold(riparium_groups)

@@ -1,1 +1,2 @@
 riparium_library(metadata LINKS riparium_records)
+riparium_cold(riparium_metadata)

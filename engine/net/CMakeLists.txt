@@ -1,2 +1,1 @@
-riparium_library(net LINKS riparium_security OpenSSL::SSL)
-target_compile_definitions(riparium_net PUBLIC BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
+riparium_library(net ASIO LINKS riparium_security riparium_asio OpenSSL::SSL)

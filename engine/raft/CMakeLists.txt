@@ -1,1 +1,2 @@
 riparium_library(raft LINKS riparium_base)
+riparium_cold(riparium_raft)

@@ -1,1 +1,2 @@
 riparium_library(shares LINKS riparium_records)
+riparium_cold(riparium_shares)

@@ -1,1 +1,2 @@
 riparium_library(transactions LINKS riparium_records)
+riparium_cold(riparium_transactions)

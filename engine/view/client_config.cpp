@@ -16,7 +16,7 @@ using Settings = std::vector<std::pair<std::string_view, std::string>>;
 // ---- quoting
 
 /// A literal of Python, JavaScript and Go alike.
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
     return boost::json::serialize(boost::json::string(text));
 }
 
@@ -26,7 +26,7 @@ std::string quoted_list(std::string_view bootstrap) {
     while (!bootstrap.empty()) {
         const std::string_view server = bootstrap.substr(0, bootstrap.find(','));
         bootstrap.remove_prefix(std::min(server.size() + 1, bootstrap.size()));
-        if (!server.empty()) text += (text.empty() ? "" : ", ") + quoted(server);
+        if (!server.empty()) text += (text.empty() ? "" : ", ") + in_quotes(server);
     }
     return text;
 }
@@ -99,7 +99,7 @@ std::string librdkafka_text(const ClientAccess& access, std::string_view head) {
 std::string confluent_text(const ClientAccess& access) {
     std::string text = "# from confluent_kafka import Producer; Producer(config)\nconfig = {\n";
     for (const auto& [key, value] : librdkafka_settings(access))
-        text += fmt::format("    \"{}\": {},\n", key, quoted(value));
+        text += fmt::format("    \"{}\": {},\n", key, in_quotes(value));
     return text + "}\n";
 }
 
@@ -108,7 +108,7 @@ std::string python_text(const ClientAccess& access) {
                                    "    \"bootstrap_servers\": [{}],\n    \"security_protocol\": \"{}\",\n",
                                    quoted_list(access.bootstrap), protocol_of(access));
     const auto add = [&text](std::string_view key, std::string_view value) {
-        text += fmt::format("    \"{}\": {},\n", key, quoted(value));
+        text += fmt::format("    \"{}\": {},\n", key, in_quotes(value));
     };
     if (access.encrypted && !access.authority.empty()) add("ssl_cafile", access.authority);
     if (access.encrypted && !access.certificate.empty()) {
@@ -132,18 +132,18 @@ std::string node_text(const ClientAccess& access) {
     if (access.encrypted) {
         std::string files;
         if (!access.authority.empty())
-            files += fmt::format("    ca: readFileSync({}),\n", quoted(access.authority));
+            files += fmt::format("    ca: readFileSync({}),\n", in_quotes(access.authority));
         if (!access.certificate.empty())
             files += fmt::format("    cert: readFileSync({0}),\n    key: readFileSync({0}),\n",
-                                 quoted(access.certificate));
+                                 in_quotes(access.certificate));
         text += files.empty() ? "  ssl: true,\n" : "  ssl: {\n" + files + "  },\n";
     }
     if (!access.user.empty()) {
         std::string mechanism = access.mechanism;
         std::ranges::transform(mechanism, mechanism.begin(),
                                [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-        text += fmt::format("  sasl: {{ mechanism: {}, username: {}, password: {} }},\n", quoted(mechanism),
-                            quoted(access.user), quoted(access.password));
+        text += fmt::format("  sasl: {{ mechanism: {}, username: {}, password: {} }},\n",
+                            in_quotes(mechanism), in_quotes(access.user), in_quotes(access.password));
     }
     return text + "}\n";
 }
@@ -152,10 +152,10 @@ std::string go_login(const ClientAccess& access) {
     if (access.mechanism == "PLAIN")
         return fmt::format(
             "\toptions = append(options, kgo.SASL(plain.Auth{{User: {}, Pass: {}}}.AsMechanism()))\n",
-            quoted(access.user), quoted(access.password));
+            in_quotes(access.user), in_quotes(access.password));
     return fmt::format("\tlogin := scram.Auth{{User: {}, Pass: {}}}\n"
                        "\toptions = append(options, kgo.SASL(login.AsSha{}Mechanism()))\n",
-                       quoted(access.user), quoted(access.password),
+                       in_quotes(access.user), in_quotes(access.password),
                        access.mechanism == "SCRAM-SHA-256" ? "256" : "512");
 }
 
@@ -176,12 +176,12 @@ std::string go_text(const ClientAccess& access) {
             fmt::format("\tauthority, err := os.ReadFile({})\n\tif err != nil {{\n\t\treturn nil, err\n\t}}\n"
                         "\tencryption.RootCAs = x509.NewCertPool()\n"
                         "\tencryption.RootCAs.AppendCertsFromPEM(authority)\n",
-                        quoted(access.authority));
+                        in_quotes(access.authority));
     if (certificate)
         body += fmt::format(
             "\tcertificate, err := tls.LoadX509KeyPair({0}, {0})\n\tif err != nil {{\n"
             "\t\treturn nil, err\n\t}}\n\tencryption.Certificates = []tls.Certificate{{certificate}}\n",
-            quoted(access.certificate));
+            in_quotes(access.certificate));
     if (access.encrypted) body += "\toptions = append(options, kgo.DialTLSConfig(encryption))\n";
     if (!access.user.empty()) body += go_login(access);
     return fmt::format(

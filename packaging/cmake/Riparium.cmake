@@ -7,7 +7,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
 find_program(CCACHE ccache)
-if(CCACHE)
+if(CCACHE AND NOT RIPARIUM_UNITY) # it keeps nothing that has a precompiled header
     set(CMAKE_CXX_COMPILER_LAUNCHER "${CCACHE}")
 endif()
 find_program(MOLD mold)
@@ -47,17 +47,30 @@ if(RIPARIUM_INVARIANTS)
     add_compile_definitions(RIPARIUM_INVARIANTS)
 endif()
 
+find_package(Boost 1.78 REQUIRED)
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 find_package(fmt REQUIRED)
 
+# riparium_precompile(NAME LINKS lib ... HEADERS <header> ...): the standard library and these, read once for all batches that name it.
+function(riparium_precompile name)
+    cmake_parse_arguments(ARG "" "" "LINKS;HEADERS" ${ARGN})
+    file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/nothing.cpp" CONTENT "")
+    add_library(riparium_${name}_headers OBJECT EXCLUDE_FROM_ALL "${CMAKE_BINARY_DIR}/nothing.cpp")
+    target_link_libraries(riparium_${name}_headers PRIVATE fmt::fmt Boost::headers ${ARG_LINKS})
+    target_precompile_headers(riparium_${name}_headers PRIVATE <algorithm> <charconv> <chrono> <deque> <filesystem> <functional> <map>
+                              <memory> <mutex> <optional> <ranges> <set> <span> <unordered_map> <variant> <boost/system/result.hpp>
+                              <fmt/format.h> ${ARG_HEADERS})
+endfunction()
+
 # Small sources that read the same headers are compiled together, at most SIZE files of one folder at a time: from nothing
 # that takes a fifth of the time. So a name in an anonymous namespace is used once in a folder (tests/rules). The preset
-# `dev` compiles every file by itself.
-function(riparium_batches target size)
+# `dev` compiles every file by itself. HEADERS: a name of riparium_precompile.
+function(riparium_batches target size headers)
     if(NOT RIPARIUM_UNITY)
         return()
     endif()
+    target_precompile_headers(${target} REUSE_FROM riparium_${headers}_headers)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
     get_target_property(sources ${target} SOURCES)
     list(FILTER sources INCLUDE REGEX "\\.cpp$")
@@ -84,10 +97,10 @@ function(riparium_cold target)
     target_compile_options(${target} PRIVATE "$<$<CONFIG:RelWithDebInfo>:-O1>")
 endfunction()
 
-# riparium_library(NAME LINKS lib ...): static library riparium_NAME of every .cpp in the current folder,
-# included as "NAME/header.h".
+# riparium_library(NAME [ASIO] LINKS lib ...): static library riparium_NAME of every .cpp in the current folder,
+# included as "NAME/header.h". ASIO: its sources read Asio.
 function(riparium_library name)
-    cmake_parse_arguments(ARG "" "" "LINKS;PRIVATE_LINKS" ${ARGN})
+    cmake_parse_arguments(ARG "ASIO" "" "LINKS;PRIVATE_LINKS" ${ARGN})
     file(GLOB sources CONFIGURE_DEPENDS "*.cpp" "*.h" "*/*.cpp" "*/*.h")
     if(NOT "${sources}" MATCHES "\\.cpp")
         add_library(riparium_${name} INTERFACE)
@@ -96,7 +109,11 @@ function(riparium_library name)
         return()
     endif()
     add_library(riparium_${name} STATIC ${sources})
-    riparium_batches(riparium_${name} 24)
+    if(ARG_ASIO)
+        riparium_batches(riparium_${name} 24 asio)
+    else()
+        riparium_batches(riparium_${name} 24 standard)
+    endif()
     target_include_directories(riparium_${name} PUBLIC "${CMAKE_SOURCE_DIR}/engine")
     target_link_libraries(riparium_${name} PUBLIC ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})
 endfunction()
@@ -120,7 +137,11 @@ function(riparium_tests)
     add_executable(${program} ${sources})
     set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
     riparium_moc(${program})
-    riparium_batches(${program} 13)
+    if(ARG_WINDOWS)
+        riparium_batches(${program} 20 widgets)
+    else()
+        riparium_batches(${program} 20 qt)
+    endif()
     riparium_cold(${program})
     target_compile_definitions(${program} PRIVATE RIPARIUM_TEST_DATA="${CMAKE_SOURCE_DIR}/tests/data")
     target_include_directories(${program} PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")

@@ -30,7 +30,8 @@ def complaint(entry):
     command = shlex.split(entry['command'])
     command = command[1:] if command[0].endswith('ccache') else command
     command[command.index('-o') + 1] = os.devnull
-    done = subprocess.run([*command, '-fsyntax-only'], cwd=entry['directory'], capture_output=True, text=True)
+    done = subprocess.run([*command, '-fsyntax-only'], cwd=entry['directory'], capture_output=True, text=True,
+                          env={'GLIBC_TUNABLES': 'glibc.malloc.hugetlb=1', **os.environ})
     return done.stderr if done.returncode else ''
 
 

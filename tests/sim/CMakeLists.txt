@@ -11,7 +11,7 @@ add_executable(riparium_sim ${sources})
 target_include_directories(riparium_sim PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
 target_compile_definitions(riparium_sim PRIVATE RIPARIUM_PLANTED_BUGS RIPARIUM_INVARIANTS)
 target_link_libraries(riparium_sim PRIVATE riparium_records)
-riparium_batches(riparium_sim 24)
+riparium_batches(riparium_sim 24 standard)
 
 # 2,000 seeds of each model; the parts keep several cores busy.
 foreach(model raft cluster)
