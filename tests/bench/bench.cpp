@@ -117,7 +117,9 @@ public:
     }
 
 private:
-    bool wanted(const char* word) const { return options_.only.empty() || options_.only == word; }
+    bool wanted(const char* word) const {
+        return options_.only.empty() || options_.only.find(word) != std::string::npos;
+    }
     void add(const std::string& measure, const std::string& unit, double value) {
         table_.add(system_, measure, unit, value);
     }
@@ -196,7 +198,8 @@ private:
         const int count = static_cast<int>(options_.bytes / 10 / size);
         std::vector<double> seconds[2];
         double cpu[2] = {0, 0};
-        for (const bool many : {false, true, true, false, false, true, true, false}) {
+        for (int turn = 0; turn < 24; ++turn) {
+            const bool many = turn % 4 == 1 || turn % 4 == 2;
             if (many && std::system(allow.c_str()) != 0) return;
             const std::string topic = new_topic(partitions, 1);
             const double before = cluster_->cpu_seconds();
@@ -206,7 +209,7 @@ private:
             if (many && std::system(remove.c_str()) != 0) return;
         }
         add("produce, RF 1 acks=1, 100 B: time with 1,000 ACLs", "x that without",
-            part_of(seconds[1], 0) / part_of(seconds[0], 0));
+            median(seconds[1]) / median(seconds[0]));
         add("produce, RF 1 acks=1, 100 B: CPU with 1,000 ACLs", "x that without", cpu[1] / cpu[0]);
     }
 
@@ -283,6 +286,8 @@ private:
             add("10,000 partitions RF 3, " + how + ": led, as clients of every broker see it", "s",
                 now() - cluster_->started_at());
         }
+        add("this machine, opening each of their files once, on all cores", "s",
+            bench::open_each_file(folder_));
     }
 
     /// Apache Kafka waits 3 s for more members of a new group (group.initial.rebalance.delay.ms).
@@ -328,7 +333,7 @@ private:
 };
 
 int usage() {
-    std::fprintf(stderr, "usage: riparium_bench CTL FOLDER [--megabytes N] [--kafka JARS] [--only WORD]\n"
+    std::fprintf(stderr, "usage: riparium_bench CTL FOLDER [--megabytes N] [--kafka JARS] [--only WORD,...]\n"
                          "words: idle latency replicated single acls consume failover group transactions\n"
                          "       connections compaction topics partitions\n");
     return 2;

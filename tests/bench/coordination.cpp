@@ -100,7 +100,11 @@ void succeed(rd_kafka_error_t* error, const char* what) {
 Latencies transact(const std::string& bootstrap, const std::string& topic_name, int seconds) {
     constexpr int patience_ms = 30'000;
     const Client producer = make_client(
-        RD_KAFKA_PRODUCER, bootstrap, {{"transactional.id", "bench-" + topic_name}, {"linger.ms", "0"}}, {});
+        RD_KAFKA_PRODUCER, bootstrap, {{"transactional.id", "bench-" + topic_name}, {"linger.ms", "0"}},
+        [](rd_kafka_conf_t* conf) {
+            // Without reports librdkafka looks only every 10 ms whether all is delivered.
+            rd_kafka_conf_set_dr_msg_cb(conf, [](rd_kafka_t*, const rd_kafka_message_t*, void*) {});
+        });
     const Topic topic = make_topic(producer, topic_name);
     succeed(rd_kafka_init_transactions(producer.get(), patience_ms), "init transactions");
     std::string value(100, 't');

@@ -11,6 +11,7 @@
 #include <sstream>
 #include <sys/prctl.h>
 #include <sys/wait.h>
+#include <thread>
 #include <unistd.h>
 #include <utility>
 
@@ -216,6 +217,25 @@ void warm_page_cache(const std::string& folder, std::size_t bytes) {
         if (::write(file, block.data(), block.size()) < 0) break;
     ::close(file);
     ::unlink(path.c_str());
+}
+
+double open_each_file(const std::string& folder) {
+    const auto read_all = [](const std::filesystem::path& node) {
+        std::error_code gone;
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(node, gone)) {
+            const int file =
+                entry.is_regular_file(gone) ? ::open(entry.path().c_str(), O_RDONLY | O_CLOEXEC) : -1;
+            if (file < 0) continue;
+            if (char head[64]; ::read(file, head, sizeof head) < 0) std::perror("read");
+            ::close(file);
+        }
+    };
+    const double start = now();
+    std::vector<std::jthread> nodes;
+    for (const auto& node : std::filesystem::directory_iterator(folder))
+        nodes.emplace_back(read_all, node.path());
+    nodes.clear();
+    return now() - start;
 }
 
 } // namespace bench

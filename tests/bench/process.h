@@ -51,4 +51,8 @@ std::unique_ptr<Cluster> start_kafka(const std::string& jars, const std::string&
 /// does.
 void warm_page_cache(const std::string& folder, std::size_t bytes);
 
+/// Seconds to list the partitions below `folder` and read the beginning of each file: what no start that
+/// looks at its logs can beat.
+double open_each_file(const std::string& folder);
+
 } // namespace bench

@@ -66,15 +66,28 @@ def p99(producer, going_on):
     return statistics.quantiles(took, n=100)[-1] * 1000
 
 
-def strangers(ready):
+def strangers(ready, other):
+    """The same flood against an `other` process shows what a busy machine costs by itself."""
     producer = confluent_kafka.Producer({**settings(ready, 'tls'), 'linger.ms': 0, 'on_delivery': lambda *_: None})
-    quiet = p99(producer, lambda count: count < 3000)
+    print(f'p99 of a producer: {p99(producer, lambda count: count < 3000):.2f} ms')
     with abuse_test.dawdlers(ready['listeners'], 5000):
-        dawdling = p99(producer, lambda count: count < 3000)
-    flood = multiprocessing.Process(target=abuse_test.abort_handshakes, args=(ready['listeners'], 10_000))
-    flood.start()
-    flooded = p99(producer, lambda _: flood.is_alive())
-    print(f'p99 of a producer: {quiet:.2f} ms; beside 5,000 that dawdle {dawdling:.2f} ms; beside 10,000 aborted handshakes {flooded:.2f} ms')
+        print(f'beside 5,000 that dawdle: {p99(producer, lambda count: count < 3000):.2f} ms')
+    for where, flooded in (('its broker', ready), ('another process', other)):
+        flood = multiprocessing.Process(target=abuse_test.abort_handshakes, args=(flooded['listeners'], 10_000))
+        flood.start()
+        print(f'beside 10,000 aborted handshakes at {where}: {p99(producer, lambda _: flood.is_alive()):.2f} ms')
+
+
+def floors(records):
+    """What the machine takes for the two things that a plain fetch is spared."""
+    for cipher, size in (('aes-128-gcm', 16384), ('aes-256-gcm', 4064)):
+        said = subprocess.check_output(['openssl', 'speed', '-mr', '-seconds', '1', '-bytes', str(size), '-evp', cipher], stderr=subprocess.DEVNULL)
+        print(f'{cipher} alone: {1e9 / float(said.split(b":")[-1]):.2f} CPU-seconds a GB')
+    room, began = bytearray(64 << 10), time.process_time()
+    with open(records, 'rb', buffering=0) as file:
+        while file.readinto(room):
+            pass
+    print(f'reading from the page cache alone: {(time.process_time() - began) / GIGABYTES:.2f} CPU-seconds a GB')
 
 
 def against_kafka(ready, records):
@@ -99,7 +112,8 @@ def main():
                 Server(*abuse_test.WORDS, '--data-dir', f'{folder}/locked', '--master-key', f'{folder}/key') as locked:
             for one in (plain, locked):
                 owner(one.ready['data_dir'], 'topic', 'create', 'bench:1')
-            strangers(plain.ready)
+            floors(records)
+            strangers(plain.ready, locked.ready)
             print('| CPU-seconds a GB | produce | fetch |\n| --- | --- | --- |')
             compare({'plaintext': ([plain.pid], plain.ready, 'plaintext'), 'TLS': ([plain.pid], plain.ready, 'tls'),
                      'encrypted at rest': ([locked.pid], locked.ready, 'plaintext')}, records)

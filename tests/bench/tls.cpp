@@ -77,6 +77,7 @@ std::pair<double, double> per_gigabyte(Session& from, Session& to) {
     constexpr std::size_t piece = 256 << 10, pieces = 2000;
     const std::vector<base::Byte> content(piece, 'x');
     std::vector<base::Byte> room(64 << 10);
+    to.read(room); // the ticket
     double out = 0, in = 0;
     for (std::size_t i = 0; i < pieces; ++i) {
         {
@@ -89,6 +90,7 @@ std::pair<double, double> per_gigabyte(Session& from, Session& to) {
         while (to.read(room) != 0) {
         }
     }
+    if (to.problem() != net::TlsProblem::none) std::abort();
     constexpr double gigabytes = static_cast<double>(piece * pieces) / 1e9;
     return {out / gigabytes, in / gigabytes};
 }
@@ -111,7 +113,7 @@ net::TlsFiles files(const std::string& folder, const security::Identity& authori
 } // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 2) return 2;
+    if (argc != 2) return std::fputs("usage: riparium_tls_bench FOLDER\n", stderr), 2;
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const auto period =
         security::days_from(std::chrono::duration_cast<std::chrono::milliseconds>(now).count(), 1);
