@@ -843,6 +843,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Who</source>
         <translation>Ai</translation>
     </message>
+    <message>
+        <source>everything but %1</source>
+        <translation>mọi thứ trừ %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::AccessTest</name>
@@ -1023,6 +1027,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Filter (Ctrl+F)</source>
         <translation>Lọc (Ctrl+F)</translation>
     </message>
+    <message>
+        <source>It was the last one for %1, which everybody may use now.</source>
+        <translation>Đó là quy tắc cuối cùng cho %1, nên giờ ai cũng dùng được.</translation>
+    </message>
 </context>
 <context>
     <name>ui::AllowDialog</name>
@@ -1145,6 +1153,18 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Some of these names have rules: it would open them to everybody.</source>
         <translation>Một số tên trong đó đã có quy tắc: làm vậy sẽ mở chúng cho mọi người.</translation>
+    </message>
+    <message>
+        <source>Who: it begins with “User:”, written so.</source>
+        <translation>Ai: phải bắt đầu bằng “User:”, viết đúng như vậy.</translation>
+    </message>
+    <message>
+        <source>From: one address, as 127.0.0.1. Ranges belong under Network.</source>
+        <translation>Từ: một địa chỉ, như 127.0.0.1. Dải địa chỉ thuộc về mục Mạng.</translation>
+    </message>
+    <message>
+        <source>Name: * is no pattern here. Type the beginning, and tick the box below it.</source>
+        <translation>Tên: ở đây * không phải là mẫu. Hãy gõ phần đầu và đánh dấu ô bên dưới.</translation>
     </message>
 </context>
 <context>
@@ -2025,6 +2045,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Any part of a name finds pages, topics, actions and open clusters: “top”, “kill 2”, “dark”.</source>
         <translation>Gõ một phần bất kỳ của tên để tìm trang, topic, thao tác và cụm đang mở: “top”, “kill 2”, “dark”.</translation>
     </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
 </context>
 <context>
     <name>ui::ConfigDelegate</name>
@@ -2176,8 +2200,16 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Broker %1 đang ngừng, và chỉ nó biết cấu hình của mình.</translation>
     </message>
     <message>
-        <source>Brokers read it when they start: set it under broker_config in the .riparium file.</source>
-        <translation>Broker đọc nó khi khởi động: hãy đặt ở broker_config trong tệp .riparium.</translation>
+        <source>Nodes read %1 when they start: saving restarts them, one after the other.</source>
+        <translation>Các nút đọc %1 khi khởi động: lưu sẽ khởi động lại lần lượt từng nút.</translation>
+    </message>
+    <message>
+        <source>Brokers read it when they start: it is changed under All brokers.</source>
+        <translation>Broker đọc nó khi khởi động: hãy đổi trong mục Mọi broker.</translation>
+    </message>
+    <message>
+        <source>It follows from the cluster’s layout and listeners.</source>
+        <translation>Nó được suy ra từ bố cục và các listener của cụm.</translation>
     </message>
 </context>
 <context>
@@ -2370,6 +2402,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Only this machine reaches this listener. Change that under Security, Listeners.</source>
         <translation>Chỉ máy này tới được listener này. Đổi ở Bảo mật, Listener.</translation>
+    </message>
+    <message>
+        <source>Choose the client’s certificate first. One is issued under Security, Certificates.</source>
+        <translation>Hãy chọn chứng chỉ của client trước. Có thể cấp trong Bảo mật, Chứng chỉ.</translation>
     </message>
 </context>
 <context>
@@ -4270,6 +4306,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Applications in containers cannot reach 127.x.</source>
         <translation>Ứng dụng trong container không tới được 127.x.</translation>
     </message>
+    <message>
+        <source>still open</source>
+        <translation>vẫn mở</translation>
+    </message>
 </context>
 <context>
     <name>ui::ListenersTab</name>
@@ -4372,6 +4412,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>As MSK has it</source>
         <translation>Như trên MSK</translation>
+    </message>
+    <message>
+        <source>The last change is not finished. Still as before it: %1.</source>
+        <translation>Thay đổi gần nhất chưa hoàn tất. Vẫn như trước: %1.</translation>
+    </message>
+    <message>
+        <source>It holds from the next start on.</source>
+        <translation>Có hiệu lực từ lần khởi động sau.</translation>
+    </message>
+    <message>
+        <source>The broker restarts; clients wait for it meanwhile.</source>
+        <translation>Broker khởi động lại; trong lúc đó client phải chờ.</translation>
     </message>
 </context>
 <context>
@@ -5808,10 +5860,6 @@ không thể bớt partition đi. Số mới:</translation>
         <translation>%1 bị cắt khỏi các bản sao</translation>
     </message>
     <message>
-        <source>their leader died before the others had them; producers with acks=all were not told that they are written</source>
-        <translation>leader chết trước khi các bản sao khác có chúng; producer dùng acks=all chưa được báo là đã ghi</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>Bỏ qua</translation>
     </message>
@@ -5842,6 +5890,34 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>the groups or transactions that it keeps are not served until a broker with an intact replica leads it</source>
         <translation>các group hay giao dịch mà nó giữ không được phục vụ cho tới khi một broker có bản sao nguyên vẹn làm leader</translation>
+    </message>
+    <message>
+        <source>the leader changed before the others had them; producers with acks=all were not told that they are written</source>
+        <translation>leader đã đổi trước khi các bản sao khác có chúng; producer dùng acks=all chưa được báo là đã ghi</translation>
+    </message>
+    <message>
+        <source>A change of listeners or settings is not finished</source>
+        <translation>Một thay đổi listener hoặc thiết lập chưa hoàn tất</translation>
+    </message>
+    <message>
+        <source>still as before it: %1</source>
+        <translation>vẫn như trước: %1</translation>
+    </message>
+    <message>
+        <source>Finish it</source>
+        <translation>Hoàn tất</translation>
+    </message>
+    <message>
+        <source>Key %1 is disabled</source>
+        <translation>Khóa %1 đã bị vô hiệu</translation>
+    </message>
+    <message>
+        <source>a node that has a file of this key cannot start again</source>
+        <translation>nút nào có tệp dùng khóa này sẽ không khởi động lại được</translation>
+    </message>
+    <message>
+        <source>Show keys</source>
+        <translation>Xem các khóa</translation>
     </message>
 </context>
 <context>
@@ -7100,10 +7176,6 @@ không thể bớt partition đi. Số mới:</translation>
         <translation>Đang hiện %1 trên %2: tải hết</translation>
     </message>
     <message>
-        <source>null: a tombstone, compaction deletes this key</source>
-        <translation>null: tombstone, việc nén sẽ xóa khóa này</translation>
-    </message>
-    <message>
         <source>null: no key</source>
         <translation>null: không có khóa</translation>
     </message>
@@ -7198,6 +7270,10 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>No value. In a compacted topic that is a tombstone, which deletes its key.</source>
         <translation>Không có giá trị. Trong topic được thu gọn, đó là tombstone xóa khóa của nó.</translation>
+    </message>
+    <message>
+        <source>null: no value; in a compacted topic a tombstone</source>
+        <translation>null: không có giá trị; trong topic compact là một tombstone</translation>
     </message>
 </context>
 <context>
@@ -7505,6 +7581,18 @@ không thể bớt partition đi. Số mới:</translation>
         <source>Only the cluster writes markers.</source>
         <translation>Chỉ cụm mới ghi marker.</translation>
     </message>
+    <message>
+        <source>committed records only</source>
+        <translation>chỉ bản ghi đã commit</translation>
+    </message>
+    <message>
+        <source>No records are left</source>
+        <translation>Không còn bản ghi nào</translation>
+    </message>
+    <message>
+        <source>Those that it had were deleted, by retention or by hand.</source>
+        <translation>Các bản ghi trước đây đã bị xóa, do hết hạn lưu giữ hoặc do xóa thủ công.</translation>
+    </message>
 </context>
 <context>
     <name>ui::RefusalsTab</name>
@@ -7596,8 +7684,8 @@ không thể bớt partition đi. Số mới:</translation>
 <context>
     <name>ui::RepeatedQuestion</name>
     <message>
-        <source>The brokers do not answer: this is what they said at %1.</source>
-        <translation>Các broker không trả lời: đây là dữ liệu lúc %1.</translation>
+        <source>The brokers do not answer: this is what they said at %1. Ages and lags count on from there.</source>
+        <translation>Các broker không trả lời: đây là điều chúng cho biết lúc %1. Thời gian và độ trễ được tính tiếp từ đó.</translation>
     </message>
 </context>
 <context>
@@ -8598,10 +8686,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>Hãy đặt sasl.mechanism của client thành SCRAM-SHA-512.</translation>
     </message>
     <message>
-        <source>Add the user, or correct the name in the client.</source>
-        <translation>Hãy thêm người dùng, hoặc sửa tên ở client.</translation>
-    </message>
-    <message>
         <source>Correct it in the client, or set a new one.</source>
         <translation>Hãy sửa nó ở client, hoặc đặt mật khẩu mới.</translation>
     </message>
@@ -8628,6 +8712,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>Add a network rule for %1.</source>
         <translation>Hãy thêm quy tắc mạng cho %1.</translation>
+    </message>
+    <message>
+        <source>Add the user, or correct the name or sasl.mechanism in the client: a user is known only by the mechanisms that it has a password for.</source>
+        <translation>Hãy thêm người dùng, hoặc sửa tên hay sasl.mechanism ở client: người dùng chỉ được nhận ra qua cơ chế mà họ có mật khẩu.</translation>
     </message>
 </context>
 <context>
@@ -9599,10 +9687,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>Giao dịch cuối của id này đã xong.</translation>
     </message>
     <message>
-        <source>The producer has introduced itself and written nothing.</source>
-        <translation>Producer đã tự giới thiệu và chưa ghi gì.</translation>
-    </message>
-    <message>
         <source>Select a transaction first.</source>
         <translation>Hãy chọn một giao dịch trước.</translation>
     </message>
@@ -9617,6 +9701,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>None open</source>
         <translation>Không có</translation>
+    </message>
+    <message>
+        <source>Nothing was written since its producer introduced itself, or since it was aborted by hand.</source>
+        <translation>Chưa ghi gì kể từ khi producer đăng ký, hoặc từ khi bị hủy thủ công.</translation>
     </message>
 </context>
 <context>
@@ -9981,6 +10069,14 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>User %1 is removed.</source>
         <translation>Đã bỏ người dùng %1.</translation>
+    </message>
+    <message>
+        <source>%1 is added, but no listener asks for a password yet.</source>
+        <translation>Đã thêm %1, nhưng chưa có listener nào hỏi mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Show listeners</source>
+        <translation>Xem các listener</translation>
     </message>
 </context>
 <context>
