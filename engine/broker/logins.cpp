@@ -222,8 +222,13 @@ void Logins::refuse(Session& session, net::Connection& connection, const securit
     const base::Duration wait = failed_.wait(host, refusal.user, first_wait_, broker_.loop().turn_time());
     base::log::debug("security", "{} on {}: a login as '{}' failed: {}", host, connection.listener(),
                      refusal.user, refusal.told);
-    broker_.refusals().tell(
-        refused_login(connection, cause_of_login(refusal.problem), refusal.user, refusal.told));
+    view::AccessRefused fact =
+        refused_login(connection, cause_of_login(refusal.problem), refusal.user, refusal.told);
+    for (const auto other : {security::ScramMechanism::sha256, security::ScramMechanism::sha512})
+        if (fact.cause == view::RefusalCause::user_unknown && user(other, refusal.user))
+            fact = refused_login(connection, view::RefusalCause::mechanism_other, refusal.user,
+                                 security::name_of(other));
+    broker_.refusals().tell(std::move(fact));
     constexpr auto longer = std::chrono::seconds(10); // nothing more of it is read
     connection.mute_for(wait + longer);
     session.refusal.set_after(wait, std::move(end));

@@ -31,6 +31,7 @@ const char* word(view::RefusalCause cause) {
                                             "login_missing",
                                             "mechanism_off",
                                             "user_unknown",
+                                            "mechanism_other",
                                             "password_wrong",
                                             "token_invalid",
                                             "login_expired",

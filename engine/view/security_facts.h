@@ -32,6 +32,7 @@ enum class RefusalCause {
     login_missing, ///< it sent a request first: security.protocol lacks SASL
     mechanism_off, ///< `detail` is what it asked for
     user_unknown,
+    mechanism_other, ///< the user has a password only for the mechanism in `detail`
     password_wrong,
     token_invalid, ///< OAUTHBEARER or a delegation token: `detail` says why
     login_expired, ///< it did not log in again in time (KIP-368)

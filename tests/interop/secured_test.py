@@ -60,6 +60,10 @@ class Secured(unittest.TestCase):
         for user, cause in (('alice', 'password_wrong'), ('mallory', 'user_unknown')):
             self.assertFalse(self.line().log_in_plainly(user, 'guess'))
             audited(self.data, cause=cause, principal=f'User:{user}', listener='scram')
+        owner(self.data, 'user', 'add', 'old', '--mechanism', 'SCRAM-SHA-256')
+        subprocess.run(['kcat', '-qLm3', '-b', self.listeners['scram'], '-Xsecurity.protocol=sasl_ssl', f'-Xssl.ca.location={self.authority}',
+                        '-Xsasl.mechanism=SCRAM-SHA-512', '-Xsasl.username=old', '-Xsasl.password=any'], capture_output=True, check=False)
+        audited(self.data, cause='mechanism_other', detail='SCRAM-SHA-256')
         self.assertIsNone(self.line().metadata())
         audited(self.data, cause='login_missing')
         self.assertFalse(self.line().log_in(b'GSSAPI'))

@@ -139,6 +139,8 @@ QString loginSentence(const view::AccessRefused& it, const QString& who) {
         return SecurityText::tr("%1 wants to log in by %2, which is not on").arg(who, qt(it.detail));
     case view::RefusalCause::user_unknown:
         return SecurityText::tr("There is no user %1").arg(who);
+    case view::RefusalCause::mechanism_other:
+        return SecurityText::tr("%1 has a password only for %2").arg(who, qt(it.detail));
     case view::RefusalCause::password_wrong:
         return SecurityText::tr("The password of %1 is wrong").arg(who);
     case view::RefusalCause::token_invalid:
@@ -349,8 +351,9 @@ QString refusalRemedy(const view::AccessRefused& it) {
     case view::RefusalCause::mechanism_off:
         return SecurityText::tr("Set sasl.mechanism to SCRAM-SHA-512 in the client.");
     case view::RefusalCause::user_unknown:
-        return SecurityText::tr("Add the user, or correct the name or sasl.mechanism in the client: a user "
-                                "is known only by the mechanisms that it has a password for.");
+        return SecurityText::tr("Add the user, or correct the name in the client.");
+    case view::RefusalCause::mechanism_other:
+        return SecurityText::tr("Set sasl.mechanism to %1 in the client.").arg(qt(it.detail));
     case view::RefusalCause::password_wrong:
         return SecurityText::tr("Correct it in the client, or set a new one.");
     case view::RefusalCause::token_invalid:
