@@ -33,7 +33,11 @@ base::Result<> DataDir::prepare() {
     std::error_code error;
     const fs::path absolute = fs::absolute(path_, error);
     if (!error) path_ = absolute;
-    return disk_.make_folder(path_);
+    const bool is_new = !disk_.exists(path_);
+    const auto made = disk_.make_folder(path_);
+    if (is_new)
+        fs::permissions(path_, fs::perms::owner_all, error); // no access rule stops who reads the files
+    return made;
 }
 
 base::Result<> DataDir::unused() const {

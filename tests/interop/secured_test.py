@@ -84,6 +84,7 @@ class Secured(unittest.TestCase):
         self.server.stop()
         self.assertEqual(pathlib.Path(self.data, 'audit.jsonl').read_text().count('"Produce"'), 1)
         self.assertEqual(pathlib.Path(self.data, 'audit.jsonl').stat().st_mode & 0o077, 0)
+        self.assertEqual(os.stat(self.data).st_mode & 0o077, 0)
 
     def test_no_secret_is_in_a_log_a_fact_last_words_or_a_file_that_others_read(self):
         master = self.folder / 'master.key'
