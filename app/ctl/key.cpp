@@ -52,13 +52,17 @@ int key_list(const Call& call) {
     const auto ring = at_rest->open();
     if (!ring) return failed(ring.error().detail);
     boost::json::array all;
-    Table table{"KEY", "SINCE", "STATE", "DELETED AT"};
+    auto files = at_rest->files_by_key();
+    Table table{"KEY", "SINCE", "STATE", "FILES", "DELETED AT"};
     for (const security::KeyFacts& key : ring->keys()) {
         const bool goes = key.state == security::KeyState::pending_deletion;
-        all.push_back({{"key", key.id}, {"created_ms", key.created_ms}, {"state", word_for(key)}});
+        all.push_back({{"key", key.id},
+                       {"created_ms", key.created_ms},
+                       {"state", word_for(key)},
+                       {"files", files[key.id]}});
         if (goes) all.back().as_object()["delete_at_ms"] = key.delete_at_ms;
         table.row({std::to_string(key.id), time_text(key.created_ms), word_for(key),
-                   goes ? time_text(key.delete_at_ms) : ""});
+                   std::to_string(files[key.id]), goes ? time_text(key.delete_at_ms) : ""});
     }
     return call.has("--json") ? print_json(all) : print(table.text());
 }
@@ -83,14 +87,19 @@ int key_change(const Call& call) {
     const auto at_rest = at_rest_of(call);
     if (!at_rest) return at_rest.error();
     const bool deletes = call.words == "key delete";
-    if (deletes && !sure(call, fmt::format("Delete key {} in {} days, and with it all that it has encrypted?",
-                                           *number, *days)))
-        return exit_failed;
+    if (deletes && !sure(call, fmt::format("Delete key {} in {} days?", *number, *days))) return exit_failed;
     const auto deed = deletes                       ? view::KeyDeed::schedule_deletion
                       : call.words == "key disable" ? view::KeyDeed::disable
                                                     : view::KeyDeed::enable;
     const auto done = at_rest->change_key({deed, *number, static_cast<std::int32_t>(std::min(*days, 1000U))});
     return done ? 0 : failed(done.error().detail);
+}
+
+int key_re_encrypt(const Call& call) {
+    const auto at_rest = at_rest_of(call);
+    if (!at_rest) return at_rest.error();
+    const auto done = at_rest->change_key({view::KeyDeed::re_encrypt});
+    return done ? key_list(call) : failed(done.error().detail);
 }
 
 int decrypt(const Call& call) {

@@ -327,10 +327,11 @@ std::vector<Command> key_commands() {
     const Option master{"--master-key", "FILE", "the file of the cluster's master key"};
     return {
         {nodes, "key list", "", "what encrypts the cluster on disk", Asks::host, key_list, {master, as_json_option}, {}},
-        {nodes, "key rotate", "", "a new key for what is written from now on", Asks::host, key_rotate, {master}, {}},
+        {nodes, "key rotate", "", "a new key for the files that are begun from now on", Asks::host, key_rotate, {master}, {}},
+        {nodes, "key re-encrypt", "", "writes a stopped cluster anew with the newest key", Asks::host, key_re_encrypt, {master}, {}},
         {nodes, "key disable|enable", "NUMBER", "whether what it has encrypted can be read", Asks::host, key_change, {master}, {}},
         {nodes, "key delete", "NUMBER", "after some days; until then `key enable` takes it back", Asks::host, key_change,
-         {master, {"--days", "N", "7 to 30 (default: 30)"}, yes_option}, "What it has encrypted is lost then."},
+         {master, {"--days", "N", "7 to 30 (default: 30)"}, yes_option}, "Only one that no file has any more: `key re-encrypt` sees to that."},
         {nodes, "decrypt", "", "writes a stopped cluster anew without encryption", Asks::host, decrypt, {master},
          "Then `graduate` hands it to Apache Kafka."},
     };

@@ -46,6 +46,7 @@ int user_add(const Call& call);
 int user_password(const Call& call);
 int user_remove(const Call& call);
 int key_list(const Call& call);
+int key_re_encrypt(const Call& call);
 int key_rotate(const Call& call);
 /// disable, enable, delete.
 int key_change(const Call& call);

@@ -111,6 +111,7 @@ base::Result<> AtRest::change_with(const std::function<base::Result<>(security::
 }
 
 base::Result<> AtRest::change_key(const view::ChangeKey& command) const {
+    if (command.deed == view::KeyDeed::re_encrypt && is_on()) return re_encrypt();
     return change([&](security::Keyring& ring) -> base::Result<> {
         switch (command.deed) {
         case view::KeyDeed::disable:
@@ -118,9 +119,19 @@ base::Result<> AtRest::change_key(const view::ChangeKey& command) const {
         case view::KeyDeed::enable:
             return ring.enable(command.id);
         case view::KeyDeed::schedule_deletion:
+            if (const std::int64_t files = files_by_key()[command.id];
+                files > 0 && command.id != ring.current())
+                return Error(
+                    ErrorCode::invalid_request,
+                    fmt::format(
+                        "{} files still have key {}, and would be lost with it. Re-encrypt them first.",
+                        files, command.id));
             return ring.schedule_deletion(command.id, clock_.wall_ms(), command.days);
         case view::KeyDeed::rotate:
             ring.rotate(clock_.wall_ms());
+            break;
+        case view::KeyDeed::re_encrypt:
+            break;
         }
         return {};
     });
@@ -194,17 +205,18 @@ base::Result<> rewrite_file(storage::Disk& source, storage::Disk& target, const 
     return target.rename(beside, path);
 }
 
-bool is_encrypted(storage::Disk& plain, const fs::path& path) {
+/// None: it is plain.
+std::optional<std::uint32_t> key_of_file(storage::Disk& plain, const fs::path& path) {
     const auto file = plain.open(path, storage::OpenMode::read);
     std::vector<base::Byte> head(security::SealedBlocks::head);
     const auto got = file ? (*file)->pread(head, 0) : base::Result<std::size_t>(std::size_t{0});
-    return got && security::SealedBlocks::key_id(base::Bytes(head).first(*got));
+    return got ? security::SealedBlocks::key_id(base::Bytes(head).first(*got)) : std::nullopt;
 }
 
 class Rewriting {
 public:
     Rewriting(const fs::path& data_dir, security::Keyring ring, bool encrypt)
-        : data_dir_(data_dir), encrypt_(encrypt) {
+        : data_dir_(data_dir), wanted_(encrypt ? std::optional(ring.current()) : std::nullopt) {
         encrypted_.use(std::make_shared<SharedKeyring>(std::move(ring)), data_dir);
     }
 
@@ -214,7 +226,7 @@ public:
         if (!entries) return entries.error();
         for (const storage::DirectoryEntry& entry : *entries)
             if (entry.directory &&
-                (!encrypt_ || entry.name.starts_with("broker-") || entry.name.starts_with("controller-")))
+                (!wanted_ || entry.name.starts_with("broker-") || entry.name.starts_with("controller-")))
                 if (auto done = folder(data_dir_ / entry.name); !done) return done.error();
         return count_;
     }
@@ -231,13 +243,13 @@ private:
     }
     base::Result<> file(const fs::path& path, std::uint64_t size) {
         if (path.native().ends_with(rewritten_suffix)) return plain_.remove(path); // a crash left it
-        if (size == 0 || !encrypted_.encrypts(path) || is_encrypted(plain_, path) == encrypt_) return {};
+        if (size == 0 || !encrypted_.encrypts(path) || key_of_file(plain_, path) == wanted_) return {};
         ++count_;
-        return encrypt_ ? rewrite_file(plain_, encrypted_, path) : rewrite_file(encrypted_, plain_, path);
+        return wanted_ ? rewrite_file(encrypted_, encrypted_, path) : rewrite_file(encrypted_, plain_, path);
     }
 
     const fs::path data_dir_;
-    const bool encrypt_;
+    const std::optional<std::uint32_t> wanted_; ///< the key; none: plain
     storage::PosixDisk plain_;
     EncryptedDisk encrypted_{plain_};
     std::size_t count_ = 0;
@@ -261,14 +273,49 @@ base::Result<security::Keyring> AtRest::open_and_encrypt() const {
     return ring;
 }
 
+std::map<std::uint32_t, std::int64_t> AtRest::files_by_key() const {
+    std::map<std::uint32_t, std::int64_t> files;
+    storage::PosixDisk plain;
+    for (std::vector<fs::path> folders{data_dir_}; !folders.empty();) {
+        const fs::path folder = std::move(folders.back());
+        folders.pop_back();
+        const auto entries = plain.list(folder);
+        if (!entries) continue; // deleted meanwhile
+        for (const storage::DirectoryEntry& entry : *entries)
+            if (entry.directory)
+                folders.push_back(folder / entry.name);
+            else if (const auto key = key_of_file(plain, folder / entry.name))
+                ++files[*key];
+    }
+    return files;
+}
+
+base::Result<> AtRest::check_readable() const {
+    if (!is_on()) return {};
+    const auto ring = read();
+    if (!ring) return {}; // nodes that run have their keys
+    for (const security::KeyFacts& key : ring->keys())
+        if (const auto usable = ring->key(key.id); !usable && files_by_key().contains(key.id))
+            return usable.error();
+    return {};
+}
+
+base::Result<> AtRest::re_encrypt() const {
+    auto ring = read();
+    if (!ring) return ring.error();
+    storage::PosixDisk plain;
+    if (const auto unused = DataDir(plain, data_dir_).unused(); !unused) return unused;
+    const auto count = Rewriting(data_dir_, std::move(*ring), true).run();
+    return count ? base::Result<>() : count.error();
+}
+
 base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest& keys) {
     if (!keys.is_on()) return std::size_t{0};
     auto ring = keys.open();
     if (!ring) return ring.error();
     storage::PosixDisk plain;
     if (const auto unused = DataDir(plain, data_dir).unused(); !unused) return unused.error();
-    for (const security::KeyFacts& key : ring->keys()) // or it would end half way
-        if (const auto usable = ring->key(key.id); !usable) return usable.error();
+    if (const auto usable = keys.check_readable(); !usable) return usable.error(); // or it would end half way
     if (const auto marked = write_private_file(data_dir / mixed_mark, {}); !marked) return marked.error();
     const auto count = Rewriting(data_dir, std::move(*ring), false).run();
     if (!count) return count;

@@ -33,6 +33,10 @@ public:
     /// Nothing when it is not encrypted. Reads small files.
     std::optional<view::AtRestRow> row() const;
     base::Result<> change_key(const view::ChangeKey& command) const;
+    /// How many files each key has encrypted. Opens every file.
+    std::map<std::uint32_t, std::int64_t> files_by_key() const;
+    /// Error: a node that stops now would not start again.
+    base::Result<> check_readable() const;
     /// Changes the keyring, one process at a time. Clusters that run take it up within a second.
     template <class Change>
     base::Result<> change(Change&& with) const {
@@ -50,6 +54,7 @@ private:
     base::Result<security::SecretKey> master() const;
     base::Result<security::SecretKey> master_to_begin_with() const;
     base::Result<> note_place() const;
+    base::Result<> re_encrypt() const;
     base::Result<security::Keyring> read() const;
 
     std::filesystem::path data_dir_, file_;

@@ -57,7 +57,9 @@ bool EmbeddedCluster::Host::answer_about_keys(view::Ticket ticket, const view::C
     if (const auto* key = std::get_if<view::UseMasterKey>(&command))
         done = use_master_key(*key);
     else if (const auto* change = std::get_if<view::ChangeKey>(&command))
-        done = at_rest().change_key(*change);
+        done = fleet_ && change->deed == view::KeyDeed::re_encrypt
+                   ? base::Error(kafka::ErrorCode::invalid_request, "Stop the cluster first.")
+                   : at_rest().change_key(*change);
     else if (std::holds_alternative<view::DecryptCluster>(command))
         done = decrypt();
     else

@@ -50,7 +50,7 @@ base::Result<> EmbeddedCluster::Host::may_roll_out() {
         if (fault.kind == view::FaultKind::az_cut)
             return base::Error(ErrorCode::invalid_request,
                                "AZ " + fault.az + " is cut off. Heal it first; nothing was changed.");
-    return {};
+    return at_rest().check_readable();
 }
 
 /// Nodes restart one after the other: clients that know more than one broker go on. Who calls a node speaks

@@ -225,7 +225,7 @@ void add_unfinished(const ClusterRow& cluster, std::vector<Problem>& found) {
             {.kind = ProblemKind::restart_due, .total = static_cast<std::int32_t>(cluster.outdated.size())});
     if (!cluster.security.at_rest) return;
     for (const KeyRow& key : cluster.security.at_rest->keys)
-        if (key.use == KeyUse::disabled || key.use == KeyUse::to_be_deleted)
+        if (key.use == KeyUse::disabled)
             found.push_back({.kind = ProblemKind::key_disabled,
                              .severity = Severity::info,
                              .total = static_cast<std::int32_t>(key.id)});

@@ -32,10 +32,16 @@ struct UseMasterKey {
     MasterKeyPlace place;
     std::string secret; ///< what the keyring's entry holds: 64 hexadecimal digits
 };
-enum class KeyDeed { rotate, disable, enable, schedule_deletion };
+enum class KeyDeed {
+    rotate,
+    disable,
+    enable,
+    schedule_deletion, ///< refused while a file has this key
+    re_encrypt,        ///< all files of a stopped cluster, with the newest key
+};
 struct ChangeKey {
     KeyDeed deed = KeyDeed::rotate;
-    std::uint32_t id = 0;   ///< of all but `rotate`
+    std::uint32_t id = 0;   ///< of all but `rotate` and `re_encrypt`
     std::int32_t days = 30; ///< of `schedule_deletion`: 7 to 30
 };
 /// Writes all files of a stopped cluster anew without encryption.

@@ -69,6 +69,7 @@ KeysTab::KeysTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cl
     column->addWidget(list_, 1);
     column->addLayout(foot);
     decrypt_ = list_->addButton(tr("Decrypt…"), {}, [this] { askToDecrypt(); });
+    again_ = list_->addButton(tr("Re-encrypt…"), {}, [this] { askToReEncrypt(); });
     delete_ =
         list_->addButton(tr("Delete…"), {}, [this] { askToWithdraw(view::KeyDeed::schedule_deletion); });
     toggle_ = list_->addButton({}, {}, [this] {
@@ -108,7 +109,7 @@ void KeysTab::showKeys() {
                                               : tr("The master key is in the desktop's keyring"));
     master_->setVisible(row.master != view::MasterKeyPlace());
     copy_->setVisible(!row.master.entry.empty() && cluster_.keyring().read);
-    for (QPushButton* button : {decrypt_, delete_, toggle_}) button->setVisible(!row.keys.empty());
+    for (QPushButton* button : {decrypt_, again_, delete_, toggle_}) button->setVisible(!row.keys.empty());
     std::vector<Line> lines;
     for (const view::KeyRow& key : row.keys)
         lines.push_back({QString::number(key.id),
@@ -127,6 +128,7 @@ void KeysTab::refresh() {
     list_->enable(toggle_, true, {}, needed);
     list_->enable(delete_, true, {}, needed);
     list_->enable(decrypt_, false, {}, busy);
+    list_->enable(again_, false, {}, busy);
     list_->enable(next_, false, {}, busy);
 }
 
@@ -193,6 +195,19 @@ void KeysTab::askToDecrypt() {
     openDialog(cluster_, dialog);
 }
 
+void KeysTab::askToReEncrypt() {
+    auto* dialog = new QDialog(window());
+    beginDialog(
+        dialog, tr("Re-encrypt %1?").arg(cluster_.name()),
+        tr("Files of older keys are written anew with the newest; a cluster that runs stops meanwhile."));
+    endDialog(dialog, tr("Re-encrypt"), "primary"_L1, [this, dialog] {
+        dialog->accept();
+        rewrite(view::ChangeKey{view::KeyDeed::re_encrypt},
+                tr("Every file has the newest key: the others can be deleted."));
+    });
+    openDialog(cluster_, dialog);
+}
+
 void KeysTab::rewrite(const view::Command& command, const QString& done) {
     const bool ran = cluster_.isActive();
     busy_ = true;
@@ -230,7 +245,7 @@ void KeysTab::askToWithdraw(view::KeyDeed deed) {
     QString what = tr("Files that are open go on being read and written. But no node starts, until the key "
                       "is enabled again, while it has one file that was begun with this key.");
     if (deletes)
-        what += u' ' + tr("After 30 days they are lost for good, with all that was appended to them since.");
+        what = tr("Only a key that no file has any more can be deleted. Until then, Enable takes it back.");
     auto* dialog = new FormDialog(
         cluster_, (deletes ? tr("Delete key %1?") : tr("Disable key %1?")).arg(key->id), what, window());
     connect(dialog, &QDialog::accepted, &list_->banner(), &QWidget::hide);

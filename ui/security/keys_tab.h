@@ -28,6 +28,7 @@ private:
     void askToEncrypt();
     void encryptByKeyring();
     void askToDecrypt();
+    void askToReEncrypt();
     void unlock();
     void askToWithdraw(view::KeyDeed deed);
     void saveMasterKey();
@@ -39,6 +40,7 @@ private:
     ElidedLabel* master_ = nullptr;
     QPushButton* copy_ = nullptr;
     QPushButton* decrypt_ = nullptr;
+    QPushButton* again_ = nullptr;
     QPushButton* delete_ = nullptr;
     QPushButton* toggle_ = nullptr;
     QPushButton* next_ = nullptr;

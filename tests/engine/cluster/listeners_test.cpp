@@ -105,6 +105,9 @@ private slots:
         QVERIFY(is<view::Done>(watch.ask(view::ChangeKey{view::KeyDeed::disable, 1})));
         QVERIFY(is<view::Failed>(watch.ask(view::StartCluster{})));
         QVERIFY(is<view::Done>(watch.ask(view::ChangeKey{view::KeyDeed::enable, 1})));
+        QVERIFY(is<view::Failed>(watch.ask(view::ChangeKey{view::KeyDeed::schedule_deletion, 1})));
+        QVERIFY(is<view::Done>(watch.ask(view::ChangeKey{view::KeyDeed::re_encrypt})));
+        QVERIFY(is<view::Done>(watch.ask(view::ChangeKey{view::KeyDeed::schedule_deletion, 1})));
         QVERIFY(is<view::Done>(watch.ask(view::DecryptCluster{})));
         QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
         QVERIFY(!watch.cluster.security.at_rest);
