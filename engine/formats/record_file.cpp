@@ -132,7 +132,11 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
         const auto found = std::ranges::find(names_, name);
         return found == names_.end() ? nullptr : &row[static_cast<std::size_t>(found - names_.begin())];
     };
-    const bool is_record = column("value") != nullptr;
+    constexpr std::string_view exported[] = {"topic", "partition",    "offset", "timestamp",      "time_utc",
+                                             "key",   "key_encoding", "value",  "value_encoding", "headers"};
+    const bool is_record = column("value") && std::ranges::all_of(names_, [&](std::string_view name) {
+                               return std::ranges::count(exported, name) > 0;
+                           });
     std::string json = "{";
     const auto add = [&](std::string_view name, std::string_view raw) {
         json += json.size() > 1 ? "," : "";

@@ -244,7 +244,7 @@ private slots:
         QTest::mouseClick(rig::button(dialog, u"Stop"_s), Qt::LeftButton);
         answer();
         QCOMPARE(context.sent<view::ProduceRecords>().size(), std::size_t{2});
-        QVERIFY(rig::button(dialog, u"Send"_s)->isEnabled());
+        QVERIFY(rig::button(dialog, u"Send again"_s)->isEnabled());
     }
 };
 

@@ -8,6 +8,8 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDialogButtonBox>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -112,7 +114,7 @@ void SendManyDialog::buildFile(QVBoxLayout* column) {
     path_->setAccessibleName(tr("File"));
     auto* choose = new QPushButton(tr("Choose…"), this);
     connect(choose, &QPushButton::clicked, this, &SendManyDialog::chooseFile);
-    connect(path_, &QLineEdit::editingFinished, this, &SendManyDialog::fileChosen);
+    connect(path_, &QLineEdit::textChanged, this, &SendManyDialog::fileChosen);
     auto* file = new QHBoxLayout;
     file->addWidget(path_, 1);
     file->addWidget(choose);
@@ -139,21 +141,18 @@ void SendManyDialog::buildFile(QVBoxLayout* column) {
 void SendManyDialog::chooseFile() {
     askWhatToOpen(this, tr("Records to produce"),
                   {tr("Records (*.jsonl *.ndjson *.json *.csv *.txt *.log)"), tr("All files (*)")},
-                  [this](const QString& path) {
-                      path_->setText(path);
-                      fileChosen();
-                  });
+                  [this](const QString& path) { path_->setText(path); });
 }
 
 void SendManyDialog::fileChosen() {
     if (!path_->text().isEmpty())
-        kind_->setCurrentIndex(static_cast<int>(RecordFile::kind_of(path_->text().toStdString())));
+        kind_->setCurrentIndex(static_cast<int>(RecordFile::kind_of(typedPath(path_->text()).toStdString())));
     preview();
 }
 
 std::unique_ptr<RecordSource> SendManyDialog::source() const {
     if (!path_) return recordsAgain(again_);
-    return std::make_unique<FromFile>(path_->text().toStdString(),
+    return std::make_unique<FromFile>(typedPath(path_->text()).toStdString(),
                                       static_cast<RecordFile::Kind>(kind_->currentIndex()),
                                       key_->text().trimmed().toStdString());
 }
@@ -161,8 +160,15 @@ std::unique_ptr<RecordSource> SendManyDialog::source() const {
 void SendManyDialog::preview() {
     readable_ = false;
     QString text;
-    if (!path_->text().isEmpty()) {
-        RecordFile file(path_->text().toStdString(), static_cast<RecordFile::Kind>(kind_->currentIndex()),
+    if (sending_ && sending_->isOver()) { // that was another file, or another form
+        delete std::exchange(sending_, nullptr);
+        result_->clear();
+    }
+    if (!path_->text().isEmpty() && !QFileInfo(typedPath(path_->text())).isFile()) {
+        text = tr("There is no such file.");
+    } else if (!path_->text().isEmpty()) {
+        RecordFile file(typedPath(path_->text()).toStdString(),
+                        static_cast<RecordFile::Kind>(kind_->currentIndex()),
                         key_->text().trimmed().toStdString());
         const auto first = file.next();
         const auto shown = [this](const formats::Payload& part) {
@@ -202,11 +208,13 @@ void SendManyDialog::send() {
 void SendManyDialog::refresh() {
     if (!send_) return;
     const bool running = sending_ && !sending_->isOver();
-    send_->setText(running ? tr("Stop") : tr("Send"));
+    send_->setText(running ? tr("Stop") : sending_ ? tr("Send again") : tr("Send"));
     enableUnless(send_, running ? QString() : problem(),
                  running ? tr("No more records after those on their way") : QString());
     progress_->setValue(sending_ ? static_cast<int>(sending_->progress() * 1000) : 0);
     if (!sending_) return;
+    for (QAbstractButton* button : findChild<QDialogButtonBox*>()->buttons())
+        if (button != send_) button->setText(tr("Close"));
     const QString written = sending_->written() == 1
                                 ? tr("1 record was written.")
                                 : tr("%1 records were written.").arg(format::number(sending_->written()));

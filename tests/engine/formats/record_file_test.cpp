@@ -59,6 +59,10 @@ private slots:
         QCOMPARE(read("key,value\na\n", RecordFile::Kind::csv),
                  std::string("line 2: it has 1 fields, the first line 2"));
     }
+    void a_column_called_value_among_others_is_a_field() {
+        QVERIFY(read("sensor,value\na,21\n", RecordFile::Kind::csv)
+                    .ends_with("{\"sensor\":\"a\",\"value\":\"21\"};"));
+    }
     void what_was_exported_comes_back() {
         const auto record = formats::record_of_json(
             R"({"partition":3,"offset":7,"timestamp":1700000000007,"keyBase64":"/w==","value":null,)"
