@@ -106,6 +106,7 @@ void RecordDetail::buildTabs() {
     tree_->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(tree_, &QTreeView::customContextMenuRequested, this, &RecordDetail::showTreeMenu);
     noJson_ = new EmptyState(this);
+    noJson_->setCompact(); // or its height is taken from the records above
     connect(noJson_, &EmptyState::triggered, this, [this] {
         if (loadAll_->isHidden())
             chooseFormat();

@@ -129,6 +129,11 @@ void TimeStrip::paintWords(QPainter& painter) const {
     painter.setPen(c.textMuted);
     const int firstWide = metrics.horizontalAdvance(first) + 8,
               lastWide = metrics.horizontalAdvance(last) + 8;
+    // Brokers find a time by the first record that reaches it: who came late is counted where it came.
+    if (const QString doubt = tr("times are out of order: the bars are rough");
+        !pointer_ && span_.first <= span_.second && span_.first < times_.from_ms &&
+        metrics.horizontalAdvance(doubt) + 2 * std::max(firstWide, lastWide) < width())
+        painter.drawText(line, Qt::AlignHCenter, doubt);
     if (!pointer_ || x > firstWide) painter.drawText(line, Qt::AlignLeft, first);
     if (!pointer_ || x + wide < width() - lastWide) painter.drawText(line, Qt::AlignRight, last);
 }

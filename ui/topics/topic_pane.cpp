@@ -116,8 +116,9 @@ QString TopicPane::facts(const view::TopicRow& it) const {
                   : tr("%1 records")
                         .arg(it.records < 100'000 ? format::number(it.records)
                                                   : format::shortNumber(static_cast<double>(it.records))));
-    // Offsets are counted, and compaction leaves some without a record.
-    if (it.records > 1 && it.cleanup_policy.find("compact") != std::string::npos)
+    // Offsets are counted, and compaction and transactions leave some without a record.
+    if (it.records > 1 && (it.cleanup_policy.find("compact") != std::string::npos ||
+                           cluster_.bridge().topics().contains({"__transaction_state"})))
         parts.last() = tr("at most %1").arg(parts.last());
     parts << format::bytes(it.size);
     if (it.records_in_rate >= 0.5) parts << tr("%1 in").arg(format::recordRate(it.records_in_rate));
