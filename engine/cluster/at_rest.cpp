@@ -88,6 +88,7 @@ base::Result<security::Keyring> AtRest::read() const {
 
 base::Result<security::Keyring> AtRest::open() const {
     if (is_on()) return read();
+    if (const auto whole = check_keyring(); !whole) return whole.error();
     const auto key = master_to_begin_with();
     if (!key) return key.error();
     if (auto made = make_private_folder(file_.parent_path()); !made) return made.error();
@@ -273,7 +274,7 @@ base::Result<security::Keyring> AtRest::open_and_encrypt() const {
     return ring;
 }
 
-std::map<std::uint32_t, std::int64_t> AtRest::files_by_key() const {
+std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view nodes) const {
     std::map<std::uint32_t, std::int64_t> files;
     storage::PosixDisk plain;
     for (std::vector<fs::path> folders{data_dir_}; !folders.empty();) {
@@ -282,12 +283,23 @@ std::map<std::uint32_t, std::int64_t> AtRest::files_by_key() const {
         const auto entries = plain.list(folder);
         if (!entries) continue; // deleted meanwhile
         for (const storage::DirectoryEntry& entry : *entries)
-            if (entry.directory)
+            if (folder == data_dir_ && !entry.name.starts_with(nodes))
+                continue;
+            else if (entry.directory)
                 folders.push_back(folder / entry.name);
             else if (const auto key = key_of_file(plain, folder / entry.name))
                 ++files[*key];
     }
     return files;
+}
+
+base::Result<> AtRest::check_keyring() const {
+    if (is_on() || files_by_key("controller-").empty()) return {};
+    return Error(
+        ErrorCode::kafka_storage_error,
+        fmt::format(
+            "The cluster is encrypted, and {} with its keys is missing. Put it back; nothing was touched",
+            file_.string()));
 }
 
 base::Result<> AtRest::check_readable() const {

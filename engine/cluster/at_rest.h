@@ -33,8 +33,10 @@ public:
     /// Nothing when it is not encrypted. Reads small files.
     std::optional<view::AtRestRow> row() const;
     base::Result<> change_key(const view::ChangeKey& command) const;
-    /// How many files each key has encrypted. Opens every file.
-    std::map<std::uint32_t, std::int64_t> files_by_key() const;
+    /// How many files each key has encrypted. Opens every file of the nodes whose names begin so.
+    std::map<std::uint32_t, std::int64_t> files_by_key(std::string_view nodes = {}) const;
+    /// Error: files are encrypted and the keyring is gone. A node would take them for torn, and cut them.
+    base::Result<> check_keyring() const;
     /// Error: a node that stops now would not start again.
     base::Result<> check_readable() const;
     /// Changes the keyring, one process at a time. Clusters that run take it up within a second.

@@ -15,6 +15,7 @@ AtRest EmbeddedCluster::Host::at_rest() const {
 base::Result<> EmbeddedCluster::Host::unlock() {
     keys_.reset();
     watched_keys_.emplace(at_rest());
+    if (const auto whole = watched_keys_->check_keyring(); !whole) return whole;
     if (watched_keys_->is_on() || !options_.master_key.empty()) {
         auto ring = watched_keys_->open_and_encrypt();
         if (!ring) return ring.error();

@@ -135,6 +135,19 @@ class Secured(unittest.TestCase):
             with Server('--data-dir', self.data, *words) as again:
                 self.assertEqual(list(again.ready['listeners']), ['scram'])
 
+    def test_an_encrypted_cluster_without_its_keyring_is_not_touched(self):
+        key = ('--master-key', str(self.folder / 'master.key'))
+        self.serve('plaintext', *key)
+        owner(self.data, 'topic', 'create', 'orders:1')
+        self.server.stop()
+        keyring = pathlib.Path(self.data, 'security/keyring.json')
+        away = keyring.rename(self.folder / 'away')
+        for words in ((), key):
+            self.assertIn('keyring.json with its keys is missing', ctl(self.data, 'serve', *words)[2])
+        away.rename(keyring)
+        self.serve('plaintext', *key)
+        self.assertIn('orders', owner(self.data, 'topic', 'list'))
+
     def test_a_misspelt_setting_starts_nothing(self):
         self.assertIn('super.user', ctl(self.data, 'serve', '--preset', 'single', '--config', 'super.user=User:alice')[2])
 
