@@ -34,6 +34,8 @@ MaybeSecrets secrets_of(const Call& call) {
     if (!fs::exists(fs::path(*data_dir) / cluster::node_list_name, error))
         return failed(fmt::format("{} is not the data folder of a cluster.", *data_dir));
     cluster::Secrets secrets(*data_dir, clock);
+    if (call.words == "certificate import" && !call.has("--broker"))
+        return secrets; // also in place of one that cannot sign
     if (auto ready = secrets.prepare(); !ready) return failed(ready.error().detail);
     return secrets;
 }
@@ -158,6 +160,12 @@ int certificate_revoke(const Call& call) {
     if (*count == 0)
         return failed(fmt::format("No certificate {} that still counts was issued here.", which));
     (void)ask_status(*data_dir_of(call)); // a cluster that runs has taken it up when it answers
+    if (const auto all = secrets->issued())
+        for (const auto& gone : *all)
+            for (const auto& twin : *all)
+                if (gone.facts.serial == which && twin.facts.subject == gone.facts.subject && !twin.revoked)
+                    std::cerr << fmt::format("ripariumctl: {} still has {}; --name revokes all.\n",
+                                             twin.facts.subject, twin.facts.serial);
     return print(how_many(static_cast<std::int64_t>(*count), "certificate") +
                  " revoked; connections that are open stay\n");
 }
@@ -175,6 +183,9 @@ int certificate_import(const Call& call) {
         (void)ask_status(*data_dir_of(call)); // a cluster that runs has taken it up when it answers
         return print(sentence);
     };
+    if (!broker &&
+        !sure(call, "Replace the cluster's authority? What another one has issued counts no longer."))
+        return exit_failed;
     if (!broker)
         return told(secrets->import_authority(identity),
                     "It signs from now on: clients need their files anew.\n");

@@ -72,11 +72,14 @@ base::Result<> Secrets::prepare() {
 
 /// Writes the certificate last: a folder with one has everything else.
 base::Result<> Secrets::take_authority(const security::Identity& made) {
-    const auto none_revoked = security::revocation_list(made, {}, clock_.wall_ms());
-    if (!none_revoked) return none_revoked.error();
+    // The same authority may come again, prolonged or after another: what it revoked stays so.
+    const auto before = revoked();
+    const auto list =
+        security::revocation_list(made, before ? *before : std::vector<std::string>(), clock_.wall_ms());
+    if (!list) return list.error();
     if (auto done = make_private_folder(folder_ / "issued"); !done) return done;
     if (auto done = write_private_file(folder_ / "ca.key", made.key); !done) return done;
-    if (auto done = write_private_file(revocations(), *none_revoked); !done) return done;
+    if (auto done = write_private_file(revocations(), *list); !done) return done;
     if (auto done = write_trusted(made.certificates); !done) return done;
     return write_private_file(authority(), made.certificates);
 }
@@ -98,8 +101,8 @@ base::Result<security::Identity> Secrets::signer() const {
     if (const auto good = security::check_identity(*authority_now, clock_.wall_ms()); !good)
         return base::Error(
             good.error().code,
-            fmt::format("{} cannot sign: {}. Import another authority, or take the folder away: then a "
-                        "new one is made, and clients need its certificate.",
+            fmt::format("{} cannot sign: {}. Import another authority (ripariumctl certificate import), or "
+                        "delete this one file: then a new one is made, and clients need its certificate.",
                         authority().string(), good.error().detail));
     return authority_now;
 }
@@ -172,6 +175,8 @@ base::Result<std::vector<std::string>> Secrets::revoked() const {
 base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     const auto gone = revoked();
     if (!gone) return gone.error();
+    const auto root = read_private_file(authority());
+    if (!root) return root.error();
     std::vector<Issued> all;
     std::error_code error;
     for (fs::directory_iterator at(folder_ / "issued", error), end; !error && at != end;
@@ -180,7 +185,8 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
         const auto text = read_private_file(at->path());
         if (!text) return text.error();
         const auto facts = security::describe(*text);
-        if (facts) all.push_back({*facts, std::ranges::find(*gone, facts->serial) != gone->end()});
+        if (facts && security::signed_by(*text, *root))
+            all.push_back({*facts, std::ranges::find(*gone, facts->serial) != gone->end()});
     }
     std::ranges::sort(all, [](const Issued& a, const Issued& b) {
         return std::tie(b.facts.period.from, a.facts.serial) < std::tie(a.facts.period.from, b.facts.serial);
@@ -259,9 +265,10 @@ base::Result<> Secrets::import_authority(const security::Identity& brought) {
                            "The certificate's file holds a private key too: bring them in two files");
     if (auto made = make_private_folder(folder_); !made) return made;
     const FolderTurn turn(folder_);
-    // What the old one issued counts no longer, and the new one cannot revoke it.
-    std::error_code error;
-    fs::remove_all(folder_ / "issued", error);
+    if (const auto former = read_identity(authority(), folder_ / "ca.key")) {
+        const std::string name = (folder_ / fmt::format("former-ca-{}", clock_.wall_ms())).string();
+        if (auto kept = write_identity(name + ".pem", name + ".key", *former); !kept) return kept;
+    }
     return take_authority(brought);
 }
 

@@ -10,6 +10,7 @@
 //   trusted.pem           ca.pem and others.pem: what clients are to trust
 //   NODE.pem NODE.key     broker-1 ...: signed by ca.pem
 //   NODE.own.pem, .key    what people brought for this node to show to its clients
+//   former-ca-TIME.*      an authority that another has replaced; it can be imported again
 //   issued/SERIAL.pem     every client's certificate, never its key
 
 #include "security/certificates.h"

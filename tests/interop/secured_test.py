@@ -227,6 +227,18 @@ class Secured(unittest.TestCase):
                   'a new certificate')
         owner(self.data, 'maintenance')
 
+    def test_what_was_revoked_stays_so_when_its_authority_comes_again(self):
+        self.serve('mtls')
+        owner(self.data, 'certificate', 'issue', '--name', 'thief', '--out', self.folder)
+        owner(self.data, 'certificate', 'revoke', '--name', 'thief')
+        owner(self.data, 'certificate', 'import', *self.authority_of_our_own('Acme'))
+        former = next(pathlib.Path(self.data).glob('security/former-ca-*.pem'))
+        pathlib.Path(self.data, 'security/ca.key').write_text('cannot sign')
+        owner(self.data, 'certificate', 'import', former, former.with_suffix('.key'))
+        self.assertRegex(owner(self.data, 'certificate', 'list'), 'CN=thief.*revoked')
+        openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', self.folder / 'thief.pem', input=b'')
+        audited(self.data, cause='certificate_revoked')
+
     def test_who_signed_a_brokers_certificate_signs_no_client(self):
         self.serve('mtls')
         certificate, key = self.authority_of_our_own('Public')
