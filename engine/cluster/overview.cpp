@@ -306,7 +306,12 @@ std::vector<view::Fact> Overview::facts_since(std::uint64_t& position) const {
 Overview::StateChange Overview::settle(Broker& broker) {
     // A broker that is frozen or cut off still believes that it is online.
     const bool fenced = broker.own == view::NodeState::online && broker.fenced;
-    const view::NodeState state = fenced ? view::NodeState::fenced : broker.own;
+    // Only a controller fences. A broker that hears none goes on serving its clients.
+    const bool unheard = broker.own == view::NodeState::fenced && !broker.fenced &&
+                         broker.row.state == view::NodeState::online;
+    const view::NodeState state = fenced    ? view::NodeState::fenced
+                                  : unheard ? view::NodeState::online
+                                            : broker.own;
     if (broker.row.state == state) return {};
     const view::NodeState before = broker.row.state;
     broker.row.state = state;
