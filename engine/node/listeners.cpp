@@ -54,6 +54,14 @@ base::Result<> Listeners::open(const Config& config, const Services& services, n
         // There only nodes and the cluster's owner come in, by their certificates.
         if (one.name != nodes_listener) listening.rules = config.network_rules;
         listening.caps = caps;
+        if (!is_controller(config)) {
+            const auto setting = [&](std::string_view key) {
+                return metadata::broker_integer(key, {.static_broker = &config.settings});
+            };
+            listening.max_frame = static_cast<std::int32_t>(setting("socket.request.max.bytes"));
+            listening.max_idle = std::chrono::milliseconds(
+                std::clamp<std::int64_t>(setting("connections.max.idle.ms"), 0, INT32_MAX));
+        }
         listening.max_connections = cap_of(config, one, listening.max_connections);
         auto opened = net::Listener::open(services.loop, std::move(listening), handler);
         if (!opened) {

@@ -13,7 +13,7 @@ import threading
 import time
 import unittest
 
-from by_hand import Line, audited, first_of, owner, until
+from by_hand import Line, audited, first_of, owner, short_text, until
 from control_test import ctl, status
 from server import CTL, Folder, Server
 from tls_test import openssl
@@ -209,6 +209,11 @@ class Secured(unittest.TestCase):
         owner(self.data, 'user', 'add', 'CN=controller-101')
         self.server.stop()
         self.assertIn('Remove that user', ctl(self.data, 'graduate')[2])
+
+    def test_long_requests_and_idle_connections_are_closed_as_configured(self):
+        self.serve('plaintext,tls', '--config', 'socket.request.max.bytes=1000', '--config', 'connections.max.idle.ms=1500')
+        self.assertEqual([self.line('plaintext').ask(3, 1, b'\0\0\0\1' + short_text(b'x' * size)) is None for size in (9, 2000)], [False, True])
+        self.assertEqual(self.line('plaintext').input.read(), b'')
 
     def test_a_listener_has_its_own_limit(self):
         self.serve('plaintext,sasl_plaintext', '--config', 'listener.name.sasl_plaintext.max.connections=2')
