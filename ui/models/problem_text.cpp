@@ -287,7 +287,8 @@ ProblemText textOf(const view::Problem& problem, const view::RowStore& rows, qin
         out.links.push_back({Problems::tr("Show keys"), Remedy::keys, {}});
         break;
     }
-    out.detail = capitalised(out.detail);
+    if (problem.kind != ProblemKind::at_min_isr)
+        out.detail = capitalised(out.detail); // that begins with a topic's name
     return out;
 }
 
