@@ -110,6 +110,9 @@ void GroupReader::State::take_page(ScanPage page) {
 /// Until the place is lost or nothing is read any more.
 Awaitable<void> GroupReader::State::stay() {
     const auto self = shared_from_this();
+    const std::vector<std::string> topics(1, what.query.topic);
+    const auto shared_out = co_await client.state()->topic(what.query.topic);
+    const std::size_t partitions = shared_out ? shared_out->partitions.size() : SIZE_MAX;
     while (!is_over()) {
         beat.expires_after(GroupSession::heartbeat_interval);
         co_await beat.async_wait(net::awaiting);
@@ -120,6 +123,12 @@ Awaitable<void> GroupReader::State::stay() {
             co_return;
         }
         (void)co_await commit(); // the next time, if not now
+        // No coordinator tells a classic group that its topic has grown.
+        const auto known = co_await client.state()->learn(topics);
+        if (known && !known->topics.empty() && known->topics[0].partitions.size() > partitions) {
+            (void)co_await commit();
+            lost_place = true;
+        }
     }
 }
 

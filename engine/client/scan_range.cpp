@@ -60,7 +60,8 @@ ScanPosition Scan::State::position_on(const Range& range, std::int64_t by_time) 
     position.partition = range.partition;
     position.end = query.start == Start::live ? last_of_times : range.end;
     position.next = range.first;
-    if (query.start == Start::live) position.next = range.end;
+    // A partition that the places to go on from do not name is new as a whole.
+    if (query.start == Start::live && query.after.empty()) position.next = range.end;
     if (query.start == Start::offset) position.next = std::max(range.first, query.start_value);
     if (query.start == Start::time) position.next = by_time < 0 ? range.end : std::max(range.first, by_time);
     const bool goes_on = merge || query.start == Start::live;

@@ -47,18 +47,42 @@ Awaitable<base::Result<>> Scan::State::read_ranges(ScanPositions positions) {
     const auto self = shared_from_this();
     auto found = co_await readers_of(std::move(positions));
     readers = std::move(found);
-    reading = readers.size();
-    for (const ReaderPtr& reader : readers) {
-        const auto done = [self](const std::exception_ptr& thrown, const base::Result<>& result) {
-            if (thrown) self->failure = base::Error(kafka::ErrorCode::unknown_server_error);
-            if (!thrown && !result && !self->stopping && !self->failure) self->failure = result.error();
-            if (self->failure) self->stop_reading();
-            if (--self->reading == 0) self->all_read.cancel();
-        };
-        boost::asio::co_spawn(cluster->context, read(reader), done);
-    }
+    for (const ReaderPtr& reader : readers) set_off(reader);
     if (reading > 0) co_await all_read.async_wait(net::awaiting);
     co_return base::Result<>();
+}
+
+void Scan::State::set_off(const ReaderPtr& reader) {
+    ++reading;
+    const auto done = [self = shared_from_this()](const std::exception_ptr& thrown,
+                                                  const base::Result<>& result) {
+        if (thrown) self->failure = base::Error(kafka::ErrorCode::unknown_server_error);
+        if (!thrown && !result && !self->stopping && !self->failure) self->failure = result.error();
+        if (self->failure) self->stop_reading();
+        if (--self->reading == 0) self->all_read.cancel();
+    };
+    boost::asio::co_spawn(cluster->context, read(reader), done);
+}
+
+/// Beside the readers: a broker that does not answer holds none of them up.
+void Scan::State::look_for_new_partitions() {
+    constexpr auto interval = std::chrono::seconds(2);
+    const base::Instant now = std::chrono::steady_clock::now();
+    if (query.start != Start::live || !of_all_partitions || now < looked + interval) return;
+    looked = now;
+    const auto told = [self = shared_from_this()](const std::exception_ptr&,
+                                                  const base::Result<Metadata>& known) {
+        if (self->stopping || !known || known->topics.empty()) return;
+        const auto reader = std::make_shared<Reader>();
+        for (auto index = self->ranges.size(); index < known->topics[0].partitions.size(); ++index) {
+            self->ranges.push_back({.partition = static_cast<std::int32_t>(index)});
+            reader->positions.push_back(self->position_on(self->ranges.back(), -1));
+        }
+        if (reader->positions.empty()) return;
+        self->readers.push_back(reader);
+        self->set_off(reader);
+    };
+    boost::asio::co_spawn(cluster->context, cluster->learn(std::vector<std::string>(1, query.topic)), told);
 }
 
 /// Returns when reading may go on: not while paused, nor while more was found than is shown, nor while the
@@ -86,6 +110,7 @@ Awaitable<base::Result<>> Scan::State::read(ReaderPtr reader) {
         if (stopping) co_return base::Result<>();
         if (done) {
             reader->retry.reset();
+            look_for_new_partitions();
             continue;
         }
         if (!reader->retry) reader->retry.emplace(cluster->retry());

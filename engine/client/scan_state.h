@@ -48,6 +48,8 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     /// Returns when all of them are read, or enough.
     Awaitable<base::Result<>> read_ranges(ScanPositions positions);
     Awaitable<std::vector<ReaderPtr>> readers_of(ScanPositions positions);
+    void set_off(const ReaderPtr& reader);
+    void look_for_new_partitions();
     Awaitable<base::Result<>> read(ReaderPtr reader);
     Awaitable<base::Result<>> read_once(ReaderPtr reader);
     Awaitable<base::Result<std::shared_ptr<Connection>>> connection(ReaderPtr reader);
@@ -79,6 +81,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
 
     std::shared_ptr<ClusterClient::State> cluster;
     ScanQuery query;
+    const bool of_all_partitions = query.partitions.empty(); // as it was asked: find_ranges() names them
     OnPage on_page;
     ScanFilter filter;
     boost::asio::steady_timer page_timer;
@@ -95,6 +98,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     bool stopping = false, paused = false, read_to_end = false, over = false, cancelled = false;
     std::optional<base::Error> failure;
     const base::Instant begun = std::chrono::steady_clock::now();
+    base::Instant looked = begun; // for new partitions
     base::Instant last_page{};
 };
 

@@ -192,6 +192,17 @@ class Ctl(unittest.TestCase):
             self.assertEqual(follower.stdout.readline(), line)
         self.assertEqual(follower.wait(PATIENCE), 0)
 
+    def test_follow_reads_partitions_that_are_added_meanwhile(self):
+        name = self.topic('--partitions', '1')
+        self.ctl('produce', name, given=b'old\n')
+        follow = ['timeout', '60', CTL, 'consume', name, '--follow', '--count', '2', '--data-dir', self.data_dir]
+        followers = [self.enterContext(subprocess.Popen(follow + words, stdout=subprocess.PIPE))
+                     for words in (['--from-beginning'], ['--group', 'growing'])]
+        self.assertEqual([one.stdout.readline() for one in followers], [b'old\n'] * 2)
+        self.ctl('topic', 'alter', name, '--partitions', '2')
+        self.ctl('produce', name, '--partition', '1', given=b'new\n')
+        self.assertEqual([one.stdout.readline() for one in followers], [b'new\n'] * 2)
+
     def test_a_reader_that_has_had_enough_ends_it_without_a_word(self):
         name = self.topic()
         self.ctl('produce', name, given=b'line\n' * 200_000)
