@@ -547,6 +547,16 @@ private slots:
         pane.open({QStringLiteral("orders")});
         QCOMPARE(pane.config()->model().changes().size(), 1U);
     }
+    void what_is_resent_unedited_keeps_every_byte() {
+        Context context;
+        ui::ProduceDock dock(*context.cluster);
+        auto* edit = dock.findChild<ui::PayloadEdit*>();
+        for (const std::string_view text : {"10\u00a0EUR", "a\u2028b", "a\r\nb", "\ufeffa"}) {
+            const std::vector<base::Byte> bytes(text.begin(), text.end());
+            edit->setPayload(bytes);
+            QVERIFY(edit->payload() == bytes);
+        }
+    }
     void the_log_dock_filters_and_tells_facts_as_sentences() {
         ui::LogSource source;
         Context context;

@@ -96,11 +96,16 @@ void PayloadEdit::setPayload(const Payload& payload) {
         field_->clear();
         return setForm(Form::null);
     }
-    const bool text = isText(*payload) && std::find(payload->begin(), payload->end(), '\r') == payload->end();
     const QByteArray bytes(reinterpret_cast<const char*>(payload->data()),
                            static_cast<qsizetype>(payload->size()));
-    setForm(text ? Form::text : Form::hex);
-    field_->setPlainText(text ? QString::fromUtf8(bytes) : QString::fromLatin1(bytes.toHex(' ')));
+    if (isText(*payload)) {
+        setForm(Form::text);
+        field_->setPlainText(QString::fromUtf8(bytes));
+        // The editor has its own ideas of line ends, of spaces that do not break, and of a byte order mark.
+        if (field_->toPlainText().toUtf8() == bytes) return;
+    }
+    setForm(Form::hex);
+    field_->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
 }
 
 bool PayloadEdit::isValid() const {
