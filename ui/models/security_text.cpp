@@ -115,10 +115,7 @@ QString doorSentence(const view::AccessRefused& it, const QString& who) {
         return SecurityText::tr("%1 offers neither a version nor a cipher of TLS that is accepted here")
             .arg(who);
     case view::RefusalCause::broker_not_trusted:
-        return SecurityText::tr(
-                   "%1 does not trust the certificate of broker %2: it does not know who signed it")
-            .arg(who)
-            .arg(it.broker);
+        return SecurityText::tr("%1 does not accept the certificate of broker %2").arg(who).arg(it.broker);
     case view::RefusalCause::broker_name_wrong:
         return SecurityText::tr("%1 called broker %2 by a name that is not in its certificate")
             .arg(who)
@@ -340,7 +337,9 @@ QString refusalRemedy(const view::AccessRefused& it) {
     case view::RefusalCause::certificate_not_yet_valid:
         return SecurityText::tr("Set the clock of the client's machine.");
     case view::RefusalCause::broker_not_trusted:
-        return SecurityText::tr("Give the client the cluster's authority (ca.pem, or the truststore).");
+        return SecurityText::tr(
+            "Give the client the cluster's authority (ca.pem, or the truststore). If it has that, see under "
+            "Certificates whether one has expired, or was imported for another address.");
     case view::RefusalCause::broker_name_wrong:
         return SecurityText::tr("Use the addresses that Connect shows: the certificate has those.");
     case view::RefusalCause::handshake_broken:

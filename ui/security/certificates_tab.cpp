@@ -175,9 +175,14 @@ void CertificatesTab::askToRevoke() {
     const view::Certificate* it = current();
     if (!it) return;
     auto* dialog = new QDialog(window());
-    beginDialog(
-        dialog, tr("Revoke the certificate of %1?").arg(qt(it->subject)),
-        tr("Brokers refuse whoever shows it from then on. This cannot be undone; a new one can be issued."));
+    QString what =
+        tr("Brokers refuse whoever shows it from then on. This cannot be undone; a new one can be issued.");
+    if (std::ranges::any_of(issued_, [it](const view::Certificate& other) {
+            return &other != it && other.subject == it->subject && !other.revoked;
+        }))
+        what +=
+            u' ' + tr("This name has another certificate, perhaps with the same key: that one stays valid.");
+    beginDialog(dialog, tr("Revoke the certificate of %1?").arg(qt(it->subject)), what);
     endDialog(dialog, tr("Revoke"), "danger"_L1, [this, dialog, serial = it->serial, who = qt(it->subject)] {
         dialog->accept();
         list_->act(view::RevokeCertificate{serial}, tr("The certificate of %1 is revoked.").arg(who));
