@@ -284,6 +284,11 @@ void Membership::remove(view::Ticket ticket, const view::RemoveBroker& command) 
                                               "one. Add another there first.",
                                               command.broker, az.name));
     const view::Batch rows = cluster_.overview.rows();
+    for (const view::PartitionRow& row : rows.partitions)
+        if (row.leader < 0 && std::ranges::count(row.replicas, command.broker) > 0)
+            return refuse(ticket, fmt::format("{}-{} is offline, so nobody can copy it. Bring its brokers "
+                                              "back first, or delete the topic.",
+                                              row.key.topic, row.key.partition));
     auto moves = drain_plan(rows.partitions, rows.brokers, command.broker);
     if (!moves) return cluster_.answers.answer(ticket, Result<>(moves.error()));
     leaving_ = command.broker;
