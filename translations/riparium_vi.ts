@@ -1166,6 +1166,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Name: * is no pattern here. Type the beginning, and tick the box below it.</source>
         <translation>Tên: ở đây * không phải là mẫu. Hãy gõ phần đầu và đánh dấu ô bên dưới.</translation>
     </message>
+    <message>
+        <source>Who: the subject of a certificate has no space after its commas.</source>
+        <translation>Ai: subject của chứng chỉ không có dấu cách sau dấu phẩy.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ApplicationChip</name>
@@ -1811,6 +1815,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>cluster</source>
         <translation>cụm</translation>
+    </message>
+    <message>
+        <source>This name has another certificate, perhaps with the same key: that one stays valid.</source>
+        <translation>Tên này còn một chứng chỉ khác, có thể cùng khóa: chứng chỉ đó vẫn hợp lệ.</translation>
     </message>
 </context>
 <context>
@@ -3981,10 +3989,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Khóa chính ở đâu?</translation>
     </message>
     <message>
-        <source>After 30 days they are lost for good, with all that was appended to them since.</source>
-        <translation>Sau 30 ngày chúng mất vĩnh viễn, cùng mọi thứ đã được ghi thêm vào.</translation>
-    </message>
-    <message>
         <source>Delete key %1?</source>
         <translation>Xóa khóa %1?</translation>
     </message>
@@ -4023,6 +4027,30 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>%1 is not replaced: it may be the only key of another cluster. Choose a new name.</source>
         <translation>Không thay thế %1: có thể đó là khóa duy nhất của cụm khác. Hãy chọn tên mới.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt…</source>
+        <translation>Mã hóa lại…</translation>
+    </message>
+    <message>
+        <source>Re-encrypt %1?</source>
+        <translation>Mã hóa lại %1?</translation>
+    </message>
+    <message>
+        <source>Files of older keys are written anew with the newest; a cluster that runs stops meanwhile.</source>
+        <translation>Các tệp dùng khóa cũ được ghi lại bằng khóa mới nhất; cụm đang chạy sẽ tạm dừng.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt</source>
+        <translation>Mã hóa lại</translation>
+    </message>
+    <message>
+        <source>Every file has the newest key: the others can be deleted.</source>
+        <translation>Mọi tệp đã dùng khóa mới nhất: có thể xóa các khóa khác.</translation>
+    </message>
+    <message>
+        <source>Only a key that no file has any more can be deleted. Until then, Enable takes it back.</source>
+        <translation>Chỉ xóa được khóa mà không tệp nào còn dùng. Trước lúc đó, bật lại khóa sẽ hủy việc xóa.</translation>
     </message>
 </context>
 <context>
@@ -5977,16 +6005,16 @@ không thể bớt partition đi. Số mới:</translation>
         <translation>Đang khởi động lại broker %1</translation>
     </message>
     <message>
-        <source>Waits until every replica of broker %1 is in sync</source>
-        <translation>Chờ đến khi mọi bản sao của broker %1 đồng bộ</translation>
-    </message>
-    <message>
         <source>Holds broker %1 down for another %2</source>
         <translation>Giữ broker %1 ngừng thêm %2</translation>
     </message>
     <message>
         <source>%1 of %2 brokers done</source>
         <translation>xong %1 trên %2 broker</translation>
+    </message>
+    <message>
+        <source>Waits until every replica is in sync</source>
+        <translation>Chờ đến khi mọi bản sao đồng bộ</translation>
     </message>
 </context>
 <context>
@@ -8386,10 +8414,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>%1 không đưa ra phiên bản hay bộ mã TLS nào được nhận ở đây</translation>
     </message>
     <message>
-        <source>%1 does not trust the certificate of broker %2: it does not know who signed it</source>
-        <translation>%1 không tin chứng chỉ của broker %2: nó không biết ai đã ký</translation>
-    </message>
-    <message>
         <source>%1 called broker %2 by a name that is not in its certificate</source>
         <translation>%1 gọi broker %2 bằng một tên không có trong chứng chỉ của nó</translation>
     </message>
@@ -8666,10 +8690,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>Hãy chỉnh đồng hồ trên máy của client.</translation>
     </message>
     <message>
-        <source>Give the client the cluster&apos;s authority (ca.pem, or the truststore).</source>
-        <translation>Hãy đưa cho client cơ quan cấp chứng chỉ của cụm (ca.pem, hoặc truststore).</translation>
-    </message>
-    <message>
         <source>Use the addresses that Connect shows: the certificate has those.</source>
         <translation>Hãy dùng các địa chỉ mà Kết nối hiện ra: chứng chỉ có những địa chỉ đó.</translation>
     </message>
@@ -8714,8 +8734,24 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>Hãy thêm quy tắc mạng cho %1.</translation>
     </message>
     <message>
-        <source>Add the user, or correct the name or sasl.mechanism in the client: a user is known only by the mechanisms that it has a password for.</source>
-        <translation>Hãy thêm người dùng, hoặc sửa tên hay sasl.mechanism ở client: người dùng chỉ được nhận ra qua cơ chế mà họ có mật khẩu.</translation>
+        <source>%1 does not accept the certificate of broker %2</source>
+        <translation>%1 không chấp nhận chứng chỉ của broker %2</translation>
+    </message>
+    <message>
+        <source>%1 has a password only for %2</source>
+        <translation>%1 chỉ có mật khẩu cho %2</translation>
+    </message>
+    <message>
+        <source>Give the client the cluster&apos;s authority (ca.pem, or the truststore). If it has that, see under Certificates whether one has expired, or was imported for another address.</source>
+        <translation>Hãy đưa cho client CA của cụm (ca.pem hoặc truststore). Nếu đã có, hãy xem trong Chứng chỉ có cái nào hết hạn hoặc được nhập cho địa chỉ khác không.</translation>
+    </message>
+    <message>
+        <source>Add the user, or correct the name in the client.</source>
+        <translation>Hãy thêm người dùng, hoặc sửa tên ở client.</translation>
+    </message>
+    <message>
+        <source>Set sasl.mechanism to %1 in the client.</source>
+        <translation>Hãy đặt sasl.mechanism là %1 ở client.</translation>
     </message>
 </context>
 <context>
@@ -8860,6 +8896,18 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <source>1 record was written.</source>
         <translation>Đã ghi 1 bản ghi.</translation>
     </message>
+    <message>
+        <source>There is no such file.</source>
+        <translation>Không có tệp này.</translation>
+    </message>
+    <message>
+        <source>Send again</source>
+        <translation>Gửi lại</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
 </context>
 <context>
     <name>ui::StatusLine</name>
@@ -9000,6 +9048,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>When the records were written; one with an older timestamp than the record before it counts with that one. Click or drag to read from a time on</source>
         <translation>Thời điểm ghi các bản ghi; bản ghi có dấu thời gian cũ hơn bản ghi trước được tính cùng bản ghi đó. Nhấp hoặc kéo để đọc từ một thời điểm</translation>
+    </message>
+    <message>
+        <source>times are out of order: the bars are rough</source>
+        <translation>thời gian không theo thứ tự: các cột chỉ là ước lượng</translation>
     </message>
 </context>
 <context>
