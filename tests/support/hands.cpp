@@ -247,8 +247,11 @@ void Hands::drag(QWidget& window) {
 }
 
 void Hands::key(QWidget& window, Qt::Key key, Qt::KeyboardModifiers modifiers, const QString& text) {
-    if (QWindow* handle = window.windowHandle())
-        QTest::sendKeyEvent(QTest::Click, handle, key, text, modifiers);
+    // Not QTest::sendKeyEvent: it lets events run between the modifiers, and goes on with a window that is
+    // gone by then.
+    const QPointer<QWindow> handle = window.windowHandle();
+    for (const bool press : {true, false})
+        if (handle) QTest::simulateEvent(handle, press, key, modifiers, text, false);
 }
 
 void Hands::hitKey(QWidget& window) {
