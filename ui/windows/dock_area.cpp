@@ -5,6 +5,7 @@
 #include <QAction>
 #include <QStackedWidget>
 #include <QStatusBar>
+#include <QTimer>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
@@ -161,7 +162,13 @@ void DockArea::makeRoom(const Dock& dock) {
     if (column < allWant) {
         window_.tabifyDockWidget(others.front(), widget);
         // What came by itself takes nothing away from who works in the other.
-        return (asked && !dock.asked ? asked->widget : widget)->raise();
+        QDockWidget* front = asked && !dock.asked ? asked->widget : widget;
+        front->raise();
+        // Once more when the tabs are laid out. Raising what is on top already does not choose its tab.
+        return QTimer::singleShot(0, front, [front] {
+            front->lower();
+            front->raise();
+        });
     }
     if (dock.pane->roomyLines == 0 || widget->height() >= wanted) return;
     const int mine = std::min(wanted, column * 3 / 4);
