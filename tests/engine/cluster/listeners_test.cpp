@@ -5,9 +5,9 @@
 #include "net/tls.h"
 #include "support/test_program.h"
 
-#include <QProcess>
 #include <QTemporaryDir>
 #include <algorithm>
+#include <cstdio>
 
 using namespace cluster_test;
 
@@ -133,14 +133,11 @@ private slots:
         cluster::EmbeddedCluster session(*view::preset("single"), options("inherited"));
         Watcher watch(session);
         QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
-        QProcess child;
-        child.setChildProcessModifier([] {}); // by fork(), which the thread sanitizer can follow
-        child.start(QStringLiteral("cat"));
-        QVERIFY(child.waitForStarted());
+        // Not by QProcess, whose clone() the thread sanitizer cannot follow.
+        const std::unique_ptr<FILE, int (*)(FILE*)> child(::popen("cat", "w"), ::pclose);
+        QVERIFY(child);
         QVERIFY(is<view::Done>(watch.ask(view::StopCluster{})));
         QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
-        child.closeWriteChannel();
-        child.waitForFinished();
     }
 
     void a_listener_is_opened_while_the_cluster_runs_and_is_there_after_a_restart() {
