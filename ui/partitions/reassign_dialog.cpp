@@ -4,6 +4,7 @@
 #include "ui/models/sentences.h"
 #include "ui/panes/dialogs.h"
 #include "ui/panes/reasons.h"
+#include "ui/partitions/partition_delegates.h"
 #include "ui/partitions/partitions_model.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"

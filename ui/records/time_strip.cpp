@@ -1,6 +1,7 @@
 #include "ui/records/time_strip.h"
 
 #include "ui/panes/reasons.h"
+#include "ui/style/colors.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"
 

@@ -2,6 +2,7 @@
 
 #include "ui/models/security_text.h"
 #include "ui/panes/reasons.h"
+#include "ui/style/colors.h"
 #include "ui/style/format.h"
 #include "ui/style/icons.h"
 #include "ui/style/theme.h"

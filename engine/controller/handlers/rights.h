@@ -6,6 +6,7 @@
 #include "metadata/controller.h"
 #include "node/codes.h"
 #include "node/request.h"
+#include "wire/acl_codes.h"
 
 namespace controller {
 
