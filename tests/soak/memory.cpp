@@ -5,6 +5,9 @@
 #include <malloc.h>
 #include <unistd.h>
 
+// The address sanitizer's, null without it. GCC has no header for it.
+extern "C" [[gnu::weak]] std::size_t __sanitizer_get_current_allocated_bytes();
+
 namespace soak {
 
 using namespace Qt::StringLiterals;
@@ -15,7 +18,11 @@ void Memory::look(qint64 elapsedMs) {
     malloc_trim(0); // what is free is not used
     QFile file(u"/proc/self/statm"_s);
     if (!file.open(QIODevice::ReadOnly)) return;
-    last_ = file.readAll().split(' ').value(1).toLongLong() * sysconf(_SC_PAGESIZE);
+    resident_ = file.readAll().split(' ').value(1).toLongLong() * sysconf(_SC_PAGESIZE);
+    // Most of what is resident under the sanitizer is its own: it keeps every stack that ever allocated.
+    last_ = __sanitizer_get_current_allocated_bytes
+                ? static_cast<qint64>(__sanitizer_get_current_allocated_bytes())
+                : resident_;
     if (elapsedMs <= warmUpMs_) warm_ = std::max(warm_, last_);
     highest_ = std::max(highest_, last_);
 }

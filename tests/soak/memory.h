@@ -1,5 +1,6 @@
 #pragma once
-// The resident memory of this process, and whether it is bounded: after a warm-up it may move, not grow.
+// The memory of this process, and whether it is bounded: after a warm-up it may move, not grow. Judged is
+// what is resident; under the address sanitizer, what is allocated.
 
 #include <QString>
 
@@ -12,6 +13,7 @@ public:
     /// Measures now and then; `elapsedMs` since the beginning.
     void look(qint64 elapsedMs);
     qint64 now() const { return last_; }
+    qint64 resident() const { return resident_; }
     /// What may still be added to the highest of the warm-up: caches that fill late, a heap in pieces.
     qint64 bound() const { return warm_ + warm_ / 4 + (64LL << 20); }
     bool isBounded() const { return highest_ <= bound(); }
@@ -20,7 +22,7 @@ public:
 private:
     qint64 warmUpMs_;
     qint64 measuredMs_ = -1'000'000;
-    qint64 last_ = 0, warm_ = 0, highest_ = 0;
+    qint64 resident_ = 0, last_ = 0, warm_ = 0, highest_ = 0;
 };
 
 } // namespace soak

@@ -44,8 +44,8 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
         memory.look(clock.elapsed());
         if (clock.elapsed() - told >= 60'000) {
             told = clock.elapsed();
-            std::printf("%lld s, %llu acts, %lld MiB, %s\n", told / 1000, acts, memory.now() >> 20,
-                        qPrintable(keeper.summary()));
+            std::printf("%lld s, %llu acts, %lld MiB (%lld resident), %s\n", told / 1000, acts,
+                        memory.now() >> 20, memory.resident() >> 20, qPrintable(keeper.summary()));
             std::fflush(stdout);
         }
         return clock.elapsed() < seconds * 1000;
