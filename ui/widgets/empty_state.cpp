@@ -7,6 +7,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QStackedWidget>
 #include <QVBoxLayout>
 #include <algorithm>
 
@@ -102,12 +103,13 @@ int EmptyState::heightOf(const QLabel* words) const {
 
 // The words matter more than the picture, and the title more than the sentence, which is in the tooltip too.
 void EmptyState::fitHeight() {
-    if (compact_) return;
     const int button = button_->text().isEmpty() ? 0 : button_->sizeHint().height();
     const int words = heightOf(title_) + heightOf(sentence_) + button;
     constexpr int picture = 40 + 2 * 16 + 6 * 8;
-    setLow(height() < words + picture);
-    const bool room = title_->text().isEmpty() || height() >= words + 14;
+    setLow(compact_ || height() < words + picture);
+    // One whose height follows from its words would never get the room back.
+    const bool fitted = compact_ && !qobject_cast<QStackedWidget*>(parentWidget());
+    const bool room = fitted || title_->text().isEmpty() || height() >= words + 14;
     sentence_->setVisible(!sentence_->text().isEmpty() && room);
     setToolTip(room ? QString() : sentence_->text());
 }
