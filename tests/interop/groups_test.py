@@ -48,6 +48,14 @@ class Member(threading.Thread):
 class ConfluentMember(Member):
     """librdkafka."""
 
+    @staticmethod
+    def commit(consumer):
+        """Whether it was acknowledged. One at a time: of several under way, an older one may be sent again after a newer."""
+        try:
+            return not any(part.error for part in consumer.commit(asynchronous=False))
+        except confluent_kafka.KafkaException as refused:
+            return refused.args[0].code() == confluent_kafka.KafkaError._NO_OFFSET
+
     def consume(self):
         consumer = confluent_kafka.Consumer({
             'bootstrap.servers': self.group.bootstrap, 'group.id': self.group.name, 'auto.offset.reset': 'earliest',
@@ -63,13 +71,14 @@ class ConfluentMember(Member):
             self.owned = self.owned - {part.partition for part in parts}
 
         consumer.subscribe([self.group.topic], on_assign=assigned, on_revoke=revoked)
-        while not self.leaving.is_set():
-            message = consumer.poll(0.1)
-            if message is None or message.error():
-                continue
-            self.seen[message.partition(), message.offset()] += 1
+        settled = True
+        while not (self.leaving.is_set() and settled):
+            for message in consumer.consume(500, 0.1):
+                if not message.error():
+                    self.seen[message.partition(), message.offset()] += 1
+                    settled = False
             self.group.tell()
-            consumer.commit(message, asynchronous=True)
+            settled = settled or self.commit(consumer)
         consumer.close()
 
 
