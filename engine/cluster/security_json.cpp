@@ -27,6 +27,8 @@ const char* word(view::RefusalCause cause) {
                                             "certificate_invalid",
                                             "broker_not_trusted",
                                             "broker_name_wrong",
+                                            "broker_expired",
+                                            "broker_address_wrong",
                                             "handshake_broken",
                                             "login_missing",
                                             "mechanism_off",

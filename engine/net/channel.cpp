@@ -40,7 +40,7 @@ Channel::Channel(Listener::State& owner, boost::asio::ip::tcp::socket socket, En
     : owner_(&owner), socket_(std::move(socket)), received_(owner.config.max_frame) {
     const bool logs_in = security::asks_login(owner.config.protocol);
     if (logs_in) received_.allow(std::min(owner.config.max_frame, owner.config.max_frame_before_login));
-    if (owner.config.tls) tls_ = std::make_shared<TlsSession>(owner.config.tls);
+    if (owner.config.tls) tls_ = std::make_shared<TlsSession>(owner.config.tls, local.host);
     id_ = next_id.fetch_add(1, std::memory_order_relaxed);
     remote_ = std::move(remote);
     caller.host = remote_.host;

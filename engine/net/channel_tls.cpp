@@ -105,7 +105,9 @@ bool Channel::shake_hands() {
 
 void Channel::refuse_tls() {
     const std::string why = tls_->why();
-    if (!admitted_) owner_->refused({remote_, listener_, RefusalKind::tls, tls_->problem(), why});
+    if (!admitted_)
+        owner_->refused(
+            {remote_, listener_, RefusalKind::tls, tls_->problem(), why, tls_->refused_subject()});
     // What is left unread would make the system cut the line, and the other end would not hear why.
     const Slab& to = shared().incoming;
     for (int i = 0; i < most_reads; ++i)

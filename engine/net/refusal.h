@@ -23,6 +23,8 @@ enum class TlsProblem {
     not_welcome,   ///< a valid certificate of somebody who has no business here
     we_distrusted, ///< the other end does not accept our certificate
     we_misnamed,   ///< because it called us by a name that is not in there
+    we_expired,    ///< because it, or its authority, has expired
+    we_misplaced,  ///< because our own address is not in there
     other,
 };
 
@@ -43,7 +45,8 @@ struct Refusal {
     std::string listener; ///< its name
     RefusalKind kind = RefusalKind::tls;
     TlsProblem tls = TlsProblem::none;
-    std::string why; ///< a sentence without its end
+    std::string why;          ///< a sentence without its end
+    std::string subject = {}; ///< of the certificate that it showed, which anybody may have made
 };
 
 } // namespace net

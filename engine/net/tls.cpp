@@ -34,14 +34,6 @@ Error wrong_file(const char* what, const fs::path& file) {
             fmt::format("{} in {} cannot be used: {}.", what, file.string(), why)};
 }
 
-/// A revocation list speaks of its own issuer's certificates only; others are good without one.
-int verified(int good, X509_STORE_CTX* state) {
-    if (good == 1) return 1;
-    if (X509_STORE_CTX_get_error(state) != X509_V_ERR_UNABLE_TO_GET_CRL) return 0;
-    X509_STORE_CTX_set_error(state, X509_V_OK);
-    return 1;
-}
-
 Result<> show_identity(SSL_CTX* context, const TlsFiles& files) {
     if (files.certificates.empty()) return {};
     if (SSL_CTX_use_certificate_chain_file(context, files.certificates.c_str()) != 1)
@@ -89,7 +81,7 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
     SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
     if (const auto shown = show_identity(context.get(), files); !shown) return shown.error();
     if (const auto trusted = trust(context.get(), files, server); !trusted) return trusted.error();
-    SSL_CTX_set_verify(context.get(), verify_mode(server, clients), verified);
+    SSL_CTX_set_verify(context.get(), verify_mode(server, clients), nullptr);
     if (server) {
         // A client that comes back saves the key exchange. Tickets end with the context: what a new one
         // demands is asked of everybody.
@@ -135,6 +127,10 @@ std::string_view words_for(TlsProblem problem) {
         return "it does not accept our certificate";
     case TlsProblem::we_misnamed:
         return "it called us by a name that is not in our certificate";
+    case TlsProblem::we_expired:
+        return "our certificate, or its authority, has expired";
+    case TlsProblem::we_misplaced:
+        return "our certificate was made for another address";
     case TlsProblem::other:
         break;
     }

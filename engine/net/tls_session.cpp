@@ -1,6 +1,7 @@
 #include "net/tls_session.h"
 
 #include "base/assert.h"
+#include "security/distinguished_name.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -17,6 +18,7 @@ constexpr std::size_t room_for_frames = 1024; // headers and tags of a few recor
 TlsProblem problem_of_certificate(long verdict) {
     switch (verdict) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
+    case X509_V_ERR_CRL_HAS_EXPIRED: // with its authority
         return TlsProblem::expired;
     case X509_V_ERR_CERT_NOT_YET_VALID:
         return TlsProblem::not_yet_valid;
@@ -105,6 +107,24 @@ struct TlsSession::Ends {
         return 1;
     }
 
+    static int verified(int good, X509_STORE_CTX* state) {
+        if (good == 1) return 1;
+        // A revocation list speaks of its own issuer's certificates only; others are good without one.
+        if (X509_STORE_CTX_get_error(state) == X509_V_ERR_UNABLE_TO_GET_CRL) {
+            X509_STORE_CTX_set_error(state, X509_V_OK);
+            return 1;
+        }
+        constexpr std::size_t longest = 256;
+        const auto* ssl =
+            static_cast<SSL*>(X509_STORE_CTX_get_ex_data(state, SSL_get_ex_data_X509_STORE_CTX_idx()));
+        std::string subject =
+            security::distinguished_name(*X509_get_subject_name(X509_STORE_CTX_get0_cert(state)));
+        std::ranges::replace_if(
+            subject, [](unsigned char c) { return c < ' '; }, '?');
+        if (subject.size() <= longest) of(SSL_get_rbio(ssl)).refused_subject_ = std::move(subject);
+        return 0;
+    }
+
     static const BIO_METHOD* method() {
         static BIO_METHOD* const made = [] {
             BIO_METHOD* fresh =
@@ -120,11 +140,12 @@ struct TlsSession::Ends {
 };
 
 TlsSession::TlsSession(const std::shared_ptr<const TlsContext>& context, const std::string& called)
-    : context_(context), ssl_(SSL_new(context->current().get())) {
+    : context_(context), ssl_(SSL_new(context->current().get())), called_(called) {
     BIO* const bio = BIO_new(Ends::method());
     RIPARIUM_ASSERT(ssl_ && bio, "a TLS session needs memory");
     BIO_set_data(bio, this);
     SSL_set_bio(ssl_, bio, bio);
+    SSL_set_verify(ssl_, SSL_get_verify_mode(ssl_), Ends::verified);
     if (context->is_server()) {
         SSL_set_accept_state(ssl_);
         return;
@@ -186,14 +207,25 @@ void TlsSession::failed(int result) {
     } else if (const char* text = ERR_reason_error_string(code); text && problem == TlsProblem::other) {
         more = text;
     }
-    // Clients do not say which check failed; the name that they asked for (SNI) does.
-    const char* const called =
-        SSL_is_server(ssl_) ? SSL_get_servername(ssl_, TLSEXT_NAMETYPE_host_name) : nullptr;
-    if (problem == TlsProblem::we_distrusted && ERR_GET_REASON(code) != SSL_R_TLSV1_ALERT_UNKNOWN_CA &&
-        called && X509_check_host(SSL_get_certificate(ssl_), called, 0, 0, nullptr) == 0)
-        problem = TlsProblem::we_misnamed;
+    if (problem == TlsProblem::we_distrusted && SSL_is_server(ssl_))
+        problem = why_distrusted(ERR_GET_REASON(code));
     refuse(problem, more);
     ERR_clear_error();
+}
+
+/// Few clients say which check failed: ours is put to the same checks, with the name that they asked for
+/// (SNI).
+TlsProblem TlsSession::why_distrusted(int alert) const {
+    X509* const own = SSL_get_certificate(ssl_);
+    if (alert == SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED || X509_cmp_current_time(X509_get0_notAfter(own)) < 0)
+        return TlsProblem::we_expired;
+    if (alert == SSL_R_TLSV1_ALERT_UNKNOWN_CA) return TlsProblem::we_distrusted;
+    const char* const name = SSL_get_servername(ssl_, TLSEXT_NAMETYPE_host_name);
+    if (name && !is_address(name))
+        return X509_check_host(own, name, 0, 0, nullptr) == 0 ? TlsProblem::we_misnamed
+                                                              : TlsProblem::we_distrusted;
+    return X509_check_ip_asc(own, called_.c_str(), 0) == 0 ? TlsProblem::we_misplaced
+                                                           : TlsProblem::we_distrusted;
 }
 
 void TlsSession::refuse(TlsProblem problem, std::string_view more) {

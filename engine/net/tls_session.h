@@ -21,7 +21,8 @@ inline constexpr std::size_t tls_record = 16 << 10;
 
 class TlsSession {
 public:
-    /// `called`, of a client: the name or address that the other end's certificate has to be valid for.
+    /// `called`, of a client: the name or address that the other end's certificate has to be valid for. Of a
+    /// server: its own address.
     explicit TlsSession(const std::shared_ptr<const TlsContext>& context, const std::string& called = {});
     ~TlsSession();
     TlsSession(const TlsSession&) = delete;
@@ -59,6 +60,8 @@ public:
     TlsProblem problem() const { return problem_; }
     /// A sentence without its end, with OpenSSL's own words where ours would not help.
     const std::string& why() const { return why_; }
+    /// The subject of a certificate that was refused.
+    const std::string& refused_subject() const { return refused_subject_; }
 
 private:
     struct Ends; // what OpenSSL calls to get and give bytes
@@ -70,14 +73,16 @@ private:
     void append(base::Bytes bytes);
     void look_who();
     void failed(int result);
+    TlsProblem why_distrusted(int alert) const;
     void refuse(TlsProblem problem, std::string_view more = {});
 
     std::shared_ptr<const TlsContext> context_;
     ssl_st* ssl_;
+    std::string called_;
     bool established_ = false, ended_ = false;
     TlsPeer peer_;
     TlsProblem problem_ = TlsProblem::none;
-    std::string why_;
+    std::string why_, refused_subject_;
 
     base::Bytes came_;
     Slab kept_; // holds came_ when it was not taken at once

@@ -35,6 +35,10 @@ RefusalCause cause_of(net::TlsProblem problem) {
         return RefusalCause::broker_not_trusted;
     case net::TlsProblem::we_misnamed:
         return RefusalCause::broker_name_wrong;
+    case net::TlsProblem::we_expired:
+        return RefusalCause::broker_expired;
+    case net::TlsProblem::we_misplaced:
+        return RefusalCause::broker_address_wrong;
     case net::TlsProblem::none:
     case net::TlsProblem::other:
         break;
@@ -86,6 +90,7 @@ view::AccessRefused as_fact(const net::Refusal& refusal) {
     fact.listener = listener_kind(refusal.listener);
     fact.host = refusal.remote.host;
     fact.detail = refusal.why;
+    fact.principal = refusal.subject;
     return fact;
 }
 

@@ -24,10 +24,12 @@ enum class RefusalCause {
     certificate_expired,
     certificate_not_yet_valid,
     certificate_revoked,
-    certificate_invalid, ///< for another reason: `detail`
-    broker_not_trusted,  ///< the client does not know the authority of the brokers
-    broker_name_wrong,   ///< the client looked for another host name in the broker's certificate
-    handshake_broken,    ///< closed in the middle: `detail` is the alert, if there was one
+    certificate_invalid,  ///< for another reason: `detail`
+    broker_not_trusted,   ///< the client does not know the authority of the brokers
+    broker_name_wrong,    ///< the client looked for another host name in the broker's certificate
+    broker_expired,       ///< the broker's certificate, or its authority
+    broker_address_wrong, ///< the broker's certificate lacks the broker's address
+    handshake_broken,     ///< closed in the middle: `detail` is the alert, if there was one
     // At the login.
     login_missing, ///< it sent a request first: security.protocol lacks SASL
     mechanism_off, ///< `detail` is what it asked for

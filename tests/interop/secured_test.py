@@ -242,7 +242,7 @@ class Secured(unittest.TestCase):
         owner(self.data, 'certificate', 'import', former, former.with_suffix('.key'))
         self.assertRegex(owner(self.data, 'certificate', 'list'), 'CN=thief.*revoked')
         openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', self.folder / 'thief.pem', input=b'')
-        audited(self.data, cause='certificate_revoked')
+        audited(self.data, cause='certificate_revoked', principal='CN=thief')
 
     def test_who_signed_a_brokers_certificate_signs_no_client(self):
         self.serve('mtls')

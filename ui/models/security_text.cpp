@@ -120,6 +120,13 @@ QString doorSentence(const view::AccessRefused& it, const QString& who) {
         return SecurityText::tr("%1 called broker %2 by a name that is not in its certificate")
             .arg(who)
             .arg(it.broker);
+    case view::RefusalCause::broker_expired:
+        return SecurityText::tr("%1 does not accept the certificate of broker %2: it has expired")
+            .arg(who, QString::number(it.broker));
+    case view::RefusalCause::broker_address_wrong:
+        return SecurityText::tr(
+                   "%1 does not accept the certificate of broker %2: it was made for another address")
+            .arg(who, QString::number(it.broker));
     case view::RefusalCause::handshake_broken:
         return it.detail.empty() ? SecurityText::tr("%1 ended the TLS handshake without a word").arg(who)
                                  : SecurityText::tr("%1 ended the TLS handshake: %2").arg(who, qt(it.detail));
@@ -337,9 +344,13 @@ QString refusalRemedy(const view::AccessRefused& it) {
     case view::RefusalCause::certificate_not_yet_valid:
         return SecurityText::tr("Set the clock of the client's machine.");
     case view::RefusalCause::broker_not_trusted:
+        return SecurityText::tr("It does not know who signed it. Give the client the cluster's authority "
+                                "(ca.pem, or the truststore).");
+    case view::RefusalCause::broker_expired:
+        return SecurityText::tr("Renew the authority, or the certificate that was imported for this broker.");
+    case view::RefusalCause::broker_address_wrong:
         return SecurityText::tr(
-            "Give the client the cluster's authority (ca.pem, or the truststore). If it has that, see under "
-            "Certificates whether one has expired, or was imported for another address.");
+            "Import one that has the broker's address, or renew it: then the cluster makes one.");
     case view::RefusalCause::broker_name_wrong:
         return SecurityText::tr("Use the addresses that Connect shows: the certificate has those.");
     case view::RefusalCause::handshake_broken:

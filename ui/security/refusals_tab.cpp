@@ -38,6 +38,9 @@ Cure cureOf(const view::AccessRefused& refused) {
     case Cause::certificate_revoked:
     case Cause::certificate_invalid:
         return Cure::issue_certificate;
+    case Cause::broker_expired:
+    case Cause::broker_address_wrong:
+        return Cure::show_certificates;
     case Cause::user_unknown:
         return Cure::add_user;
     case Cause::password_wrong:
@@ -65,6 +68,8 @@ QString deedOf(Cure cure) {
         return RefusalsTab::tr("Set a new password…");
     case Cure::issue_certificate:
         return RefusalsTab::tr("Issue a certificate…");
+    case Cure::show_certificates:
+        return RefusalsTab::tr("Show certificates");
     case Cure::add_rule:
         return RefusalsTab::tr("Allow it…");
     case Cure::remove_rule:
@@ -177,6 +182,7 @@ QString RefusalsTab::whyNot(Cure cure) const {
     case Cure::add_user:
     case Cure::set_password:
         return whyNotSecure(cluster_, &Abilities::users);
+    case Cure::show_certificates:
     case Cure::issue_certificate:
         return whyNotSecure(cluster_, &Abilities::certificates);
     case Cure::add_rule:

@@ -26,6 +26,7 @@ enum class Cure {
     configuration, ///< the client gets one that works
     add_user,
     set_password,
+    show_certificates,
     issue_certificate,
     add_rule,
     remove_rule,
