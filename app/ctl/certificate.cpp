@@ -34,8 +34,8 @@ MaybeSecrets secrets_of(const Call& call) {
     if (!fs::exists(fs::path(*data_dir) / cluster::node_list_name, error))
         return failed(fmt::format("{} is not the data folder of a cluster.", *data_dir));
     cluster::Secrets secrets(*data_dir, clock);
-    if (call.words == "certificate import" && !call.has("--broker"))
-        return secrets; // also in place of one that cannot sign
+    if (secrets.exists()) return secrets; // also one that cannot sign
+    if (call.words == "certificate import" && !call.has("--broker")) return secrets;
     if (auto ready = secrets.prepare(); !ready) return failed(ready.error().detail);
     return secrets;
 }
@@ -84,6 +84,16 @@ base::Result<std::string> text_of_file(const std::string& path) {
     std::string text((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
     if (file) return text;
     return base::Error(kafka::ErrorCode::invalid_request, fmt::format("{} cannot be read.", path));
+}
+
+constexpr const char* replace_question =
+    "Replace the cluster's authority? What another one has issued counts no longer.";
+constexpr const char* authority_replaced = "It signs from now on: clients need their files anew.\n";
+
+int taken_up(const Call& call, const base::Result<>& done, const std::string& sentence) {
+    if (!done) return failed(done.error().detail);
+    (void)ask_status(*data_dir_of(call)); // a cluster that runs has taken it up when it answers
+    return print(sentence);
 }
 
 } // namespace
@@ -178,17 +188,8 @@ int certificate_import(const Call& call) {
     if (!secrets) return secrets.error();
     const security::Identity identity{*certificates, *key};
     const auto broker = call.value("--broker");
-    const auto told = [&](const base::Result<>& done, const std::string& sentence) {
-        if (!done) return failed(done.error().detail);
-        (void)ask_status(*data_dir_of(call)); // a cluster that runs has taken it up when it answers
-        return print(sentence);
-    };
-    if (!broker &&
-        !sure(call, "Replace the cluster's authority? What another one has issued counts no longer."))
-        return exit_failed;
-    if (!broker)
-        return told(secrets->import_authority(identity),
-                    "It signs from now on: clients need their files anew.\n");
+    if (!broker && !sure(call, replace_question)) return exit_failed;
+    if (!broker) return taken_up(call, secrets->import_authority(identity), authority_replaced);
     if (std::error_code error;
         !integer(*broker) || !fs::exists(fs::path(*data_dir_of(call)) / ("broker-" + *broker), error))
         return failed(fmt::format("There is no broker {}.", *broker));
@@ -202,10 +203,20 @@ int certificate_import(const Call& call) {
         if (!text) return failed(text.error().detail);
         authorities = std::move(*text);
     }
-    return told(
-        secrets->import_served("broker-" + *broker, identity, authorities),
+    return taken_up(
+        call, secrets->import_served("broker-" + *broker, identity, authorities),
         fmt::format("Broker {} shows it from now on. Clients that check names accept it only at {}.\n",
                     *broker, fmt::join(facts->names, ", ")));
+}
+
+int certificate_reset(const Call& call) {
+    auto secrets = secrets_of(call);
+    if (!secrets) return secrets.error();
+    const auto broker = call.value("--broker");
+    if (broker && !integer(*broker)) return failed(fmt::format("There is no broker {}.", *broker));
+    if (!broker && !sure(call, replace_question)) return exit_failed;
+    const auto done = broker ? secrets->reset_served("broker-" + *broker) : secrets->reset_authority();
+    return taken_up(call, done, broker ? "It shows the cluster's certificate again.\n" : authority_replaced);
 }
 
 } // namespace ctl

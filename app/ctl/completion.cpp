@@ -104,7 +104,9 @@ void add_names(const Call& call, ValueKind::Offer offer, Candidates& candidates)
     const auto brokers = bootstrap ? net::parse_bootstrap(*bootstrap) : bootstrap.error();
     if (!brokers) return;
     client::ClusterOptions options;
-    const cluster::OwnWay way = own_way_of(call).value_or(cluster::OwnWay{*brokers, nullptr});
+    const auto own = own_way_of(call);
+    if (!own) return;
+    const cluster::OwnWay way = own->value_or(cluster::OwnWay{*brokers, nullptr});
     options.bootstrap = way.bootstrap;
     options.connection.tls = way.tls;
     options.operation_timeout = options.connection.connect_timeout =

@@ -74,7 +74,9 @@ Reached reach(const Call& call) {
                                                                : failed(text.error().detail);
     const auto bootstrap = net::parse_bootstrap(*text);
     if (!bootstrap) return usage_error("--bootstrap wants HOST:PORT: " + bootstrap.error().detail);
-    const cluster::OwnWay way = own_way_of(call).value_or(cluster::OwnWay{*bootstrap, nullptr});
+    const auto own = own_way_of(call);
+    if (!own) return failed(own.error().detail);
+    const cluster::OwnWay way = own->value_or(cluster::OwnWay{*bootstrap, nullptr});
     {
         client::WaitingClient knocking(options_of(way, patience_to_reach));
         const auto answer = knocking.wait(knocking->metadata(std::vector<std::string>()));

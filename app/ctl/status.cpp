@@ -133,6 +133,26 @@ std::string fault_text(const json::object& fault) {
     return "  " + what + '\n';
 }
 
+/// Of those that the lines of nodes and partitions do not show.
+std::string problem_text(const json::object& problem) {
+    const std::string kind = text(problem, "kind");
+    if (kind == "restart_due")
+        return "A change of listeners or settings is not finished: some nodes run as before. Ask for it once "
+               "more.\n";
+    if (kind == "key_disabled")
+        return fmt::format("Key {} is disabled: a node that has a file of it cannot start again.\n",
+                           text(problem, "key"));
+    if (!kind.starts_with("certificate_")) return {};
+    const char* const what = kind == "certificate_expired"   ? "has expired"
+                             : kind == "certificate_expires" ? "expires within a week"
+                                                             : "lacks its address";
+    const json::value* node = problem.if_contains("node");
+    if (!node) return fmt::format("The authority {}: 'certificate reset' makes another.\n", what);
+    return fmt::format(
+        "The certificate of broker {0} {1}: import another, or 'certificate reset --broker {0}'.\n",
+        text(node->as_object(), "id"), what);
+}
+
 struct StateWords {
     std::string_view state, said;
 };
@@ -195,14 +215,7 @@ std::string status_text(const json::object& status) {
     }
     out += partitions_text(status);
     out += losses_text(status);
-    for (const json::object* problem : list(status, "problems")) {
-        if (text(*problem, "kind") == "restart_due")
-            out += "A change of listeners or settings is not finished: some nodes run as before. Ask for it "
-                   "once more.\n";
-        if (text(*problem, "kind") == "key_disabled")
-            out += fmt::format("Key {} is disabled: a node that has a file of it cannot start again.\n",
-                               text(*problem, "key"));
-    }
+    for (const json::object* problem : list(status, "problems")) out += problem_text(*problem);
     const auto faults = list(status, "faults");
     if (!faults.empty()) out += "Faults you started:\n";
     for (const json::object* fault : faults) out += fault_text(*fault);

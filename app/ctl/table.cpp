@@ -312,8 +312,9 @@ std::vector<Command> certificate_commands() {
         {nodes, "certificate import", "CERTIFICATE KEY-FILE", "an authority of your own, or what a broker shows", Asks::host, certificate_import,
          {{"--broker", "ID", "shows this certificate to clients (default: it is an authority that signs others)"},
           {"--authority", "FILE", "with --broker: who signed it"}, yes_option},
-         "Both are PEM files, the key without a password. To undo it, import security/former-ca-* of the data folder, or delete "
-         "security/broker-ID.own.pem there."},
+         "Both are PEM files, the key without a password. To undo it: 'certificate reset', or import security/former-ca-* of the data folder."},
+        {nodes, "certificate reset", "", "a new authority, made by the cluster", Asks::host, certificate_reset,
+         {{"--broker", "ID", "instead: it shows the cluster's certificate again, not the imported one"}, yes_option}, {}},
         {nodes, "client-config", "", "what a client has to be told", Asks::host, client_config,
          {{"--for", "java|librdkafka|kcat|python|confluent|node|go", "in whose words (default: java)"},
           {"--user", "NAME", "logs in as this user"},

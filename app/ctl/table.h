@@ -40,6 +40,7 @@ int certificate_renew(const Call& call);
 int certificate_list(const Call& call);
 int certificate_revoke(const Call& call);
 int certificate_import(const Call& call);
+int certificate_reset(const Call& call);
 int client_config(const Call& call);
 int user_list(const Call& call);
 int user_add(const Call& call);

@@ -68,12 +68,10 @@ base::Result<std::string> bootstrap_of(const Call& call) {
                  fmt::format("The cluster on {} is not ready yet.", *folder));
 }
 
-std::optional<cluster::OwnWay> own_way_of(const Call& call) {
-    if (call.has("--bootstrap")) return {};
+base::Result<std::optional<cluster::OwnWay>> own_way_of(const Call& call) {
     const auto folder = data_dir_of(call);
-    if (!folder) return {};
-    auto way = cluster::own_way(*folder);
-    return way ? std::move(*way) : std::nullopt;
+    if (call.has("--bootstrap") || !folder) return std::nullopt;
+    return cluster::own_way(*folder);
 }
 
 } // namespace ctl

@@ -18,7 +18,7 @@ base::Result<std::string> data_dir_of(const Call& call);
 /// sentence.
 base::Result<std::string> bootstrap_of(const Call& call);
 /// Into a cluster that is named by its folder, and asks more of clients than we bring: as one of its own.
-/// Nothing for any other.
-std::optional<cluster::OwnWay> own_way_of(const Call& call);
+/// Nothing for any other. Error: why its certificates are of no use.
+base::Result<std::optional<cluster::OwnWay>> own_way_of(const Call& call);
 
 } // namespace ctl

@@ -32,14 +32,13 @@ struct CertificateDeeds {
     Answer operator()(const view::DescribeCertificates&) const {
         view::CertificatesAnswer answer;
         if (!secrets.exists()) return answer;
-        const auto authority = read_private_file(secrets.authority());
-        if (!authority) return failed(authority.error());
-        const auto root = security::describe(*authority);
+        const auto root = secrets.authority_facts();
         if (!root) return failed(root.error());
         answer.authority = shown_certificate(*root);
         const auto nodes = secrets.nodes();
         if (!nodes) return failed(nodes.error());
-        for (const auto& [name, facts] : *nodes) answer.brokers.push_back(shown_certificate(facts));
+        for (const auto& [name, facts] : *nodes)
+            answer.brokers.emplace_back(shown_certificate(facts)).imported_for = imported_for(name);
         const auto issued = secrets.issued();
         if (!issued) return failed(issued.error());
         for (const Secrets::Issued& one : *issued) {
@@ -87,6 +86,11 @@ struct CertificateDeeds {
         const auto done = secrets.import_authority({std::string(base::as_text(*certificates)), *key});
         return done ? Answer(view::Done{}) : failed(done.error());
     }
+    Answer operator()(const view::ResetCertificate& command) const {
+        const auto done = command.broker ? secrets.reset_served("broker-" + std::to_string(*command.broker))
+                                         : secrets.reset_authority();
+        return done ? Answer(view::Done{}) : failed(done.error());
+    }
     template <class Other>
     Answer operator()(const Other&) const {
         return failed(base::Error(kafka::ErrorCode::invalid_request));
@@ -112,6 +116,7 @@ private:
 bool is_about_certificates(const view::Command& command) {
     return std::holds_alternative<view::DescribeCertificates>(command) ||
            std::holds_alternative<view::ImportAuthority>(command) ||
+           std::holds_alternative<view::ResetCertificate>(command) ||
            std::holds_alternative<view::IssueCertificate>(command) ||
            std::holds_alternative<view::RenewCertificate>(command) ||
            std::holds_alternative<view::RevokeCertificate>(command);

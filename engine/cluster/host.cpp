@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "base/rng.h"
+#include "cluster/certificate_commands.h"
 #include "cluster/graduate.h"
 #include "cluster/node_list.h"
 #include "cluster/node_plan.h"
@@ -106,6 +107,10 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
     if (std::holds_alternative<view::StopCluster>(command)) return stop(ticket);
     if (std::holds_alternative<view::Graduate>(command)) return graduate(ticket);
     if (answer_about_keys(ticket, command)) return;
+    // Also while stopped: a certificate may be why it does not start.
+    if (is_about_certificates(command) &&
+        (fleet_ || (!data_dir_.temporary() && !row_.security.authority_file.empty())))
+        return manage_certificates(ticket, command);
     if (const auto* ways = std::get_if<view::SwitchListeners>(&command); ways && !fleet_)
         return answers_.answer(ticket, switch_while_stopped(ways->plan));
     if (const auto* steer = std::get_if<view::SteerApplication>(&command))
@@ -384,8 +389,9 @@ void EmbeddedCluster::Host::show_shape() {
     row_.security.can = {true, true, true, true, true, true, !data_dir_.temporary()};
     row_.security.at_rest = at_rest().row();
     show_network_rules();
-    if (node_tls_ && node_tls_->secrets().exists())
-        row_.security.authority_file = node_tls_->secrets().trusted().string();
+    if (const Secrets secrets(data_dir_.path(), clock_); !data_dir_.path().empty() && secrets.exists())
+        row_.security.authority_file = secrets.trusted().string();
+    if (node_tls_) row_.security.flaws = node_tls_->flaws(clock_.wall_ms());
     row_.default_replication_factor = default_replication_factor(layout_);
     row_.max_replication_factor =
         std::min(metadata::max_replication_factor, static_cast<std::int32_t>(layout_.broker_count()));

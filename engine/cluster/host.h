@@ -80,6 +80,7 @@ private:
     view::Ticket ticket_for(Answers::Taker taker);
     /// False: not a command of this kind.
     bool answer_about_security(view::Ticket ticket, const view::Command& command);
+    void manage_certificates(view::Ticket ticket, const view::Command& command);
     void try_connection(view::Ticket ticket, const view::TryConnection& trial);
     void open_first_controller();
     void open_others();

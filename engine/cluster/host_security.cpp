@@ -78,6 +78,8 @@ base::Result<> EmbeddedCluster::Host::equip(node::Config& node) {
 void EmbeddedCluster::Host::follow_certificates() {
     if (const auto renewed = node_tls_->reload_if_changed(); !renewed)
         base::log::warn("cluster", "certificates stay as they were: {}", renewed.error().detail);
+    const auto flaws = node_tls_->flaws(clock_.wall_ms());
+    if (std::exchange(row_.security.flaws, flaws) != flaws) feed_.put(row_);
 }
 
 void EmbeddedCluster::Host::connect_client() {
@@ -116,14 +118,16 @@ bool EmbeddedCluster::Host::answer_about_security(view::Ticket ticket, const vie
         try_connection(ticket, *trial);
         return true;
     }
-    if (!is_about_certificates(command)) return false;
+    return false;
+}
+
+void EmbeddedCluster::Host::manage_certificates(view::Ticket ticket, const view::Command& command) {
     const auto rules = layout_.broker_config.find("ssl.principal.mapping.rules");
     const std::string text = rules == layout_.broker_config.end() ? "DEFAULT" : rules->second;
     Secrets secrets(data_dir_.path(), clock_);
     view::AnswerKind answer = answer_about_certificates(secrets, text, command);
-    follow_certificates();
+    if (fleet_) follow_certificates();
     answers_.answer(ticket, std::move(answer));
-    return true;
 }
 
 namespace {

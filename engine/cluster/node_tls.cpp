@@ -113,6 +113,7 @@ Result<> NodeTls::reload_if_changed() {
 
 Result<> NodeTls::reload() {
     std::erase_if(given_, [](const Given& one) { return one.context.expired(); });
+    watch();
     Result<> first;
     // Another authority may sign by now.
     for (const auto& [name, names] : names_)
@@ -129,6 +130,34 @@ Result<> NodeTls::reload() {
         if (context->is_ready())
             if (const auto loaded = context->reload(); !loaded && first) first = loaded;
     return first;
+}
+
+void NodeTls::watch() {
+    using Kind = view::CertificateFlaw::Kind;
+    watched_.clear();
+    if (const auto root = secrets_.authority_facts())
+        watched_.push_back({Kind::expires_soon, {}, root->period.until});
+    const auto all = secrets_.nodes();
+    if (!all) return;
+    for (const auto& [name, facts] : *all) {
+        const auto own = names_.find(name.substr(0, name.find('.')));
+        if (!imported_for(name) || own == names_.end()) continue;
+        const bool fits = std::ranges::count(facts.names, own->second.front()) > 0;
+        watched_.push_back(
+            {fits ? Kind::expires_soon : Kind::wrong_address, imported_for(name), facts.period.until});
+    }
+}
+
+std::vector<view::CertificateFlaw> NodeTls::flaws(base::TimestampMs now) const {
+    using Kind = view::CertificateFlaw::Kind;
+    constexpr base::TimestampMs a_week = 7 * 86'400'000;
+    std::vector<view::CertificateFlaw> found;
+    if (std::ranges::all_of(given_, [](const Given& one) { return one.context.expired(); })) return found;
+    for (view::CertificateFlaw flaw : watched_) {
+        if (flaw.until_ms <= now) flaw.kind = Kind::expired;
+        if (flaw.kind != Kind::expires_soon || flaw.until_ms < now + a_week) found.push_back(flaw);
+    }
+    return found;
 }
 
 } // namespace cluster

@@ -6,6 +6,7 @@
 #include "cluster/secrets.h"
 #include "net/tls.h"
 #include "node/node.h"
+#include "view/security.h"
 
 #include <map>
 
@@ -28,6 +29,8 @@ public:
     base::Result<> reload();
     /// The same, if something was written into the folder of secrets since the last time. Costs a look at it.
     base::Result<> reload_if_changed();
+    /// Of what was taken up last; none while nobody speaks TLS.
+    std::vector<view::CertificateFlaw> flaws(base::TimestampMs now) const;
 
     const Secrets& secrets() const { return secrets_; }
 
@@ -39,10 +42,12 @@ private:
         bool inner = false; ///< among nodes
     };
     base::Result<net::TlsFiles> files_of(const std::string& node, bool inner);
+    void watch();
 
     Secrets secrets_;
-    std::vector<Given> given_;                              ///< for listeners
-    std::map<std::string, Context> calls_;                  ///< of each node
+    std::vector<view::CertificateFlaw> watched_; ///< those that do not renew themselves, as they will be
+    std::vector<Given> given_;                   ///< for listeners
+    std::map<std::string, Context> calls_;       ///< of each node
     std::map<std::string, std::vector<std::string>> names_; ///< in the certificate of each node
     std::filesystem::file_time_type taken_up_{};            ///< the state of the folder
 };

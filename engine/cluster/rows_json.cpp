@@ -114,7 +114,10 @@ const char* word(view::ProblemKind kind) {
                                             "records_cut",
                                             "coordinator_damaged",
                                             "restart_due",
-                                            "key_disabled"};
+                                            "key_disabled",
+                                            "certificate_expired",
+                                            "certificate_misplaced",
+                                            "certificate_expires"};
     return words[static_cast<std::size_t>(kind)];
 }
 

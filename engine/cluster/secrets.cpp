@@ -3,6 +3,7 @@
 #include "cluster/private_files.h"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <tuple>
@@ -20,6 +21,14 @@ constexpr int node_days = 730;
 /// A third of its time is left, or less.
 bool old(const security::Period& period, base::TimestampMs now) {
     return now < period.from || period.until - now < (period.until - period.from) / 3;
+}
+
+/// With the time in it, those of two clusters can lie side by side in one store.
+base::Result<security::Identity> new_authority(base::TimestampMs now) {
+    return security::make_authority(fmt::format("CN=Riparium,OU={:%Y-%m-%d %H:%M:%S}.{:03}",
+                                                fmt::gmtime(static_cast<std::time_t>(now / 1000)),
+                                                now % 1000),
+                                    security::days_from(now, authority_days));
 }
 
 bool same_names(std::vector<std::string> some, std::vector<std::string> others) {
@@ -60,12 +69,7 @@ base::Result<> Secrets::prepare() {
         const auto ready = signer();
         return ready ? base::Result<>() : ready.error();
     }
-    // With the time in it, those of two clusters can lie side by side in one store.
-    const base::TimestampMs now = clock_.wall_ms();
-    const auto made =
-        security::make_authority(fmt::format("CN=Riparium,OU={:%Y-%m-%d %H:%M:%S}.{:03}",
-                                             fmt::gmtime(static_cast<std::time_t>(now / 1000)), now % 1000),
-                                 security::days_from(now, authority_days));
+    const auto made = new_authority(clock_.wall_ms());
     if (!made) return made.error();
     return take_authority(*made);
 }
@@ -99,11 +103,10 @@ base::Result<security::Identity> Secrets::signer() const {
     auto authority_now = read_identity(authority(), folder_ / "ca.key");
     if (!authority_now) return authority_now;
     if (const auto good = security::check_identity(*authority_now, clock_.wall_ms()); !good)
-        return base::Error(
-            good.error().code,
-            fmt::format("{} cannot sign: {}. Import another authority (ripariumctl certificate import), or "
-                        "delete this one file: then a new one is made, and clients need its certificate.",
-                        authority().string(), good.error().detail));
+        return base::Error(good.error().code,
+                           fmt::format("{} cannot sign: {}. Renew the authority under Security, Certificates "
+                                       "('ripariumctl certificate reset'), or import another.",
+                                       authority().string(), good.error().detail));
     return authority_now;
 }
 
@@ -118,7 +121,11 @@ base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::v
     if (const auto kept = read_identity(files.certificates, files.key);
         kept && security::check_identity(*kept, now)) {
         const auto facts = security::describe(kept->certificates);
-        if (facts && same_names(facts->names, names) && !old(facts->period, now) &&
+        const auto root = security::describe(authority_now->certificates);
+        // None lasts longer than its authority.
+        const bool due =
+            !facts || (old(facts->period, now) && root && root->period.until > facts->period.until);
+        if (!due && same_names(facts->names, names) &&
             security::signed_by(kept->certificates, authority_now->certificates))
             return files;
     }
@@ -139,7 +146,10 @@ base::Result<Secrets::Files> Secrets::served(const std::string& name, const std:
     if (!fs::exists(brought.certificates, error)) return node(name, names);
     const auto identity = read_identity(brought.certificates, brought.key);
     if (!identity) return identity.error();
-    if (const auto good = security::check_identity(*identity, clock_.wall_ms()); !good)
+    // A broker starts with one that has expired, as Kafka's does: that is a Problem, and no outage of the
+    // rest.
+    const auto facts = security::describe(identity->certificates);
+    if (const auto good = security::check_identity(*identity, facts ? facts->period.from : 0); !good)
         return base::Error(good.error().code,
                            fmt::format("{}: {}", brought.certificates.string(), good.error().detail));
     return brought;
@@ -282,10 +292,42 @@ base::Result<> Secrets::import_served(const std::string& name, const security::I
     const auto own = read_private_file(authority());
     if (!own) return own.error();
     if (!authorities.empty()) {
-        if (auto done = write_private_file(others(), authorities); !done) return done;
+        // Other brokers may show what another one has signed.
+        const auto before = read_private_file(others());
+        std::string all = before ? *before : std::string();
+        if (all.find(authorities) == std::string::npos) all += '\n' + authorities;
+        if (auto done = write_private_file(others(), all); !done) return done;
         if (auto done = write_trusted(*own); !done) return done;
     }
     return write_identity(folder_ / (name + ".own.pem"), folder_ / (name + ".own.key"), identity);
+}
+
+base::Result<> Secrets::reset_authority() {
+    const auto made = new_authority(clock_.wall_ms());
+    return made ? import_authority(*made) : made.error();
+}
+
+base::Result<> Secrets::reset_served(const std::string& name) {
+    const FolderTurn turn(folder_);
+    std::error_code error;
+    if (!fs::remove(folder_ / (name + ".own.pem"), error))
+        return base::Error(ErrorCode::resource_not_found,
+                           error ? error.message() : fmt::format("No certificate was imported for {}", name));
+    fs::remove(folder_ / (name + ".own.key"), error);
+    return {};
+}
+
+base::Result<security::CertificateFacts> Secrets::authority_facts() const {
+    const auto text = read_private_file(authority());
+    return text ? security::describe(*text) : text.error();
+}
+
+std::optional<std::int32_t> imported_for(std::string_view name) {
+    constexpr std::string_view prefix = "broker-";
+    if (!name.starts_with(prefix) || !name.ends_with(".own")) return std::nullopt;
+    std::int32_t id = 0;
+    std::from_chars(name.data() + prefix.size(), name.data() + name.size(), id);
+    return id;
 }
 
 bool names_a_node(std::string_view principal) {

@@ -17,6 +17,7 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -72,6 +73,11 @@ public:
     /// them).
     base::Result<> import_served(const std::string& name, const security::Identity& identity,
                                  const std::string& authorities);
+    /// A new authority of the cluster's own, as if it were imported.
+    base::Result<> reset_authority();
+    /// The node shows its own again. Error: nothing was imported for it.
+    base::Result<> reset_served(const std::string& name);
+    base::Result<security::CertificateFacts> authority_facts() const;
 
 private:
     std::filesystem::path others() const { return folder_ / "others.pem"; }
@@ -87,5 +93,8 @@ private:
 
 /// "CN=broker-1": how Apache Kafka would know a node after graduation, and so a super user.
 bool names_a_node(std::string_view principal);
+
+/// The broker of a name that Secrets::nodes() gives to an imported certificate.
+std::optional<std::int32_t> imported_for(std::string_view name);
 
 } // namespace cluster

@@ -219,6 +219,19 @@ void add_damaged(const RowStore& rows, std::vector<Problem>& found) {
     if (made.partitions.count > 0) found.push_back(std::move(made));
 }
 
+void add_certificates(const SecurityRow& security, std::vector<Problem>& found) {
+    for (const CertificateFlaw& flaw : security.flaws) {
+        Problem made{.kind = ProblemKind::certificate_expires, .severity = Severity::info};
+        if (flaw.kind == CertificateFlaw::Kind::expired)
+            made = {.kind = ProblemKind::certificate_expired, .severity = Severity::bad};
+        if (flaw.kind == CertificateFlaw::Kind::wrong_address)
+            made = {.kind = ProblemKind::certificate_misplaced};
+        if (flaw.broker) made.node = NodeRef{NodeKind::broker, *flaw.broker};
+        made.since_ms = flaw.until_ms;
+        found.push_back(std::move(made));
+    }
+}
+
 void add_unfinished(const ClusterRow& cluster, std::vector<Problem>& found) {
     if (!cluster.outdated.empty() && !cluster.maintenance)
         found.push_back(
@@ -244,6 +257,7 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     add_losses(rows, ProblemKind::records_cut, Severity::info, &RecordLoss::uncommitted, found);
     add_damaged(rows, found);
     add_unfinished(rows.cluster, found);
+    add_certificates(rows.cluster.security, found);
     std::ranges::stable_sort(found, {}, [](const Problem& it) {
         // Nobody has done that to the broker: it follows from what became of the controllers.
         const bool follows = it.trouble == Trouble::fenced && !it.fault;

@@ -12,25 +12,28 @@ enum class Severity { info, warning, bad };
 
 /// In the order in which they are told when equally grave: causes before effects.
 enum class ProblemKind {
-    az_cut,               ///< `az`
-    link_impaired,        ///< `az` -> `to_az`: `link`
-    broker_lost,          ///< `node`, `trouble`, `since_ms`
-    controller_lost,      ///< `node`, `trouble`, `since_ms`
-    no_active_controller, ///< nothing can be elected, created or changed; `alive` of `total` controllers run
-    quorum_at_edge,       ///< `alive` of `total` controllers: one more lost stops elections
-    disk_full,            ///< `node`
-    disk_nearly_full,     ///< `node`
-    disk_slow,            ///< `node`
-    partitions_offline,   ///< `partitions`, `causes`
-    writes_refused,       ///< under min ISR, or a full disk: `partitions`, `causes`
-    writes_wait,          ///< for one in the ISR that does not follow: `partitions`, `causes`
-    under_replicated,     ///< writes still accepted: `partitions`, `causes`
-    at_min_isr,           ///< the next loss refuses writes: `partitions`, `node` is whose loss would
-    records_lost,         ///< that were committed: `partitions`, `losses`, `records`
-    records_cut,          ///< that never were: `partitions`, `losses`, `records`
-    coordinator_damaged,  ///< groups or transactions of `partitions` are not served: their log is damaged
-    restart_due,          ///< a change was cut short: `total` nodes run as before it
-    key_disabled,         ///< a node with a file of key `total` would not start again
+    az_cut,                ///< `az`
+    link_impaired,         ///< `az` -> `to_az`: `link`
+    broker_lost,           ///< `node`, `trouble`, `since_ms`
+    controller_lost,       ///< `node`, `trouble`, `since_ms`
+    no_active_controller,  ///< nothing can be elected, created or changed; `alive` of `total` controllers run
+    quorum_at_edge,        ///< `alive` of `total` controllers: one more lost stops elections
+    disk_full,             ///< `node`
+    disk_nearly_full,      ///< `node`
+    disk_slow,             ///< `node`
+    partitions_offline,    ///< `partitions`, `causes`
+    writes_refused,        ///< under min ISR, or a full disk: `partitions`, `causes`
+    writes_wait,           ///< for one in the ISR that does not follow: `partitions`, `causes`
+    under_replicated,      ///< writes still accepted: `partitions`, `causes`
+    at_min_isr,            ///< the next loss refuses writes: `partitions`, `node` is whose loss would
+    records_lost,          ///< that were committed: `partitions`, `losses`, `records`
+    records_cut,           ///< that never were: `partitions`, `losses`, `records`
+    coordinator_damaged,   ///< groups or transactions of `partitions` are not served: their log is damaged
+    restart_due,           ///< a change was cut short: `total` nodes run as before it
+    key_disabled,          ///< a node with a file of key `total` would not start again
+    certificate_expired,   ///< at `since_ms`; imported for `node`, or else the authority
+    certificate_misplaced, ///< what was imported for `node` lacks its address
+    certificate_expires,   ///< as certificate_expired, soon
 };
 
 /// Partitions that share a problem.

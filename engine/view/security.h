@@ -50,6 +50,15 @@ struct AtRestRow {
     bool operator==(const AtRestRow&) const = default;
 };
 
+/// What makes clients refuse brokers, now or soon.
+struct CertificateFlaw {
+    enum class Kind { expired, wrong_address, expires_soon };
+    Kind kind = Kind::expired;
+    std::optional<std::int32_t> broker; ///< for which it was imported; none: it is the authority's
+    std::int64_t until_ms = 0;
+    bool operator==(const CertificateFlaw&) const = default;
+};
+
 /// What this session can do about it; what it cannot is shown, and says so.
 struct SecurityAbilities {
     bool listeners = false;    ///< SwitchListeners
@@ -71,8 +80,9 @@ struct SecurityRow {
     std::vector<std::string> admins; ///< super.users: "User:admin"
     /// Who may connect from outside; none: everybody; empty: nobody.
     std::optional<std::vector<NetworkRuleRow>> network_rules;
-    std::int64_t turned_away = 0;     ///< connections that no rule let in
-    std::optional<AtRestRow> at_rest; ///< none: not encrypted
+    std::int64_t turned_away = 0;       ///< connections that no rule let in
+    std::optional<AtRestRow> at_rest;   ///< none: not encrypted
+    std::vector<CertificateFlaw> flaws; ///< while it runs
 };
 
 // ---- access rules (ACLs), by Kafka's numbers

@@ -89,6 +89,11 @@ struct RenewCertificate {
 struct ImportAuthority {
     std::string certificate_file, key_file; ///< PEM
 };
+/// The cluster makes one of its own in place of what is there.
+struct ResetCertificate {
+    std::optional<std::int32_t>
+        broker; ///< for which one was imported; none: the authority, as ImportAuthority
+};
 
 /// Answered by AclsAnswer.
 struct DescribeAcls {};
@@ -139,6 +144,7 @@ struct Certificate {
     std::int64_t from_ms = 0, until_ms = 0;
     bool revoked = false;
     std::string principal; ///< who its owner is, by ssl.principal.mapping.rules: "User:CN=app,O=Acme"
+    std::optional<std::int32_t> imported_for = {}; ///< the broker that shows it to clients
 };
 struct CertificatesAnswer {
     std::optional<Certificate> authority; ///< none: nothing was ever encrypted here

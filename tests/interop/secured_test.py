@@ -254,6 +254,37 @@ class Secured(unittest.TestCase):
         self.assertRegex(met.stdout, b'subject=CN ?= ?Public')
         audited(self.data, cause='certificate_unknown_ca')
 
+    def test_a_certificate_for_another_address_is_named_and_taken_back(self):
+        self.serve('tls')
+        certificate, key = self.authority_of_our_own('Elsewhere')
+        owner(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--authority', certificate)
+        self.assertIn('broker 1 lacks its address', owner(self.data, 'status'))
+        self.assertRaises(ssl.SSLCertVerificationError, self.line, 'tls')
+        audited(self.data, cause='broker_address_wrong')
+        owner(self.data, 'certificate', 'reset', '--broker', '1')
+        self.assertTrue(self.line('tls').is_heard())
+        self.assertEqual(status(self.data)['problems'], [])
+        self.assertRaises(ssl.SSLCertVerificationError, Line, self.listeners['tls'], certificate)
+        audited(self.data, cause='broker_not_trusted')
+
+    def test_an_authority_that_expires_is_a_problem_until_it_is_replaced(self):
+        self.serve('scram')
+        certificate, key = self.authority_of_our_own('Brief')
+        (self.folder / 'index').touch()
+        (self.folder / 'conf').write_text('[it]\ndatabase=index\nserial=serial\n[any]\ncommonName=supplied\n[root]\nbasicConstraints=critical,CA:true')
+        openssl('ca', '-batch', '-config', 'conf', '-name', 'it', '-policy', 'any', '-extensions', 'root', '-md', 'sha256', '-rand_serial', '-notext',
+                '-outdir', '.', '-ss_cert', certificate, '-cert', certificate, '-keyfile', key, '-out', 'brief',
+                '-enddate', time.strftime('%y%m%d%H%M%SZ', time.gmtime(time.time() + 8)), cwd=self.folder).check_returncode()
+        owner(self.data, 'certificate', 'import', self.folder / 'brief', key)
+        until(lambda: 'authority has expired' in owner(self.data, 'status'), 'its end')
+        until(lambda: openssl('s_client', '-connect', self.listeners['scram'], '-CAfile', self.authority, '-verify_return_error', input=b'').returncode,
+              'a refusal')
+        audited(self.data, cause='broker_expired')
+        until(lambda: 'certificate reset' in ctl(self.data, 'topic', 'list')[2], 'the remedy')
+        owner(self.data, 'certificate', 'reset')
+        self.assertTrue(self.line().is_heard())
+        self.assertEqual(status(self.data)['problems'], [])
+
     def test_run_gives_its_command_a_configuration_for_each_listener(self):
         script = """for way in tls mtls scram; do echo $way | kcat -qF $RIPARIUM_CLIENTS/$way/kcat.conf -Pt orders || exit; done
                     kcat -qF $RIPARIUM_CLIENTS/scram/kcat.conf -Cet orders"""

@@ -72,6 +72,9 @@ void followRemedy(ClusterContext& cluster, const view::Problem& problem, const P
     case Remedy::restart:
         submitTold(cluster, view::SwitchListeners{cluster.bridge().cluster().layout.listeners}, window);
         return;
+    case Remedy::certificates:
+        cluster.go(u"security"_s, {u"certificates"_s});
+        return;
     case Remedy::keys:
         cluster.go(u"security"_s, {u"keys"_s});
         return;

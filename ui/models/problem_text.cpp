@@ -6,6 +6,7 @@
 #include "view/fault_commands.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 namespace ui {
 namespace {
@@ -207,6 +208,23 @@ void writeLosses(const view::Problem& it, qint64 nowMs, ProblemText& out) {
     out.links.push_back({Problems::tr("Dismiss"), Remedy::dismiss, {}});
 }
 
+void writeCertificate(const view::Problem& it, ProblemText& out) {
+    const QString whose = it.node ? Problems::tr("The certificate of broker %1").arg(it.node->id)
+                                  : Problems::tr("The cluster's authority");
+    const QString when =
+        QDateTime::fromMSecsSinceEpoch(it.since_ms.value_or(0)).toString(u"yyyy-MM-dd HH:mm"_s);
+    if (it.kind == ProblemKind::certificate_misplaced) {
+        out.title = Problems::tr("%1 was made for another address").arg(whose);
+        out.detail = Problems::tr("clients that check names refuse this broker");
+    } else {
+        out.title = (it.kind == ProblemKind::certificate_expired ? Problems::tr("%1 has expired")
+                                                                 : Problems::tr("%1 expires soon"))
+                        .arg(whose);
+        out.detail = Problems::tr("from %1 on, new connections with TLS fail").arg(when);
+    }
+    out.links.push_back({Problems::tr("Show certificates"), Remedy::certificates, {}});
+}
+
 void writeDamaged(const view::Problem& it, ProblemText& out) {
     const QString which = whichOf(it.partitions);
     out.title = it.partitions.count == 1 ? Problems::tr("The log of %1 is damaged").arg(which)
@@ -275,6 +293,11 @@ ProblemText textOf(const view::Problem& problem, const view::RowStore& rows, qin
         break;
     case ProblemKind::coordinator_damaged:
         writeDamaged(problem, out);
+        break;
+    case ProblemKind::certificate_expired:
+    case ProblemKind::certificate_misplaced:
+    case ProblemKind::certificate_expires:
+        writeCertificate(problem, out);
         break;
     case ProblemKind::restart_due:
         out.title = Problems::tr("A change of listeners or settings is not finished");

@@ -20,6 +20,7 @@ enum class Remedy {
     dismiss, ///< DismissLosses
     restart, ///< of those that run as before a change
     keys,    ///< their tab
+    certificates,
 };
 struct ProblemLink {
     QString text;

@@ -54,6 +54,10 @@ QString whyNotSecure(const ClusterContext& cluster, bool view::SecurityAbilities
         cluster.state() == view::ClusterState::stopped || cluster.state() == view::ClusterState::failed;
     if (rests && part == &Abilities::listeners && cluster.bridge().cluster().security.can.listeners)
         return {};
+    if (const view::ClusterRow& row = cluster.bridge().cluster(); rests && part == &Abilities::certificates &&
+                                                                  !row.data_dir_is_temporary &&
+                                                                  !row.security.authority_file.empty())
+        return {};
     QString incapable = Reasons::tr("This cluster cannot be asked to try a connection.");
     if (part == &Abilities::listeners)
         incapable = Reasons::tr("The listeners of this cluster cannot be switched from here.");

@@ -24,7 +24,7 @@ RepeatedQuestion::RepeatedQuestion(ClusterContext& cluster, QWidget& page, Quest
 
 void RepeatedQuestion::ask() {
     clock_.stop();
-    if (!page_.isVisible() || !cluster_.isRunning()) return;
+    if (!page_.isVisible() || !(always_ || cluster_.isRunning())) return;
     auto question = question_();
     if (!question) return;
     const int number = ++number_;

@@ -24,6 +24,8 @@ public:
     void ask();
     /// The question is another one: what was told before is over.
     void restart();
+    /// Also while the cluster does not run.
+    void askAlways() { always_ = true; }
     /// The cluster has answered since it runs.
     bool hasAnswer() const { return answered_; }
     /// Why it could not answer the last question; empty: it could.
@@ -51,6 +53,7 @@ private:
     QString failure_;
     bool answered_ = false;
     bool running_ = false;
+    bool always_ = false;
     int number_ = 0; ///< the answer to an earlier question is late
     QTimer clock_;
     QTimer overdue_;

@@ -71,6 +71,7 @@ CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
           tr("Issue certificate…")}},
         {{tr("Whose")}, {tr("Subject")}, {tr("Principal")}, {tr("Valid")}, {tr("Serial")}},
         {90, -170, 170, 130, 90}, [] { return view::DescribeCertificates{}; }, this);
+    list_->question().askAlways();
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(list_, 1);
@@ -103,8 +104,15 @@ void CertificatesTab::show(const view::CertificatesAnswer& answer) {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     issued_ = answer.issued;
     std::vector<Line> lines;
-    if (answer.authority) lines.push_back(lineOf(*answer.authority, {tr("authority"), 0}, now));
-    for (const view::Certificate& it : answer.brokers) lines.push_back(lineOf(it, {tr("cluster"), 1}, now));
+    resets_.clear();
+    if (answer.authority)
+        resets_[lines.emplace_back(lineOf(*answer.authority, {tr("authority"), 0}, now)).key] = {};
+    for (const view::Certificate& it : answer.brokers) {
+        const auto& broker = it.imported_for;
+        Line& line = lines.emplace_back(
+            lineOf(it, broker ? Whose{tr("broker %1").arg(*broker), 1} : Whose{tr("cluster"), 3}, now));
+        if (broker) resets_[line.key += u"/%1"_s.arg(*broker)] = {broker}; // several may show the same
+    }
     for (const view::Certificate& it : answer.issued) lines.push_back(lineOf(it, {tr("client"), 2}, now));
     list_->set(std::move(lines));
 }
@@ -125,7 +133,10 @@ void CertificatesTab::refresh() {
     const bool other = !it && !list_->currentKey().isEmpty();
     const QString own = other ? tr("The cluster looks after its own certificates itself.") : QString();
     const QString over = it && it->revoked ? tr("It is revoked: issue a new one.") : own;
-    list_->enable(renew_, true, tr("The same key for another period"), over);
+    if (resets_.contains(list_->currentKey()))
+        list_->enable(renew_, true, tr("The cluster makes a new one in its place"));
+    else
+        list_->enable(renew_, true, tr("The same key for another period"), over);
     list_->enable(revoke_, true, tr("Brokers refuse it from then on"), over);
     list_->enable(import_, false, tr("One of your own signs in place of the cluster's"));
     list_->enable(issue_, false, tr("For a client that shows who it is without a password"));
@@ -161,7 +172,24 @@ void CertificatesTab::importAuthority() {
     });
 }
 
+void CertificatesTab::askToReset(view::ResetCertificate command) {
+    auto* dialog =
+        command.broker
+            ? new FormDialog(
+                  cluster_, tr("Renew the certificate of broker %1?").arg(*command.broker),
+                  tr("It shows one that the cluster's authority has signed, in place of the imported one."),
+                  window())
+            : new FormDialog(cluster_, tr("Make a new certificate authority?"),
+                             tr("Brokers get certificates from it at once. Every client has to trust "
+                                "it, and certificates that were issued so far count no longer."),
+                             window());
+    connect(dialog, &QDialog::accepted, &list_->question(), &RepeatedQuestion::ask);
+    dialog->ask(tr("Renew"), "danger"_L1, [command] { return command; });
+}
+
 void CertificatesTab::renew() {
+    if (const auto reset = resets_.find(list_->currentKey()); reset != resets_.end())
+        return askToReset(reset->second);
     const view::Certificate* it = current();
     if (!it) return;
     auto* dialog = new CertificateDialog(cluster_, *it, window());

@@ -28,6 +28,7 @@ private:
     void refresh();
     void importAuthority();
     void renew();
+    void askToReset(view::ResetCertificate command);
     void askToRevoke();
     void tellFiles(const view::FilesAnswer& files, const QString& sentence);
     /// Null when none that a client has is selected.
@@ -36,6 +37,7 @@ private:
     ClusterContext& cluster_;
     SecurityList* list_;
     std::vector<view::Certificate> issued_;
+    std::map<QString, view::ResetCertificate> resets_; ///< by the key of a line: what renews it
     CopyField* authority_ = nullptr;
     QWidget* trust_ = nullptr;
     QPushButton* import_ = nullptr;
