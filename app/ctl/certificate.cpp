@@ -123,9 +123,9 @@ int certificate_renew(const Call& call) {
     if (days == 0) return exit_usage;
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
-    return print_files(
-        call, *secrets,
-        view::RenewCertificate{call.arguments[0], days, *folder, cluster::default_store_password});
+    std::string password = cluster::default_store_password;
+    if (call.has("--password-stdin")) std::getline(std::cin, password);
+    return print_files(call, *secrets, view::RenewCertificate{call.arguments[0], days, *folder, password});
 }
 
 int certificate_list(const Call& call) {

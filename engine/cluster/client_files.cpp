@@ -107,6 +107,12 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
         return base::Error(
             ErrorCode::invalid_request,
             fmt::format("{}.p12 would keep the old certificate: renew it as PKCS12 too.", name));
+    if (const auto store = read_private_file(folder / (name + ".p12"));
+        store && password == default_store_password &&
+        !security::opens_store(base::as_bytes(*store), password))
+        return base::Error(
+            ErrorCode::invalid_request,
+            fmt::format("{}.p12 has a password of its own: name it (--password-stdin).", name));
     const auto kept = read_private_file(folder / (name + ".pem"));
     if (!kept) return kept.error();
     const security::Identity identity{certificate, security::key_in(*kept)};

@@ -89,4 +89,10 @@ base::Result<std::vector<base::Byte>> trust_store(std::string_view authorities, 
     return encoded(store.get());
 }
 
+bool opens_store(base::Bytes store, const std::string& password) {
+    const auto* bytes = reinterpret_cast<const unsigned char*>(store.data());
+    const Store read(d2i_PKCS12(nullptr, &bytes, static_cast<long>(store.size())));
+    return read && PKCS12_verify_mac(read.get(), password.c_str(), -1) == 1;
+}
+
 } // namespace security

@@ -285,6 +285,14 @@ class Secured(unittest.TestCase):
         self.assertTrue(self.line().is_heard())
         self.assertEqual(status(self.data)['problems'], [])
 
+    def test_a_renewal_keeps_the_password_of_a_key_store(self):
+        self.serve('mtls')
+        owner(self.data, 'certificate', 'issue', '--name', 'app', '--out', self.folder)
+        renew = ('certificate', 'renew', json.loads(owner(self.data, 'certificate', 'list', '--name', 'app', '--json'))[0]['serial'], '--out', self.folder)
+        owner(self.data, *renew, '--password-stdin', given='its own')
+        self.assertIn('--password-stdin', ctl(self.data, *renew)[2])
+        openssl('pkcs12', '-in', self.folder / 'app.p12', '-noout', '-passin', 'pass:its own').check_returncode()
+
     def test_run_gives_its_command_a_configuration_for_each_listener(self):
         script = """for way in tls mtls scram; do echo $way | kcat -qF $RIPARIUM_CLIENTS/$way/kcat.conf -Pt orders || exit; done
                     kcat -qF $RIPARIUM_CLIENTS/scram/kcat.conf -Cet orders"""
