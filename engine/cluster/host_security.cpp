@@ -132,12 +132,16 @@ void EmbeddedCluster::Host::manage_certificates(view::Ticket ticket, const view:
 
 namespace {
 
-client::Awaitable<base::Result<>> come_in(boost::asio::io_context& context, net::Endpoint endpoint,
+client::Awaitable<base::Result<>> come_in(boost::asio::io_context& context,
+                                          std::vector<net::Endpoint> endpoints,
                                           client::ConnectionOptions options) {
-    const auto connection =
-        co_await client::Connection::connect(context, std::move(endpoint), std::move(options));
-    if (!connection) co_return connection.error();
-    co_return co_await (*connection)->negotiate();
+    for (const net::Endpoint& endpoint : endpoints) {
+        const auto connection = co_await client::Connection::connect(context, endpoint, options);
+        if (!connection) co_return connection.error();
+        const auto heard = co_await (*connection)->negotiate();
+        if (!heard) co_return heard;
+    }
+    co_return base::Result<>();
 }
 
 } // namespace
@@ -159,20 +163,27 @@ void EmbeddedCluster::Host::try_connection(view::Ticket ticket, const view::TryC
         login.password = trial.password;
         options.login = std::make_shared<const security::Credentials>(std::move(login));
     }
-    // As a client goes on to the next of its bootstrap servers.
-    auto broker = std::ranges::find_if(plan_.brokers, [this](const node::Config& it) {
-        return overview_.online({view::NodeKind::broker, it.id.value});
+    // A client needs every broker that leads something.
+    std::vector<net::Endpoint> endpoints;
+    for (const node::Config& broker : brokers_as_they_run())
+        for (const node::Listener& one : broker.listeners)
+            if (one.name == listener_name(trial.listener) &&
+                overview_.online({view::NodeKind::broker, broker.id.value}))
+                endpoints.push_back(one.endpoint);
+    if (endpoints.empty())
+        return answers_.fail(ticket, ErrorCode::invalid_request,
+                             layout_.listeners.is_open(trial.listener) ? "No broker is online."
+                                                                       : "This listener is closed.");
+    const auto ask = [this, endpoints, options](client::ClusterClient&) {
+        return come_in(control_.context(), endpoints, options);
+    };
+    client_->ask(ask, [this, ticket, before = network_rules_->refused()](const base::Result<>& result) {
+        if (result || result.error().code != ErrorCode::network_exception ||
+            network_rules_->refused() == before)
+            return answers_.answer(ticket, result);
+        answers_.fail(ticket, ErrorCode::network_exception,
+                      "No network rule lets it in: add one under Security, Network.");
     });
-    if (broker == plan_.brokers.end()) broker = plan_.brokers.begin();
-    for (const node::Listener& one : broker->listeners) {
-        if (one.name != listener_name(trial.listener)) continue;
-        const auto ask = [this, endpoint = one.endpoint, options](client::ClusterClient&) {
-            return come_in(control_.context(), endpoint, options);
-        };
-        return client_->ask(
-            ask, [this, ticket](const base::Result<>& result) { answers_.answer(ticket, result); });
-    }
-    answers_.fail(ticket, ErrorCode::invalid_request, "This listener is closed.");
 }
 
 } // namespace cluster
