@@ -207,6 +207,11 @@ std::string status_text(const json::object& status) {
                     if (one.value() != row.at("bootstrap") || open->as_object().size() > 1)
                         out += fmt::format("  {}{}  {}\n", lead, one.key_c_str(),
                                            one.value().as_string().c_str());
+        if (const json::value* rules = row.if_contains("admits"))
+            out += rules->as_array().empty()
+                       ? "  network rules let no client in\n"
+                       : fmt::format("  only from {}\n",
+                                     fmt::join(json::value_to<std::vector<std::string>>(*rules), ", "));
     }
     for (const json::object* az : list(status, "azs")) out += az_text(status, *az);
     if (const json::value* partitions = status.if_contains("partitions");

@@ -174,6 +174,8 @@ void ListenerPicture::show(const view::SecurityRow& row, const view::ListenerPla
             if (listener.kind != kind) continue;
             if (listener.port != 0) lane.port = listener.port;
             address = qt(listener.bootstrap);
+            if (!listener.public_bootstrap.empty())
+                address = tr("from outside: %1 · here: %2").arg(qt(listener.public_bootstrap), address);
         }
         const bool certificateChanges =
             kind == view::ListenerKind::tls && row.plan.certificate != plan.certificate;
