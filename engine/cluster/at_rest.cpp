@@ -120,13 +120,8 @@ base::Result<> AtRest::change_key(const view::ChangeKey& command) const {
         case view::KeyDeed::enable:
             return ring.enable(command.id);
         case view::KeyDeed::schedule_deletion:
-            if (const std::int64_t files = files_by_key()[command.id];
-                files > 0 && command.id != ring.current())
-                return Error(
-                    ErrorCode::invalid_request,
-                    fmt::format(
-                        "{} files still have key {}, and would be lost with it. Re-encrypt them first.",
-                        files, command.id));
+            if (const auto unused = check_unused(command.id); !unused && command.id != ring.current())
+                return unused;
             return ring.schedule_deletion(command.id, clock_.wall_ms(), command.days);
         case view::KeyDeed::rotate:
             ring.rotate(clock_.wall_ms());
@@ -206,12 +201,17 @@ base::Result<> rewrite_file(storage::Disk& source, storage::Disk& target, const 
     return target.rename(beside, path);
 }
 
-/// None: it is plain.
+/// None: it is plain, or gone.
 std::optional<std::uint32_t> key_of_file(storage::Disk& plain, const fs::path& path) {
     const auto file = plain.open(path, storage::OpenMode::read);
     std::vector<base::Byte> head(security::SealedBlocks::head);
-    const auto got = file ? (*file)->pread(head, 0) : base::Result<std::size_t>(std::size_t{0});
-    return got ? security::SealedBlocks::key_id(base::Bytes(head).first(*got)) : std::nullopt;
+    const auto got = file ? (*file)->pread(head, 0) : file.error();
+    if (got) return security::SealedBlocks::key_id(base::Bytes(head).first(*got));
+    return plain.exists(path) ? std::optional(AtRest::unreadable) : std::nullopt;
+}
+
+bool is_of_node(const storage::DirectoryEntry& entry) {
+    return entry.name.starts_with("broker-") || entry.name.starts_with("controller-");
 }
 
 class Rewriting {
@@ -226,8 +226,7 @@ public:
         const auto entries = plain_.list(data_dir_);
         if (!entries) return entries.error();
         for (const storage::DirectoryEntry& entry : *entries)
-            if (entry.directory &&
-                (!wanted_ || entry.name.starts_with("broker-") || entry.name.starts_with("controller-")))
+            if (entry.directory && (!wanted_ || is_of_node(entry)))
                 if (auto done = folder(data_dir_ / entry.name); !done) return done.error();
         return count_;
     }
@@ -281,9 +280,10 @@ std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view node
         const fs::path folder = std::move(folders.back());
         folders.pop_back();
         const auto entries = plain.list(folder);
-        if (!entries) continue; // deleted meanwhile
+        if (!entries && plain.exists(folder)) ++files[unreadable];
+        if (!entries) continue;
         for (const storage::DirectoryEntry& entry : *entries)
-            if (folder == data_dir_ && !entry.name.starts_with(nodes))
+            if (folder == data_dir_ && (!is_of_node(entry) || !entry.name.starts_with(nodes)))
                 continue;
             else if (entry.directory)
                 folders.push_back(folder / entry.name);
@@ -293,8 +293,23 @@ std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view node
     return files;
 }
 
+base::Result<> AtRest::check_unused(std::uint32_t key) const {
+    auto files = files_by_key();
+    if (files[unreadable] > 0)
+        return Error(ErrorCode::kafka_storage_error,
+                     fmt::format("Not all files in {} can be read, and they may need key {}.",
+                                 data_dir_.string(), key));
+    if (files[key] == 0) return {};
+    return Error(ErrorCode::invalid_request,
+                 fmt::format("{} files still have key {}, and would be lost with it. Re-encrypt them first.",
+                             files[key], key));
+}
+
 base::Result<> AtRest::check_keyring() const {
-    if (is_on() || files_by_key("controller-").empty()) return {};
+    if (is_on()) return {};
+    auto files = files_by_key("controller-");
+    files.erase(unreadable); // its node says so
+    if (files.empty()) return {};
     return Error(
         ErrorCode::kafka_storage_error,
         fmt::format(

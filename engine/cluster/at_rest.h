@@ -33,6 +33,8 @@ public:
     /// Nothing when it is not encrypted. Reads small files.
     std::optional<view::AtRestRow> row() const;
     base::Result<> change_key(const view::ChangeKey& command) const;
+    /// In place of the key of a file that cannot be read.
+    static constexpr std::uint32_t unreadable = 0;
     /// How many files each key has encrypted. Opens every file of the nodes whose names begin so.
     std::map<std::uint32_t, std::int64_t> files_by_key(std::string_view nodes = {}) const;
     /// Error: files are encrypted and the keyring is gone. A node would take them for torn, and cut them.
@@ -57,6 +59,7 @@ private:
     base::Result<security::SecretKey> master_to_begin_with() const;
     base::Result<> note_place() const;
     base::Result<> re_encrypt() const;
+    base::Result<> check_unused(std::uint32_t key) const;
     base::Result<security::Keyring> read() const;
 
     std::filesystem::path data_dir_, file_;

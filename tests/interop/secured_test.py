@@ -148,6 +148,15 @@ class Secured(unittest.TestCase):
         self.serve('plaintext', *key)
         self.assertIn('orders', owner(self.data, 'topic', 'list'))
 
+    def test_no_key_is_deleted_while_a_file_cannot_be_read(self):
+        key = ('--master-key', str(self.folder / 'master.key'))
+        self.serve('plaintext', *key)
+        self.server.stop()
+        owner(self.data, 'key', 'rotate', *key)
+        owner(self.data, 'key', 're-encrypt', *key)
+        pathlib.Path(self.data, 'broker-1/moved-0').symlink_to(self.folder)
+        self.assertIn('may need key 1', ctl(self.data, 'key', 'delete', '1', *key)[2])
+
     def test_a_misspelt_setting_starts_nothing(self):
         self.assertIn('super.user', ctl(self.data, 'serve', '--preset', 'single', '--config', 'super.user=User:alice')[2])
 
