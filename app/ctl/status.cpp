@@ -28,6 +28,10 @@ std::vector<const json::object*> list(const json::object& object, std::string_vi
     return found;
 }
 
+std::string joined_texts(const json::value& texts) {
+    return fmt::format("{}", fmt::join(json::value_to<std::vector<std::string>>(texts), ", "));
+}
+
 /// "power_lost": "power lost".
 std::string words(std::string name) {
     std::ranges::replace(name, '_', ' ');
@@ -142,6 +146,14 @@ std::string problem_text(const json::object& problem) {
     if (kind == "key_disabled")
         return fmt::format("Key {} is disabled: a node that has a file of it cannot start again.\n",
                            text(problem, "key"));
+    if (kind == "log_unreadable" || kind == "coordinator_damaged")
+        return fmt::format(
+            "The leader cannot read all of {}: its files are damaged. Let another replica lead.\n",
+            joined_texts(problem.at("named")));
+    if (kind == "transaction_hangs")
+        return fmt::format(
+            "A transaction hangs in {}, and readers of committed records wait: 'transaction hanging'.\n",
+            joined_texts(problem.at("named")));
     if (!kind.starts_with("certificate_")) return {};
     const char* const what = kind == "certificate_expired"   ? "has expired"
                              : kind == "certificate_expires" ? "expires within a week"
@@ -208,10 +220,8 @@ std::string status_text(const json::object& status) {
                         out += fmt::format("  {}{}  {}\n", lead, one.key_c_str(),
                                            one.value().as_string().c_str());
         if (const json::value* rules = row.if_contains("admits"))
-            out += rules->as_array().empty()
-                       ? "  network rules let no client in\n"
-                       : fmt::format("  only from {}\n",
-                                     fmt::join(json::value_to<std::vector<std::string>>(*rules), ", "));
+            out += rules->as_array().empty() ? "  network rules let no client in\n"
+                                             : fmt::format("  only from {}\n", joined_texts(*rules));
     }
     for (const json::object* az : list(status, "azs")) out += az_text(status, *az);
     if (const json::value* partitions = status.if_contains("partitions");

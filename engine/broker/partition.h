@@ -172,6 +172,15 @@ public:
     const storage::Log* log() const { return log_.get(); }
     std::unique_ptr<storage::Log> release_log() { return std::move(log_); }
 
+    /// A fetch from this offset has read the log, or could not. True: unreadable() has changed.
+    bool note_read(base::Offset from, bool good) {
+        const bool before = unreadable();
+        if (!good) unreadable_at_ = from;
+        if (good && unreadable_at_ == from) unreadable_at_.reset();
+        return before != unreadable();
+    }
+    bool unreadable() const { return unreadable_at_ && *unreadable_at_ >= log_start(); }
+
     RateMeter& bytes_in() { return bytes_in_; }
     RateMeter& records_in() { return records_in_; }
     std::int64_t last_record_ms() const { return last_record_ms_; }
@@ -231,6 +240,7 @@ private:
     RateMeter bytes_in_;
     RateMeter records_in_;
     std::int64_t last_record_ms_ = base::no_timestamp;
+    std::optional<base::Offset> unreadable_at_;
 };
 
 } // namespace broker

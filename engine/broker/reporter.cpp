@@ -24,6 +24,7 @@ node::PartitionReport describe(Partition& partition, base::Instant now) {
     report.last_stable_offset = partition.last_stable_offset().value;
     report.log_end_offset = partition.log_end().value;
     report.size = partition.size();
+    report.unreadable = partition.unreadable();
     report.bytes_in_rate = partition.bytes_in().rate(now);
     report.records_in_rate = partition.records_in().rate(now);
     if (partition.last_record_ms() >= 0) report.last_record_ms = partition.last_record_ms();

@@ -336,8 +336,29 @@ void EmbeddedCluster::Host::each_second() {
     if (show_network_rules()) feed_.put(row_);
     follow_certificates();
     follow_keys();
+    if (control_.turn_time() >= next_look_) look_for_hanging();
     if (!row_.outdated.empty() && !rolling_out_) follow_restarts();
     second_.set_after(std::chrono::seconds(1), [this] { each_second(); });
+}
+
+/// Brokers are asked only about partitions whose last stable offset stands still.
+void EmbeddedCluster::Host::look_for_hanging() {
+    next_look_ = control_.turn_time() + std::chrono::seconds(5);
+    view::DescribeTransactions question;
+    for (const auto& [key, offset] : std::exchange(held_back_, overview_.held_back()))
+        if (const auto now = held_back_.find(key); now != held_back_.end() && now->second == offset)
+            question.held_back.push_back({key.topic, key.partition});
+    const auto show = [this](const view::AnswerKind& answer) {
+        const auto* told = std::get_if<view::TransactionsAnswer>(&answer);
+        if (!told) return;
+        const auto before = std::exchange(row_.hanging, {});
+        for (const view::Transaction& it : told->transactions)
+            if (it.id.empty())
+                row_.hanging.emplace_back(it.places.front().topic, it.places.front().partition);
+        if (row_.hanging != before) feed_.put(row_);
+    };
+    if (question.held_back.empty()) return show(view::TransactionsAnswer());
+    client_->run(ticket_for(show), std::move(question));
 }
 
 /// After a start the broker that was there first leads everything. Later leaders come home by themselves,
@@ -491,6 +512,7 @@ void EmbeddedCluster::Host::torn_down() {
     node_commands_.reset();
     row_.maintenance.reset();
     row_.outdated.clear();
+    row_.hanging.clear();
     if (fleet_) {
         fleet_.reset();
         faults_.lift_all();

@@ -89,6 +89,7 @@ private:
     void step(const std::vector<NodeHost*>& nodes, Fleet::Operation operation, Next next);
     void running();
     void each_second();
+    void look_for_hanging();
     void spread_leaders();
     void tell_findings();
     void end_those_gone();
@@ -155,6 +156,8 @@ private:
     std::optional<Membership> membership_;
     std::vector<view::Ticket> starting_;
     std::vector<view::Ticket> stopping_;
+    std::map<view::PartitionKey, std::int64_t> held_back_; ///< at the last look for hanging transactions
+    base::Instant next_look_{};
     bool in_step_ = false;               ///< nodes are being opened or started
     std::optional<base::Error> failure_; ///< code none: stopped while starting
     bool again_ = false;                 ///< what is being torn down begins anew in another range

@@ -209,6 +209,16 @@ std::size_t Overview::out_of_sync() const {
     return count;
 }
 
+std::map<view::PartitionKey, std::int64_t> Overview::held_back() const {
+    const std::lock_guard lock(mutex_);
+    std::map<view::PartitionKey, std::int64_t> found;
+    for (const auto& [name, topic] : topics_)
+        for (const auto& row : topic.partitions)
+            if (row.leader >= 0 && row.last_stable_offset && *row.last_stable_offset < row.high_watermark)
+                found.emplace(row.key, *row.last_stable_offset);
+    return found;
+}
+
 std::size_t Overview::away_from_home() const {
     const std::lock_guard lock(mutex_);
     std::size_t count = 0;
@@ -433,6 +443,7 @@ void Overview::take(const node::PartitionReport& report, view::NodeState leader,
     row.size = report.size;
     row.progress = report.progress;
     row.damaged = report.damaged;
+    row.unreadable = report.unreadable;
     row.observed_ms = clock_.wall_ms();
     feed_.put(row);
     touched.insert(report.topic);

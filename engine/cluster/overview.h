@@ -45,6 +45,8 @@ public:
     bool online(view::NodeRef node) const;
     /// Partitions with a replica that is not in sync, or without a leader.
     std::size_t out_of_sync() const;
+    /// The last stable offsets of partitions in which a transaction is open.
+    std::map<view::PartitionKey, std::int64_t> held_back() const;
     /// Partitions that another than their preferred replica leads.
     std::size_t away_from_home() const;
     /// None: there is no such partition.

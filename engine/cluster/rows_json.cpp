@@ -113,6 +113,8 @@ const char* word(view::ProblemKind kind) {
                                             "records_lost",
                                             "records_cut",
                                             "coordinator_damaged",
+                                            "log_unreadable",
+                                            "transaction_hangs",
                                             "restart_due",
                                             "key_disabled",
                                             "certificate_expired",
@@ -277,6 +279,9 @@ json::object problem_json(const view::Problem& problem) {
     if (problem.kind == view::ProblemKind::key_disabled) object["key"] = problem.total;
     if (problem.partitions.count == 0) return object;
     object["partitions"] = problem.partitions.count;
+    json::array& named = object["named"].emplace_array();
+    for (const view::PartitionKey& key : problem.partitions.named)
+        named.emplace_back(key.topic + '-' + std::to_string(key.partition));
     if (problem.losses.empty()) return object;
     object["records"] = problem.records;
     json::array& losses = object["losses"].emplace_array();

@@ -28,7 +28,8 @@ struct PartitionReport {
     std::int32_t leader_epoch = -1; ///< under which this was told: a report of an older leader may come late
     std::int64_t epoch_start = 0;   ///< what the leader had when it began
     std::vector<view::ReplicaProgress> progress; ///< of the followers; empty while nobody leads here
-    bool damaged = false; ///< of groups or transactions, which are not served: its log cannot be read
+    bool damaged = false;    ///< of groups or transactions, which are not served: its log cannot be read
+    bool unreadable = false; ///< a fetch has met a place that cannot be read
 };
 
 /// A group as its coordinator knows it. Its lag is what the partitions' log ends (PartitionReport) are ahead.

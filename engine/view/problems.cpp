@@ -209,10 +209,12 @@ void add_losses(const RowStore& rows, ProblemKind kind, Severity severity, std::
     found.push_back(std::move(made));
 }
 
-void add_damaged(const RowStore& rows, std::vector<Problem>& found) {
-    Problem made{.kind = ProblemKind::coordinator_damaged, .severity = Severity::bad};
+/// One problem of all partitions that have it.
+template <class Has>
+void add_where(const RowStore& rows, ProblemKind kind, Has has, std::vector<Problem>& found) {
+    Problem made{.kind = kind, .severity = Severity::bad};
     for (const auto& [key, row] : rows.partitions) {
-        if (!row.damaged) continue;
+        if (!std::invoke(has, row)) continue;
         if (++made.partitions.count <= static_cast<std::int64_t>(PartitionSet::max_named))
             made.partitions.named.push_back(key);
     }
@@ -255,7 +257,13 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     add_partitions(rows, found);
     add_losses(rows, ProblemKind::records_lost, Severity::warning, &RecordLoss::committed, found);
     add_losses(rows, ProblemKind::records_cut, Severity::info, &RecordLoss::uncommitted, found);
-    add_damaged(rows, found);
+    add_where(rows, ProblemKind::coordinator_damaged, &PartitionRow::damaged, found);
+    add_where(rows, ProblemKind::log_unreadable, &PartitionRow::unreadable, found);
+    const auto hangs = [&](const PartitionRow& row) {
+        return row.last_stable_offset != row.high_watermark &&
+               std::ranges::count(rows.cluster.hanging, std::pair(row.key.topic, row.key.partition)) > 0;
+    };
+    add_where(rows, ProblemKind::transaction_hangs, hangs, found);
     add_unfinished(rows.cluster, found);
     add_certificates(rows.cluster.security, found);
     std::ranges::stable_sort(found, {}, [](const Problem& it) {

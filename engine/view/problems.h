@@ -29,6 +29,8 @@ enum class ProblemKind {
     records_lost,          ///< that were committed: `partitions`, `losses`, `records`
     records_cut,           ///< that never were: `partitions`, `losses`, `records`
     coordinator_damaged,   ///< groups or transactions of `partitions` are not served: their log is damaged
+    log_unreadable,        ///< consumers do not get past some place in `partitions`
+    transaction_hangs,     ///< nor do those that read_committed
     restart_due,           ///< a change was cut short: `total` nodes run as before it
     key_disabled,          ///< a node with a file of key `total` would not start again
     certificate_expired,   ///< at `since_ms`; imported for `node`, or else the authority

@@ -57,6 +57,8 @@ struct ClusterRow {
     /// They run with listeners or settings that the layout has no longer, until they restart.
     std::vector<NodeRef> outdated;
     SecurityRow security;
+    /// Topic and partition where a transaction is open that no coordinator will end.
+    std::vector<std::pair<std::string, std::int32_t>> hanging;
 };
 
 struct AzRow {
@@ -207,7 +209,8 @@ struct PartitionRow {
     std::vector<ReplicaProgress> progress; ///< of the followers that the leader has heard of
     std::int64_t observed_ms = 0;          ///< wall time of `progress`; 0: never
     RecordLoss lost;
-    bool damaged = false; ///< of groups or transactions: its coordinator cannot read it
+    bool damaged = false;    ///< of groups or transactions: its coordinator cannot read it
+    bool unreadable = false; ///< a fetch has met a place in its leader's log that cannot be read
 };
 
 /// Keys of rows that are gone.

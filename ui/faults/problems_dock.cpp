@@ -75,6 +75,9 @@ void followRemedy(ClusterContext& cluster, const view::Problem& problem, const P
     case Remedy::certificates:
         cluster.go(u"security"_s, {u"certificates"_s});
         return;
+    case Remedy::transactions:
+        cluster.go(u"transactions"_s, {});
+        return;
     case Remedy::keys:
         cluster.go(u"security"_s, {u"keys"_s});
         return;

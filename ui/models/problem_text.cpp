@@ -230,8 +230,11 @@ void writeDamaged(const view::Problem& it, ProblemText& out) {
     out.title = it.partitions.count == 1 ? Problems::tr("The log of %1 is damaged").arg(which)
                                          : Problems::tr("The logs of %1 are damaged").arg(which);
     out.detail =
-        Problems::tr("the groups or transactions that it keeps are not served until a broker with an "
-                     "intact replica leads it");
+        it.kind == ProblemKind::log_unreadable
+            ? Problems::tr("consumers do not get past the damaged place until a broker with an intact "
+                           "replica leads; the Log names the file")
+            : Problems::tr("the groups or transactions that it keeps are not served until a broker with an "
+                           "intact replica leads it");
     out.links.push_back(show(it));
 }
 
@@ -291,6 +294,12 @@ ProblemText textOf(const view::Problem& problem, const view::RowStore& rows, qin
     case ProblemKind::records_cut:
         writeLosses(problem, nowMs, out);
         break;
+    case ProblemKind::transaction_hangs:
+        out.title = Problems::tr("A transaction hangs in %1").arg(whichOf(problem.partitions));
+        out.detail = Problems::tr("no coordinator will end it, and readers of committed records wait for it");
+        out.links.push_back({Problems::tr("Show transactions"), Remedy::transactions, {}});
+        break;
+    case ProblemKind::log_unreadable:
     case ProblemKind::coordinator_damaged:
         writeDamaged(problem, out);
         break;

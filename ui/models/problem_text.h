@@ -21,6 +21,7 @@ enum class Remedy {
     restart, ///< of those that run as before a change
     keys,    ///< their tab
     certificates,
+    transactions,
 };
 struct ProblemLink {
     QString text;

@@ -1,6 +1,7 @@
 // What one partition has for a fetch: who may read it here, up to where, and what a follower's fetch tells
 // its leader.
 
+#include "base/log.h"
 #include "broker/broker.h"
 #include "broker/handlers/fetch.h"
 #include "broker/leader_epochs.h"
@@ -119,6 +120,10 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
     const auto most = static_cast<std::size_t>(
         std::max<std::int64_t>(0, std::min<std::int64_t>(item.asked.partition_max_bytes, left)));
     auto fetched = partition->log()->read(from, most, limit, first, true);
+    if (partition->note_read(from, fetched || fetched.error().code != ErrorCode::kafka_storage_error)) {
+        if (!fetched) base::log::error("storage", "{}", fetched.error().detail);
+        broker_.changed(*partition);
+    }
     if (!fetched) {
         answer.error_code = node::to_wire(fetched.error().code);
         return;

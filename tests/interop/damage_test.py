@@ -1,0 +1,53 @@
+#!/usr/bin/env python3
+"""What keeps consumers from a part of the records is said, and keeps nobody from the rest."""
+import pathlib
+import shutil
+import subprocess
+import unittest
+
+import confluent_kafka
+
+from by_hand import owner, until
+from control_test import ctl, status
+from server import CTL, Folder, Server
+
+
+class Damage(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(Folder()))
+        self.data = str(self.folder / 'data')
+
+    def serve(self, *words, preset='single'):
+        return Server('--data-dir', self.data, '--preset', preset, *words)
+
+    def test_an_encrypted_segment_that_was_altered_is_a_problem(self):
+        key = ('--master-key', str(self.folder / 'master.key'))
+        with self.serve(*key):
+            owner(self.data, 'topic', 'create', 'orders:1')
+            for _ in range(3):
+                owner(self.data, 'produce', 'orders', given='x' * 500_000)
+        with next(self.folder.glob('data/broker-1/orders-0/*.log')).open('r+b') as segment:
+            segment.seek(250_000)
+            segment.write(b'altered')
+        with self.serve(*key), subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'orders']) as reader:
+            until(lambda: 'cannot read all of orders-0' in owner(self.data, 'status'), 'the problem')
+            reader.kill()
+
+    def test_a_transaction_that_its_coordinator_has_lost_is_a_problem_until_it_is_released(self):
+        with self.serve() as server:
+            owner(self.data, 'topic', 'create', 'paid:1')
+            producer = confluent_kafka.Producer({'bootstrap.servers': server.bootstrap, 'transactional.id': 'till', 'log_level': 0})
+            producer.init_transactions(30)
+            producer.begin_transaction()
+            producer.produce('paid', b'never')
+            self.assertEqual(producer.flush(30), 0)
+        for folder in self.folder.glob('data/broker-1/__transaction_state-*'):
+            shutil.rmtree(folder)
+        with self.serve():
+            until(lambda: 'A transaction hangs in paid-0' in owner(self.data, 'status'), 'the problem')
+            owner(self.data, 'transaction', 'release', 'paid', '0')
+            until(lambda: 'hangs' not in owner(self.data, 'status'), 'its end')
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
