@@ -329,13 +329,16 @@ Awaitable<base::Result<>> ask_offsets(std::shared_ptr<ClusterClient::State> stat
 
 Awaitable<base::Result<std::vector<PartitionOffset>>>
 ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int32_t> partitions,
-                                   std::int64_t timestamp, bool read_committed) {
+                                   std::int64_t timestamp, bool read_committed,
+                                   std::vector<std::int32_t>* offline) {
     const auto self = shared_from_this();
     if (partitions.empty()) {
         const auto known = co_await topic(topic_name);
         if (!known) co_return known.error();
         for (const Partition& partition : known->partitions) partitions.push_back(partition.index);
     }
+    const base::Instant elected =
+        std::chrono::steady_clock::now() + std::chrono::seconds(2); // whoever can be
     Offsets found;
     Retry retrying = retry();
     for (;;) {
@@ -355,12 +358,20 @@ ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int3
         }
         const auto known = [&](std::int32_t partition) { return found.contains(partition); };
         if (std::all_of(partitions.begin(), partitions.end(), known)) break;
+        if (offline && !found.empty() && by_leader.empty() &&
+            error.code == kafka::ErrorCode::leader_not_available &&
+            std::chrono::steady_clock::now() > elected)
+            break;
         forget(topic_name);
         if (closed || !retrying.allows(error)) co_return error;
         co_await retrying.pause();
     }
     std::vector<PartitionOffset> offsets;
-    for (const std::int32_t partition : partitions) offsets.push_back(found[partition]);
+    for (const std::int32_t partition : partitions)
+        if (found.contains(partition))
+            offsets.push_back(found[partition]);
+        else
+            offline->push_back(partition);
     co_return offsets;
 }
 

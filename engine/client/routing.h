@@ -76,10 +76,10 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     Awaitable<base::Result<Leader>> leader_in(Connections& all, std::string topic_name,
                                               std::int32_t partition);
     /// As ClusterClient's.
-    Awaitable<base::Result<std::vector<PartitionOffset>>> list_offsets(std::string topic_name,
-                                                                       std::vector<std::int32_t> partitions,
-                                                                       std::int64_t timestamp,
-                                                                       bool read_committed);
+    /// With `offline`, partitions that stay without a leader are named there and left out, unless all do.
+    Awaitable<base::Result<std::vector<PartitionOffset>>>
+    list_offsets(std::string topic_name, std::vector<std::int32_t> partitions, std::int64_t timestamp,
+                 bool read_committed, std::vector<std::int32_t>* offline = nullptr);
     base::Result<net::Endpoint> endpoint_of(std::int32_t node) const;
     /// The cache may be wrong about this topic: ask next time.
     void forget(const std::string& topic_name) { topics.erase(topic_name); }

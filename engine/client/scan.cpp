@@ -4,6 +4,7 @@
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace client {
 namespace {
@@ -87,6 +88,10 @@ void Scan::State::finish(const base::Result<>& result) {
     if (!result && !failure && !cancelled) failure = result.error();
     if (best) give_best();
     if (merge && !cancelled && !failure) next = merge->rest();
+    if (!offline.empty() && !failure)
+        failure = base::Error(kafka::ErrorCode::leader_not_available,
+                              fmt::format("Left out, for want of a leader: partition {} of {}",
+                                          fmt::join(offline, ", "), query.topic));
     if (cancelled && !best) ready.clear();
     stop_reading();
     pump();

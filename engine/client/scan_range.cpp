@@ -29,8 +29,12 @@ Awaitable<base::Result<>> Scan::State::read_all() {
 Awaitable<base::Result<>> Scan::State::find_ranges() {
     const auto self = shared_from_this();
     const std::int64_t now = cluster->clock.wall_ms();
-    const auto first = co_await cluster->list_offsets(query.topic, query.partitions, earliest, false);
+    auto* const left_out = of_all_partitions && query.start != Start::live ? &offline : nullptr;
+    const auto first =
+        co_await cluster->list_offsets(query.topic, query.partitions, earliest, false, left_out);
     if (!first) co_return first.error();
+    if (!offline.empty())
+        for (const PartitionOffset& one : *first) query.partitions.push_back(one.partition);
     const auto last =
         co_await cluster->list_offsets(query.topic, query.partitions, latest, query.read_committed);
     if (!last) co_return last.error();

@@ -87,6 +87,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     boost::asio::steady_timer page_timer;
     boost::asio::steady_timer wake, all_read; // never expire: cancelling them wakes all that wait
     std::vector<Range> ranges;
+    std::vector<std::int32_t> offline; // left out, which the last page tells as its failure
     std::vector<ReaderPtr> readers;
     std::size_t reading = 0;
 

@@ -48,6 +48,18 @@ class Damage(unittest.TestCase):
             owner(self.data, 'transaction', 'release', 'paid', '0')
             until(lambda: 'hangs' not in owner(self.data, 'status'), 'its end')
 
+    def test_an_offline_partition_is_named_and_the_others_are_read(self):
+        with self.serve(preset='ha'):
+            owner(self.data, 'topic', 'create', 'lone:3:1')
+            for partition in '012':
+                owner(self.data, 'produce', 'lone', '--partition', partition, given=partition)
+            owner(self.data, 'broker', 'kill', '2')
+            until(lambda: status(self.data)['partitions']['offline'], 'one offline')
+            code, read, said = ctl(self.data, 'consume', 'lone')
+            (missing,) = set('012') - set(read.split())
+            self.assertIn(f'partition {missing} of lone', said)
+            self.assertEqual(code, 1)
+
 
 if __name__ == '__main__':
     unittest.main(warnings='ignore')
