@@ -308,6 +308,15 @@ ControllerCore::unregister_broker(const wire::UnregisterBrokerRequest& request) 
         change_partitions({.unclean_stop = broker->id}, decision.records);
     else
         change_partitions({.leaving = broker->id}, decision.records);
+    // The next broker that is added gets this id.
+    ConfigRecord removal;
+    removal.resource_type = static_cast<std::int8_t>(ConfigResourceType::broker);
+    removal.resource_name = std::to_string(broker->id.value);
+    removal.value = std::nullopt;
+    for (const auto& [key, value] : image_.configs_of(ConfigResourceType::broker, removal.resource_name)) {
+        removal.name = key;
+        decision.records.push_back(versioned(ConfigRecord(removal)));
+    }
     UnregisterBrokerRecord r;
     r.broker_id = broker->id.value;
     r.broker_epoch = broker->epoch;

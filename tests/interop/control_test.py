@@ -143,6 +143,12 @@ class Control(unittest.TestCase):
             self.assertEqual(sum(held().values()), 18)
             self.assertEqual(status(self.folder)['partitions']['under_replicated'], 0)
 
+    def test_a_new_broker_has_no_setting_of_a_removed_one(self):
+        with Folder() as data, Server('--data-dir', data, '--preset', 'single'):
+            for words in ('broker add a', 'config set broker 2 message.max.bytes=777', 'broker remove 2', 'broker add a'):
+                self.assertEqual(ctl(data, *words.split())[0], 0, words)
+            self.assertIn('1048588', ctl(data, 'config', 'describe', 'broker', '2', 'message.max.bytes')[1])
+
     def test_wrong_words_are_told_with_exit_code_2(self):
         for words in (['broker'], ['broker', 'kill'], ['dance'], ['link', 'set', 'a'], ['status', '--nonsense'],
                       ['link', 'set', 'a', 'b', '--latency', 'long']):
