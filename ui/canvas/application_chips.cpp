@@ -39,7 +39,6 @@ void ApplicationChip::setRow(const view::RowStore& rows, const view::Application
     name_ = qt(row.name);
     figure_ = figureOf(rows, row);
     state_ = row.state;
-    rate_ = row.rate;
     isStuck_ = view::is_stuck(rows, row);
     setAccessibleName(tr("Application %1, %2").arg(name_, figure_));
     QStringList words{name_};
@@ -58,8 +57,8 @@ void ApplicationChip::setRow(const view::RowStore& rows, const view::Application
     update();
 }
 
-void ApplicationChip::advance() {
-    rates_.add(view::has_ended(state_) ? 0 : rate_);
+void ApplicationChip::advance(const view::ApplicationRow& now) {
+    rates_.add(view::has_ended(now.state) ? 0 : now.rate);
     update();
 }
 
@@ -164,8 +163,10 @@ void ApplicationChips::paintEvent(QPaintEvent*) {
     painter.drawText(QRectF(2, 0, width(), captionLine()), Qt::AlignLeft | Qt::AlignTop, tr("Applications"));
 }
 
-void ApplicationChips::advance() {
-    for (const auto& [id, chip] : chips_) chip->advance();
+void ApplicationChips::advance(const view::RowStore& rows) {
+    for (const auto& [id, chip] : chips_)
+        if (const auto row = rows.applications.find({id}); row != rows.applications.end())
+            chip->advance(row->second);
 }
 
 } // namespace ui

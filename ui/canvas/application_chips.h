@@ -18,7 +18,7 @@ public:
 
     void setRow(const view::RowStore& rows, const view::ApplicationRow& row);
     /// One second has passed: the sparkline moves on.
-    void advance();
+    void advance(const view::ApplicationRow& now);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
@@ -29,7 +29,6 @@ private:
     QString name_, figure_;
     view::ApplicationState state_ = view::ApplicationState::starting;
     bool isStuck_ = false;
-    double rate_ = 0;
     Sparkline rates_;
 };
 
@@ -41,7 +40,7 @@ public:
     explicit ApplicationChips(QWidget* parent = nullptr);
 
     void setRows(const view::RowStore& rows);
-    void advance();
+    void advance(const view::RowStore& rows);
 
 signals:
     void menuAsked(std::int32_t application, const QPoint& globalPos);

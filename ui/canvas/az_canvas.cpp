@@ -278,8 +278,9 @@ void AzCanvas::contextMenuEvent(QContextMenuEvent* event) {
 }
 
 void AzCanvas::advance(const view::RowStore& rows) {
-    for (const auto& [id, card] : brokers_) card->advance();
-    applications_->advance();
+    for (const auto& [id, card] : brokers_)
+        if (const auto row = rows.brokers.find({id}); row != rows.brokers.end()) card->advance(row->second);
+    applications_->advance(rows);
     setClients(rows);
 }
 

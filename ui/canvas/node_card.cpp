@@ -104,9 +104,9 @@ void BrokerCard::describe() {
                u'\n' + tr("Enter shows its partitions; the menu key, what can be done"));
 }
 
-void BrokerCard::advance() {
-    in_.add(row_.bytes_in_rate);
-    out_.add(row_.bytes_out_rate);
+void BrokerCard::advance(const view::BrokerRow& now) {
+    in_.add(now.bytes_in_rate);
+    out_.add(now.bytes_out_rate);
     update();
 }
 

@@ -46,7 +46,7 @@ public:
     const view::BrokerRow& row() const { return row_; }
     void setReplicas(BrokerReplicas replicas);
     /// One second has passed: the sparklines move on.
-    void advance();
+    void advance(const view::BrokerRow& now);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
