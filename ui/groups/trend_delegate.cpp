@@ -21,7 +21,11 @@ qint64 largest(const GroupLags::Line& line) {
 
 /// -1, 0 or 1.
 int direction(const GroupLags::Line& line, qint64 change) {
-    if (static_cast<qreal>(std::abs(change)) <= steady_share * static_cast<qreal>(largest(line))) return 0;
+    // However large the lag is: a straight line changes by half of its range, the teeth of commits by little.
+    const qint64 range = largest(line) - std::ranges::min_element(line, {}, &LagPoint::lag)->lag;
+    const bool straight = range >= std::ssize(line) && std::abs(change) * 5 >= range * 2;
+    if (!straight && static_cast<qreal>(std::abs(change)) <= steady_share * static_cast<qreal>(largest(line)))
+        return 0;
     return change > 0 ? 1 : -1;
 }
 
