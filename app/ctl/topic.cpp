@@ -109,7 +109,7 @@ std::string text_of(const Described& it) {
     std::int64_t records = 0;
     for (const auto& [partition, extent] : it.extents) records += extent.end - extent.first;
     std::string out = fmt::format(
-        "{}: {}, {} each, about {}, {}\n", it.topic.name,
+        "{}: {}, {} each, at most {}, {}\n", it.topic.name,
         how_many(static_cast<std::int64_t>(it.topic.partitions.size()), "partition"),
         how_many(replicas_of(it.topic), "replica"), how_many(records, "record"), state_of(it.topic));
     for (const client::TopicConfig& setting : it.settings)

@@ -58,7 +58,7 @@ class Ctl(unittest.TestCase):
         self.ctl('topic', 'create', 'shaped:5:2')
         self.addCleanup(self.ctl, 'topic', 'delete', 'shaped')
         shown = self.text('topic', 'describe', 'shaped')
-        self.assertIn('shaped: 5 partitions, 2 replicas each, about 0 records, healthy', shown)
+        self.assertIn('shaped: 5 partitions, 2 replicas each, at most 0 records, healthy', shown)
         self.assertEqual(len(re.findall(r'(?m)^ +\d +\d +\d,\d +\d,\d +0 +0$', shown)), 5, shown)
 
     def test_what_cannot_be_is_told_with_its_remedy(self):

@@ -121,8 +121,9 @@ QString TopicsModel::text(const view::TopicRow& row, int column) const {
     case partitions:
         return format::number(row.partitions);
     case records:
-        // Offsets are counted, and compaction leaves some without a record.
-        return (row.records > 1 && row.cleanup_policy.find("compact") != std::string::npos
+        // Offsets are counted, and compaction and transactions leave some without a record.
+        return (row.records > 1 && (row.cleanup_policy.find("compact") != std::string::npos ||
+                                    bridge_.topics().contains({"__transaction_state"}))
                     ? QStringLiteral("≤ ")
                     : QString()) +
                format::number(row.records);
