@@ -236,8 +236,9 @@ base::Result<std::shared_ptr<storage::File>> EncryptedDisk::open(const fs::path&
         std::make_shared<EncryptedFile>(std::move(*file), keys_, std::move(blocks), path));
 }
 
-base::Result<std::vector<storage::DirectoryEntry>> EncryptedDisk::list(const fs::path& folder) {
-    auto entries = under_.list(folder);
+base::Result<std::vector<storage::DirectoryEntry>> EncryptedDisk::list_measuring(const fs::path& folder,
+                                                                                 std::string_view suffix) {
+    auto entries = under_.list_measuring(folder, suffix);
     if (!entries || !keys_) return entries;
     for (storage::DirectoryEntry& entry : *entries) {
         if (entry.directory || entry.size == 0 || !encrypts(folder / entry.name)) continue;

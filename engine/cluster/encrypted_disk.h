@@ -47,7 +47,11 @@ public:
                                                       storage::OpenMode mode) override;
     bool crowded() override { return under_.crowded(); }
     bool exists(const storage::fs::path& path) override { return under_.exists(path); }
-    base::Result<std::vector<storage::DirectoryEntry>> list(const storage::fs::path& folder) override;
+    base::Result<std::vector<storage::DirectoryEntry>> list(const storage::fs::path& folder) override {
+        return list_measuring(folder, {});
+    }
+    base::Result<std::vector<storage::DirectoryEntry>> list_measuring(const storage::fs::path& folder,
+                                                                      std::string_view suffix) override;
     base::Result<> make_folder(const storage::fs::path& folder) override {
         return under_.make_folder(folder);
     }

@@ -85,6 +85,11 @@ public:
     virtual bool exists(const fs::path& path) = 0;
     /// Entries of a folder without "." and "..", sorted by name. A missing folder is an error.
     virtual Result<std::vector<DirectoryEntry>> list(const fs::path& folder) = 0;
+    /// The same, for less: only files whose names end with `suffix` are sure to have size and time.
+    virtual Result<std::vector<DirectoryEntry>> list_measuring(const fs::path& folder,
+                                                               std::string_view /*suffix*/) {
+        return list(folder);
+    }
     /// Makes the folder and its parents; existing ones are fine.
     virtual Result<> make_folder(const fs::path& folder) = 0;
     /// Replaces an existing file atomically. A folder must not exist at `to`.

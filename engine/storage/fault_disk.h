@@ -44,6 +44,10 @@ public:
     Result<std::shared_ptr<File>> open(const fs::path& path, OpenMode mode) override;
     bool exists(const fs::path& path) override { return under_.exists(path); }
     Result<std::vector<DirectoryEntry>> list(const fs::path& folder) override { return under_.list(folder); }
+    Result<std::vector<DirectoryEntry>> list_measuring(const fs::path& folder,
+                                                       std::string_view suffix) override {
+        return under_.list_measuring(folder, suffix);
+    }
     Result<> make_folder(const fs::path& folder) override;
     Result<> rename(const fs::path& from, const fs::path& to) override;
     Result<> remove(const fs::path& path) override;

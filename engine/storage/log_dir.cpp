@@ -91,7 +91,7 @@ Result<> LogDir::check_identity(const NodeIdentity& node) {
 }
 
 Result<> LogDir::find_partitions() {
-    const auto entries = disk_.list(folder_);
+    const auto entries = disk_.list_measuring(folder_, ".log");
     if (!entries) return entries.error();
     for (const DirectoryEntry& entry : *entries) {
         if (!entry.directory) continue;

@@ -68,12 +68,12 @@ Result<> Log::load(const OpenOptions& options) {
 }
 
 Result<> Log::load_folder() {
-    auto entries = disk_.list(folder_);
+    auto entries = disk_.list_measuring(folder_, ".log");
     if (!entries) return entries.error();
     const auto swapped = [](const DirectoryEntry& entry) { return entry.name.ends_with(swap_suffix); };
     if (std::ranges::any_of(*entries, swapped)) {
         if (auto finished = finish_swaps(disk_, folder_, *entries); !finished) return finished;
-        entries = disk_.list(folder_);
+        entries = disk_.list_measuring(folder_, ".log");
         if (!entries) return entries.error();
     }
     for (const DirectoryEntry& entry : *entries) {

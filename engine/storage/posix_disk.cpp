@@ -167,13 +167,18 @@ bool PosixDisk::exists(const fs::path& path) {
     return ::access(path.c_str(), F_OK) == 0;
 }
 
-Result<std::vector<DirectoryEntry>> PosixDisk::list(const fs::path& folder) {
+Result<std::vector<DirectoryEntry>> PosixDisk::list_measuring(const fs::path& folder,
+                                                              std::string_view suffix) {
     DIR* const stream = ::opendir(folder.c_str());
     if (stream == nullptr) return failed("list", folder, errno);
     std::vector<DirectoryEntry> entries;
     while (const dirent* entry = ::readdir(stream)) {
         const std::string_view name = entry->d_name;
         if (name == "." || name == "..") continue;
+        if (!name.ends_with(suffix) && entry->d_type != DT_UNKNOWN) {
+            entries.push_back({std::string(name), entry->d_type == DT_DIR, 0, 0});
+            continue;
+        }
         struct stat info {};
         if (::fstatat(::dirfd(stream), entry->d_name, &info, AT_SYMLINK_NOFOLLOW) != 0)
             continue; // just removed

@@ -11,7 +11,11 @@ public:
     /// Three quarters of the descriptors that the process may have are files.
     bool crowded() override;
     bool exists(const fs::path& path) override;
-    Result<std::vector<DirectoryEntry>> list(const fs::path& folder) override;
+    Result<std::vector<DirectoryEntry>> list(const fs::path& folder) override {
+        return list_measuring(folder, {});
+    }
+    Result<std::vector<DirectoryEntry>> list_measuring(const fs::path& folder,
+                                                       std::string_view suffix) override;
     Result<> make_folder(const fs::path& folder) override;
     Result<> rename(const fs::path& from, const fs::path& to) override;
     Result<> remove(const fs::path& path) override;
