@@ -219,9 +219,9 @@ std::string status_text(const json::object& status) {
                     if (one.value() != row.at("bootstrap") || open->as_object().size() > 1)
                         out += fmt::format("  {}{}  {}\n", lead, one.key_c_str(),
                                            one.value().as_string().c_str());
-        if (const json::value* rules = row.if_contains("admits"))
-            out += rules->as_array().empty() ? "  network rules let no client in\n"
-                                             : fmt::format("  only from {}\n", joined_texts(*rules));
+        for (const json::object* rule : list(row, "network_rules"))
+            out += fmt::format("  a network rule lets in {}\n", text(*rule, "rule"));
+        if (text(row, "network_rules") == "[]") out += "  network rules let no client in\n";
     }
     for (const json::object* az : list(status, "azs")) out += az_text(status, *az);
     if (const json::value* partitions = status.if_contains("partitions");

@@ -112,9 +112,6 @@ void add_ways_in(json::object& into, const view::SecurityRow& row) {
         if (!open.empty()) into[key] = std::move(open);
     }
     if (!row.authority_file.empty()) into["ca"] = row.authority_file;
-    if (!row.network_rules) return;
-    json::array& rules = into["admits"].emplace_array();
-    for (const view::NetworkRuleRow& one : *row.network_rules) rules.emplace_back(one.rule);
 }
 
 } // namespace cluster

@@ -208,7 +208,7 @@ class Secured(unittest.TestCase):
     def test_who_takes_the_address_of_a_dead_broker_is_no_broker(self):
         self.serve('plaintext,tls', preset='dev')
         owner(self.data, 'network', 'only', '127.0.0.1')
-        self.assertIn('only from 127.0.0.1', owner(self.data, 'status'))
+        self.assertIn('rule lets in 127.0.0.1', owner(self.data, 'status'))
         owner(self.data, 'broker', 'kill', '2')
         self.assertTrue(self.line('plaintext').is_heard())
         self.assertFalse(self.line('plaintext', source=first_of(self.listeners['tls'].split(',')[1])).is_heard())
