@@ -9,6 +9,7 @@
 #include "cluster/document.h"
 #include "cluster/node_list.h"
 
+#include <algorithm>
 #include <charconv>
 #include <cstring>
 #include <fmt/format.h>
@@ -67,7 +68,15 @@ boost::system::result<Arguments, int> parse_serve(const Call& call) {
     arguments.options.loops = arguments.words.loops;
     arguments.options.document = file;
     arguments.options.amend = [&call](view::ClusterLayout& kept_layout) {
-        if (auto amended = hosting_words(call, kept_layout, {})) kept_layout = std::move(amended->layout);
+        auto amended = hosting_words(call, kept_layout, {});
+        if (!amended) return;
+        const auto& settings = amended->layout.broker_config;
+        if (const auto minimum = settings.find("min.insync.replicas");
+            minimum != settings.end() && std::ranges::count(kept_layout.broker_config, *minimum) == 0)
+            base::log::warn(
+                "app", "{0} counts at a cluster's first start only: 'ripariumctl config set cluster {0}={1}'",
+                minimum->first, minimum->second);
+        kept_layout = std::move(amended->layout);
     };
     arguments.options.master_key = call.value("--master-key").value_or("");
     if (!file.empty() && kept.empty()) kept = cluster::default_data_dir(file);
