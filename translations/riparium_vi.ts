@@ -1820,6 +1820,30 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>This name has another certificate, perhaps with the same key: that one stays valid.</source>
         <translation>Tên này còn một chứng chỉ khác, có thể cùng khóa: chứng chỉ đó vẫn hợp lệ.</translation>
     </message>
+    <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>The cluster makes a new one in its place</source>
+        <translation>Cụm tạo một chứng chỉ mới thay cho nó</translation>
+    </message>
+    <message>
+        <source>Renew the certificate of broker %1?</source>
+        <translation>Gia hạn chứng chỉ của broker %1?</translation>
+    </message>
+    <message>
+        <source>It shows one that the cluster&apos;s authority has signed, in place of the imported one.</source>
+        <translation>Broker sẽ dùng chứng chỉ do CA của cụm ký, thay cho chứng chỉ đã nhập.</translation>
+    </message>
+    <message>
+        <source>Make a new certificate authority?</source>
+        <translation>Tạo một CA mới?</translation>
+    </message>
+    <message>
+        <source>Renew</source>
+        <translation>Gia hạn</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClientList</name>
@@ -4338,6 +4362,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>still open</source>
         <translation>vẫn mở</translation>
     </message>
+    <message>
+        <source>from outside: %1 · here: %2</source>
+        <translation>từ bên ngoài: %1 · tại đây: %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::ListenersTab</name>
@@ -5946,6 +5974,54 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>Show keys</source>
         <translation>Xem các khóa</translation>
+    </message>
+    <message>
+        <source>The certificate of broker %1</source>
+        <translation>Chứng chỉ của broker %1</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s authority</source>
+        <translation>CA của cụm</translation>
+    </message>
+    <message>
+        <source>%1 was made for another address</source>
+        <translation>%1 được cấp cho địa chỉ khác</translation>
+    </message>
+    <message>
+        <source>clients that check names refuse this broker</source>
+        <translation>client có kiểm tra tên sẽ từ chối broker này</translation>
+    </message>
+    <message>
+        <source>%1 has expired</source>
+        <translation>%1 đã hết hạn</translation>
+    </message>
+    <message>
+        <source>%1 expires soon</source>
+        <translation>%1 sắp hết hạn</translation>
+    </message>
+    <message>
+        <source>from %1 on, new connections with TLS fail</source>
+        <translation>từ %1, các kết nối TLS mới sẽ thất bại</translation>
+    </message>
+    <message>
+        <source>Show certificates</source>
+        <translation>Hiện chứng chỉ</translation>
+    </message>
+    <message>
+        <source>consumers do not get past the damaged place until a broker with an intact replica leads; the Log names the file</source>
+        <translation>consumer không đọc qua được chỗ hỏng cho đến khi một broker có bản sao nguyên vẹn làm leader; Nhật ký cho biết tên tệp</translation>
+    </message>
+    <message>
+        <source>A transaction hangs in %1</source>
+        <translation>Một giao dịch bị treo trong %1</translation>
+    </message>
+    <message>
+        <source>no coordinator will end it, and readers of committed records wait for it</source>
+        <translation>không coordinator nào sẽ kết thúc nó, và bên đọc bản ghi đã commit phải chờ</translation>
+    </message>
+    <message>
+        <source>Show transactions</source>
+        <translation>Xem giao dịch</translation>
     </message>
 </context>
 <context>
@@ -7708,6 +7784,10 @@ không thể bớt partition đi. Số mới:</translation>
         <source>Let this address in…</source>
         <translation>Cho địa chỉ này vào…</translation>
     </message>
+    <message>
+        <source>Show certificates</source>
+        <translation>Hiện chứng chỉ</translation>
+    </message>
 </context>
 <context>
     <name>ui::RepeatedQuestion</name>
@@ -8742,16 +8822,32 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>%1 chỉ có mật khẩu cho %2</translation>
     </message>
     <message>
-        <source>Give the client the cluster&apos;s authority (ca.pem, or the truststore). If it has that, see under Certificates whether one has expired, or was imported for another address.</source>
-        <translation>Hãy đưa cho client CA của cụm (ca.pem hoặc truststore). Nếu đã có, hãy xem trong Chứng chỉ có cái nào hết hạn hoặc được nhập cho địa chỉ khác không.</translation>
-    </message>
-    <message>
         <source>Add the user, or correct the name in the client.</source>
         <translation>Hãy thêm người dùng, hoặc sửa tên ở client.</translation>
     </message>
     <message>
         <source>Set sasl.mechanism to %1 in the client.</source>
         <translation>Hãy đặt sasl.mechanism là %1 ở client.</translation>
+    </message>
+    <message>
+        <source>%1 does not accept the certificate of broker %2: it has expired</source>
+        <translation>%1 không chấp nhận chứng chỉ của broker %2: đã hết hạn</translation>
+    </message>
+    <message>
+        <source>%1 does not accept the certificate of broker %2: it was made for another address</source>
+        <translation>%1 không chấp nhận chứng chỉ của broker %2: được cấp cho địa chỉ khác</translation>
+    </message>
+    <message>
+        <source>It does not know who signed it. Give the client the cluster&apos;s authority (ca.pem, or the truststore).</source>
+        <translation>Client không biết ai đã ký. Hãy đưa cho client CA của cụm (ca.pem hoặc truststore).</translation>
+    </message>
+    <message>
+        <source>Renew the authority, or the certificate that was imported for this broker.</source>
+        <translation>Hãy gia hạn CA, hoặc chứng chỉ đã nhập cho broker này.</translation>
+    </message>
+    <message>
+        <source>Import one that has the broker&apos;s address, or renew it: then the cluster makes one.</source>
+        <translation>Hãy nhập chứng chỉ có địa chỉ của broker, hoặc gia hạn để cụm tự tạo.</translation>
     </message>
 </context>
 <context>
