@@ -137,10 +137,11 @@ class Folder:
 
 
 def serve(test_class, *arguments):
-    """For setUpClass: one server with its own data dir for every test of the class."""
+    """For setUpClass: one server with its own data dir for every test of the class. Leaders stay where a test left them: they
+    would come home in the middle of another, and not every client's admin asks again."""
     folder = Folder()
     test_class.addClassCleanup(folder.__exit__)
     test_class.data_dir = folder.path
-    test_class.server = Server('--data-dir', folder.path, *(arguments or ('--preset', 'ha')))
+    test_class.server = Server('--data-dir', folder.path, *(arguments or ('--preset', 'ha')), '--config', 'auto.leader.rebalance.enable=false')
     test_class.server.__enter__()
     test_class.addClassCleanup(test_class.server.__exit__, None)
