@@ -166,6 +166,13 @@ private slots:
         QVERIFY(f.window().isVisible());
         QCOMPARE(f.session().count<view::StopCluster>(), 0);
     }
+    void a_minimised_window_still_hears_of_its_cluster() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = f.openRunning();
+        f.window().showMinimized();
+        cluster.bridge().submit(view::StopCluster{});
+        QTRY_VERIFY(!cluster.isActive());
+    }
     void when_the_tray_goes_the_window_is_not_lost() {
         support::WindowFixture f;
         f.openRunning();

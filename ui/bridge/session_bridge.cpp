@@ -1,6 +1,7 @@
 #include "ui/bridge/session_bridge.h"
 
 #include <chrono>
+#include <utility>
 
 namespace ui {
 namespace {
@@ -84,16 +85,14 @@ view::Ticket SessionBridge::submit(view::Command command) {
 }
 
 void SessionBridge::setPace(Pace pace) {
-    pace_ = pace;
-    if (pace_ == Pace::paused)
-        timer_.stop();
-    else
-        wake();
+    if (std::exchange(pace_, pace) == pace) return;
+    timer_.stop();
+    wake();
 }
 
 void SessionBridge::wake() {
-    if (pace_ == Pace::paused || timer_.isActive()) return;
-    timer_.start(pace_ == Pace::active ? 33ms : 100ms);
+    if (!timer_.isActive())
+        timer_.start(pace_ == Pace::active ? 33ms : pace_ == Pace::inactive ? 100ms : 500ms);
 }
 
 void SessionBridge::drainNow() {

@@ -57,8 +57,9 @@ public:
 
     /// Drains now instead of at the next tick; for tests, starting and shutting down.
     void drainNow();
-    /// How often the window wants to hear: active 33 ms, inactive 100 ms, minimised not at all.
-    enum class Pace { active, inactive, paused };
+    /// How often the window wants to hear: active 33 ms, inactive 100 ms, minimised 500 ms: charts and
+    /// history go on, and some desktops leave such a window in sight.
+    enum class Pace { active, inactive, minimised };
     void setPace(Pace pace);
 
 signals:

@@ -122,8 +122,6 @@ void Closing::stop() {
         if (!cluster) continue;
         connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, &Closing::check);
         connect(&cluster->bridge(), &SessionBridge::brokersChanged, this, &Closing::check);
-        // A window that is hidden or minimised must still hear that it stopped.
-        cluster->bridge().setPace(SessionBridge::Pace::active);
         if (cluster->state() != view::ClusterState::stopping) cluster->bridge().submit(view::StopCluster{});
     }
     patience_.start();

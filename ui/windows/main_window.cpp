@@ -302,7 +302,7 @@ void MainWindow::find() {
 }
 
 void MainWindow::pace() {
-    const auto pace = isMinimized()      ? SessionBridge::Pace::paused
+    const auto pace = isMinimized()      ? SessionBridge::Pace::minimised
                       : isActiveWindow() ? SessionBridge::Pace::active
                                          : SessionBridge::Pace::inactive;
     for (const auto& cluster : shelf_->clusters()) cluster->bridge().setPace(pace);
