@@ -53,6 +53,7 @@ void Keeper::look() {
     second_.start();
     ++seconds_;
     if (!window_->isVisible()) return openWindow();
+    if (window_->isMinimized()) window_->showNormal();
     keepOpen();
     ui::ClusterContext* cluster = window_->shelf().find(document_);
     if (!cluster || !cluster->isRunning()) return;
@@ -110,6 +111,10 @@ void Keeper::breakSomething(ui::ClusterContext& cluster) {
         const view::SecurityRow& security = cluster.bridge().cluster().security;
         if (security.network_rules) cluster.bridge().submit(view::SetNetworkRules{});
         if (!security.plan.plaintext) cluster.bridge().submit(view::SwitchListeners{});
+        cluster.bridge().submit(view::DescribeAcls{}, &cluster, [&cluster](const view::AnswerKind& answer) {
+            if (const auto* told = std::get_if<view::AclsAnswer>(&answer))
+                cluster.bridge().submit(view::RemoveAcls{told->acls});
+        });
         return;
     }
     const view::NodeRef broker{view::NodeKind::broker, 1 + hands_.upTo(3)};
@@ -124,7 +129,9 @@ void Keeper::breakSomething(ui::ClusterContext& cluster) {
 
 void Keeper::keepLoad(ui::ClusterContext& cluster) {
     const QString bootstrap = QString::fromStdString(cluster.bridge().cluster().bootstrap);
-    if (load_ && load_->state() != QProcess::NotRunning && bootstrap == bootstrap_) {
+    // The hands may have deleted its topic: a new one makes it again.
+    const bool stalls = seconds_ % 30 == 0 && std::exchange(seen_, acknowledged()) == acknowledged();
+    if (!stalls && load_ && load_->state() != QProcess::NotRunning && bootstrap == bootstrap_) {
         // "acknowledged read", the last line of what came.
         const QList<QByteArray> lines = load_->readAllStandardOutput().trimmed().split('\n');
         if (!lines.last().isEmpty()) now_ = lines.last().split(' ').first().toLongLong();

@@ -39,7 +39,7 @@ private:
     QString bootstrap_;
     std::string failure_; ///< why the cluster did not start, as said last
     QElapsedTimer second_;
-    qint64 seconds_ = 0, acknowledged_ = 0, now_ = 0;
+    qint64 seconds_ = 0, acknowledged_ = 0, now_ = 0, seen_ = 0;
     int windows_ = 0, starts_ = 0, faults_ = 0;
 };
 

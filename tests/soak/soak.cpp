@@ -36,7 +36,7 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
     soak::Memory memory(seconds * 1000 / 4);
     QElapsedTimer clock;
     clock.start();
-    qint64 told = 0;
+    qint64 told = 0, written = 0, idleMinutes = 0;
     quint64 acts = 0;
     hands.act([&] {
         ++acts;
@@ -44,6 +44,7 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
         memory.look(clock.elapsed());
         if (clock.elapsed() - told >= 60'000) {
             told = clock.elapsed();
+            if (std::exchange(written, keeper.acknowledged()) == keeper.acknowledged()) ++idleMinutes;
             std::printf("%lld s, %llu acts, %lld MiB (%lld resident), %s\n", told / 1000, acts,
                         memory.now() >> 20, memory.resident() >> 20, qPrintable(keeper.summary()));
             std::fflush(stdout);
@@ -52,8 +53,8 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
     });
     keeper.end();
     std::printf("%llu acts, %s\n%s\n", acts, qPrintable(keeper.summary()), qPrintable(memory.verdict()));
-    if (keeper.acknowledged() == 0) std::printf("no record was acknowledged\n");
-    return memory.isBounded() && keeper.acknowledged() > 0 ? 0 : 1;
+    std::printf("%lld minutes without an acknowledged record; a quarter may be\n", idleMinutes);
+    return memory.isBounded() && keeper.acknowledged() > 0 && idleMinutes * 60 <= seconds / 4 ? 0 : 1;
 }
 
 } // namespace
