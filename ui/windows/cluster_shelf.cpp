@@ -41,10 +41,13 @@ ClusterContext* ClusterShelf::create(const view::ClusterLayout& layout, const QS
         return nullptr;
     }
     const QString folder = QFileInfo(path).absolutePath();
+    const bool isNew = !QFileInfo::exists(dataDir);
     if (!QDir().mkpath(folder) || !QDir().mkpath(dataDir)) {
         emit refused(title, tr("The folder %1 could not be made: choose one you may write to.").arg(folder));
         return nullptr;
     }
+    // No access rule stops who reads the files.
+    if (isNew) QFile::setPermissions(dataDir, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     if (const auto saved = factory_.save(path, layout); !saved) {
         emit refused(title, QString::fromStdString(saved.error().detail));
         return nullptr;
