@@ -99,7 +99,7 @@ struct CertificateDeeds {
 private:
     /// Nobody got it: it is not to be listed as one that counts.
     void take_back(const std::string& certificate) const {
-        if (const auto facts = security::describe(certificate)) (void)secrets.revoke(facts->serial);
+        if (const auto facts = security::describe(certificate)) secrets.take_back(facts->serial);
     }
     template <class Write>
     Answer told(const std::string& folder, Write write) const {

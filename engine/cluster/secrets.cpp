@@ -31,6 +31,20 @@ base::Result<security::Identity> new_authority(base::TimestampMs now) {
                                     security::days_from(now, authority_days));
 }
 
+/// Nodes serve and call with what it signs.
+base::Result<> try_authority(const security::Identity& authority, base::TimestampMs now) {
+    const auto made = security::issue(
+        authority,
+        {"CN=broker-1", {"127.10.1.1", "localhost"}, security::Usage::node, security::days_from(now, 1)});
+    if (!made) return made.error();
+    for (const auto side : {security::Side::server, security::Side::client})
+        if (const auto good = security::check_chain(made->certificates, authority.certificates, side, now);
+            !good)
+            return base::Error(good.error().code, "What this authority signs for brokers would be refused: " +
+                                                      good.error().detail);
+    return {};
+}
+
 bool same_names(std::vector<std::string> some, std::vector<std::string> others) {
     std::ranges::sort(some);
     std::ranges::sort(others);
@@ -91,10 +105,11 @@ base::Result<> Secrets::take_authority(const security::Identity& made) {
 base::Result<> Secrets::write_trusted(const std::string& own) const {
     std::string all = own;
     std::error_code error;
-    if (fs::exists(others(), error)) {
-        const auto more = read_private_file(others());
+    for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error)) {
+        if (at->path().extension() != ".signers") continue;
+        const auto more = read_private_file(at->path());
         if (!more) return more.error();
-        all += *more;
+        if (all.find(*more) == std::string::npos) all += '\n' + *more;
     }
     return write_private_file(trusted(), all);
 }
@@ -241,6 +256,11 @@ base::Result<std::size_t> Secrets::revoke(const std::string& serial_or_subject) 
     return count;
 }
 
+void Secrets::take_back(const std::string& serial) {
+    std::error_code error;
+    if (revoke(serial)) fs::remove(folder_ / "issued" / (serial + ".pem"), error);
+}
+
 base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
     const FolderTurn turn(folder_);
     const auto authority_now = signer();
@@ -273,6 +293,7 @@ base::Result<> Secrets::import_authority(const security::Identity& brought) {
     if (brought.certificates.find("PRIVATE KEY") != std::string::npos)
         return base::Error(ErrorCode::invalid_request,
                            "The certificate's file holds a private key too: bring them in two files");
+    if (auto good = try_authority(brought, clock_.wall_ms()); !good) return good;
     if (auto made = make_private_folder(folder_); !made) return made;
     const FolderTurn turn(folder_);
     if (const auto former = read_identity(authority(), folder_ / "ca.key")) {
@@ -288,17 +309,19 @@ base::Result<> Secrets::import_served(const std::string& name, const security::I
     if (!authorities.empty()) {
         if (auto facts = security::describe(authorities); !facts) return facts.error();
     }
+    if (authorities.find("PRIVATE KEY") != std::string::npos)
+        return base::Error(ErrorCode::invalid_request,
+                           "The authority's file holds a private key too, and every client would get it");
+    if (const auto good = security::check_chain(identity.certificates, authorities, security::Side::server,
+                                                clock_.wall_ms());
+        !good)
+        return base::Error(good.error().code,
+                           "Clients would refuse it from a server: " + good.error().detail);
     const FolderTurn turn(folder_);
     const auto own = read_private_file(authority());
     if (!own) return own.error();
-    if (!authorities.empty()) {
-        // Other brokers may show what another one has signed.
-        const auto before = read_private_file(others());
-        std::string all = before ? *before : std::string();
-        if (all.find(authorities) == std::string::npos) all += '\n' + authorities;
-        if (auto done = write_private_file(others(), all); !done) return done;
-        if (auto done = write_trusted(*own); !done) return done;
-    }
+    if (auto done = write_private_file(folder_ / (name + ".signers"), authorities); !done) return done;
+    if (auto done = write_trusted(*own); !done) return done;
     return write_identity(folder_ / (name + ".own.pem"), folder_ / (name + ".own.key"), identity);
 }
 
@@ -314,7 +337,9 @@ base::Result<> Secrets::reset_served(const std::string& name) {
         return base::Error(ErrorCode::resource_not_found,
                            error ? error.message() : fmt::format("No certificate was imported for {}", name));
     fs::remove(folder_ / (name + ".own.key"), error);
-    return {};
+    fs::remove(folder_ / (name + ".signers"), error);
+    const auto own = read_private_file(authority());
+    return own ? write_trusted(*own) : own.error();
 }
 
 base::Result<security::CertificateFacts> Secrets::authority_facts() const {

@@ -6,10 +6,10 @@
 //
 //   ca.pem ca.key         the cluster's own authority, or one that was imported with its key
 //   ca.crl                what it revoked; always there
-//   others.pem            the authorities that people brought
-//   trusted.pem           ca.pem and others.pem: what clients are to trust
+//   trusted.pem           ca.pem and every NODE.signers: what clients are to trust
 //   NODE.pem NODE.key     broker-1 ...: signed by ca.pem
 //   NODE.own.pem, .key    what people brought for this node to show to its clients
+//   NODE.signers          who signed that
 //   former-ca-TIME.*      an authority that another has replaced; it can be imported again
 //   issued/SERIAL.pem     every client's certificate, never its key
 
@@ -63,6 +63,8 @@ public:
     /// By serial, or by subject: then all of this subject. Returns how many. Running brokers refuse them as
     /// soon as they have read revocations() again.
     base::Result<std::size_t> revoke(const std::string& serial_or_subject);
+    /// One that nobody got: revoked, and listed no longer.
+    void take_back(const std::string& serial);
     /// The same key for another period. Error: there is none with this serial, or it is revoked.
     base::Result<std::string> renew(const std::string& serial, int days);
 
@@ -80,7 +82,6 @@ public:
     base::Result<security::CertificateFacts> authority_facts() const;
 
 private:
-    std::filesystem::path others() const { return folder_ / "others.pem"; }
     base::Result<security::Identity> signer() const;
     base::Result<> take_authority(const security::Identity& made);
     base::Result<> write_trusted(const std::string& own) const;

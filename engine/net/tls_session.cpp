@@ -110,7 +110,9 @@ struct TlsSession::Ends {
     static int verified(int good, X509_STORE_CTX* state) {
         if (good == 1) return 1;
         // A revocation list speaks of its own issuer's certificates only; others are good without one.
-        if (X509_STORE_CTX_get_error(state) == X509_V_ERR_UNABLE_TO_GET_CRL) {
+        // It is our own file, so it counts also when its issuer was not made to sign such lists.
+        if (const int error = X509_STORE_CTX_get_error(state);
+            error == X509_V_ERR_UNABLE_TO_GET_CRL || error == X509_V_ERR_KEYUSAGE_NO_CRL_SIGN) {
             X509_STORE_CTX_set_error(state, X509_V_OK);
             return 1;
         }

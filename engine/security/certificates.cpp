@@ -31,7 +31,7 @@ base::Error not_made(const char* what) {
 }
 
 std::string day(base::TimestampMs time) {
-    return fmt::format("{:%Y-%m-%d}", fmt::gmtime(static_cast<std::time_t>(time / 1000)));
+    return fmt::format("{:%Y-%m-%d %H:%M} UTC", fmt::gmtime(static_cast<std::time_t>(time / 1000)));
 }
 
 // ---- names that a certificate is valid for
@@ -333,6 +333,30 @@ base::Result<> check_identity(const Identity& identity, base::TimestampMs now) {
         return refused(fmt::format("The certificate of {} is not valid before {}", facts.subject,
                                    day(facts.period.from)));
     return {};
+}
+
+base::Result<> check_chain(std::string_view certificates, std::string_view authorities, Side side,
+                           base::TimestampMs now) {
+    const auto shown = read_certificates(certificates);
+    if (shown.empty()) return refused("The certificate is not in PEM");
+    const Owned<X509_STORE, X509_STORE_free> trusted(X509_STORE_new());
+    const Chain chain = chain_of(shown);
+    const Owned<X509_STORE_CTX, X509_STORE_CTX_free> check(X509_STORE_CTX_new());
+    if (!trusted || !check ||
+        X509_STORE_CTX_init(check.get(), trusted.get(), shown[0].get(), chain.get()) != 1)
+        return not_made("a check");
+    for (const Certificate& one : read_certificates(authorities))
+        X509_STORE_add_cert(trusted.get(), one.get());
+    if (authorities.empty()) {
+        X509_STORE_add_cert(trusted.get(), shown.back().get());
+        X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_PARTIAL_CHAIN);
+    }
+    X509_STORE_CTX_set_default(check.get(), side == Side::server ? "ssl_server" : "ssl_client");
+    X509_STORE_CTX_set_time(check.get(), 0, static_cast<std::time_t>(now / 1000));
+    X509_VERIFY_PARAM_set_auth_level(X509_STORE_CTX_get0_param(check.get()),
+                                     2); // 112 bits, as distributions demand
+    if (X509_verify_cert(check.get()) == 1) return {};
+    return refused(X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get())));
 }
 
 std::string key_in(std::string_view pem) {

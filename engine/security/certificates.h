@@ -67,6 +67,11 @@ base::Result<std::vector<std::string>> revoked_in(std::string_view revocation_li
 
 /// Whether this can be used now: readable, the key belongs to the certificate, begun and not expired.
 base::Result<> check_identity(const Identity& identity, base::TimestampMs now);
+/// Whether an end of TLS that trusts `authorities` would take these from a server, or from a client. Without
+/// authorities, who signed the last of them is taken on trust.
+enum class Side { server, client };
+base::Result<> check_chain(std::string_view certificates, std::string_view authorities, Side side,
+                           base::TimestampMs now);
 /// The private key in a file that holds other things too; empty when there is none without a password.
 std::string key_in(std::string_view pem);
 /// Whether `certificate` was signed by the first one of `authority`.

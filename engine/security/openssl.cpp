@@ -70,4 +70,14 @@ std::string hexadecimal(const ASN1_INTEGER& serial) {
     return copy;
 }
 
+void free_chain(STACK_OF(X509) * chain) {
+    sk_X509_free(chain);
+}
+
+Chain chain_of(const std::vector<Certificate>& certificates) {
+    Chain chain(sk_X509_new_null());
+    for (std::size_t i = 1; i < certificates.size(); ++i) sk_X509_push(chain.get(), certificates[i].get());
+    return chain;
+}
+
 } // namespace security

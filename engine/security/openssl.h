@@ -43,6 +43,10 @@ std::string write_key(EVP_PKEY& key);
 /// All in `pem` up to the first that cannot be read.
 std::vector<Certificate> read_certificates(std::string_view pem);
 std::string write_certificate(X509& certificate);
+void free_chain(STACK_OF(X509) * chain);
+using Chain = Owned<STACK_OF(X509), free_chain>;
+/// All but the first, which must outlive it.
+Chain chain_of(const std::vector<Certificate>& certificates);
 RevocationList read_revocation_list(std::string_view pem);
 
 base::TimestampMs time_of(const ASN1_TIME& time);

@@ -21,9 +21,6 @@ void free_bags(STACK_OF(PKCS12_SAFEBAG) * bags) {
 void free_safes(STACK_OF(PKCS7) * safes) {
     sk_PKCS7_pop_free(safes, PKCS7_free);
 }
-void free_stack(STACK_OF(X509) * certificates) {
-    sk_X509_free(certificates);
-}
 
 base::Error no_store() {
     return {kafka::ErrorCode::unknown_server_error, "OpenSSL could not make a PKCS #12 file"};
@@ -54,8 +51,7 @@ base::Result<std::vector<base::Byte>> key_store(const Identity& identity, const 
     const Key key = read_key(identity.key);
     if (certificates.empty() || !key)
         return base::Error(kafka::ErrorCode::invalid_request, "The certificate or its key is not in PEM");
-    const Owned<STACK_OF(X509), free_stack> chain(sk_X509_new_null());
-    for (std::size_t i = 1; i < certificates.size(); ++i) sk_X509_push(chain.get(), certificates[i].get());
+    const Chain chain = chain_of(certificates);
     const Store store(PKCS12_create(password.c_str(), alias.c_str(), key.get(), certificates[0].get(),
                                     chain.get(), NID_aes_256_cbc, NID_aes_256_cbc, store_iterations,
                                     store_iterations, 0));

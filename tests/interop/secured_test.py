@@ -48,10 +48,10 @@ class Secured(unittest.TestCase):
     def bears(self, token):
         return self.line().log_in(b'OAUTHBEARER', b'n,,\1auth=Bearer ' + token + b'\1\1')
 
-    def authority_of_our_own(self, name):
+    def authority_of_our_own(self, name, *words):
         certificate, key = self.folder / f'{name}.pem', self.folder / f'{name}.key'
         openssl('req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', f'/CN={name}', '-addext', 'subjectAltName=IP:127.0.0.1',
-                '-keyout', key, '-out', certificate).check_returncode()
+                '-keyout', key, '-out', certificate, *words).check_returncode()
         return certificate, key
 
     def test_every_refusal_is_written_down_with_its_cause(self):
@@ -294,6 +294,19 @@ class Secured(unittest.TestCase):
         owner(self.data, 'certificate', 'reset')
         self.assertTrue(self.line().is_heard())
         self.assertEqual(status(self.data)['problems'], [])
+
+    def test_what_is_imported_works_or_is_refused(self):
+        self.serve('mtls')
+        for words in (['-newkey', 'rsa:1024'], ['-addext', 'extendedKeyUsage=serverAuth'], ['-addext', 'nameConstraints=permitted;DNS:acme.example']):
+            self.assertIn('would be refused', ctl(self.data, 'certificate', 'import', *self.authority_of_our_own('Odd', *words))[2], words)
+        of_client = self.authority_of_our_own('Client', '-addext', 'extendedKeyUsage=clientAuth')
+        self.assertIn('would refuse', ctl(self.data, 'certificate', 'import', *of_client, '--broker', '1')[2])
+        owner(self.data, 'certificate', 'import', *self.authority_of_our_own('Listless', '-addext', 'keyUsage=keyCertSign'))
+        owner(self.data, 'topic', 'list')
+        owner(self.data, 'certificate', 'issue', '--name', 'thief', '--out', self.folder)
+        owner(self.data, 'certificate', 'revoke', '--name', 'thief')
+        openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', self.folder / 'thief.pem', input=b'')
+        audited(self.data, cause='certificate_revoked')
 
     def test_a_renewal_keeps_the_password_of_a_key_store(self):
         self.serve('mtls')

@@ -165,6 +165,7 @@ private slots:
         wanted.period = security::days_from(at.clock.wall_ms(), 90);
         const auto brought = security::issue(*root, wanted);
         QVERIFY(brought);
+        QVERIFY(!at.secrets.import_served("broker-1", *brought, text_in(at.secrets.authority())));
         QVERIFY(at.secrets.import_served("broker-1", *brought, root->certificates));
         const auto served = at.secrets.served("broker-1", names), own = at.secrets.node("broker-1", names);
         QVERIFY(served && own);
@@ -173,9 +174,9 @@ private slots:
         QVERIFY(text_in(at.secrets.trusted()).ends_with(root->certificates));
         QVERIFY(text_in(at.secrets.authority()) != root->certificates);
         at.clock.advance(100 * day);
-        const auto expired = at.secrets.served("broker-1", names);
-        QVERIFY(!expired);
-        QVERIFY(QString::fromStdString(expired.error().detail).contains("expired on"));
+        QVERIFY(at.secrets.served("broker-1", names)); // the broker still starts
+        QVERIFY(at.secrets.reset_served("broker-1"));
+        QCOMPARE(text_in(at.secrets.trusted()), text_in(at.secrets.authority()));
     }
 
     void a_client_gets_files_and_keeps_its_key_when_they_are_renewed() {
