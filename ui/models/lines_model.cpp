@@ -1,4 +1,5 @@
 #include "ui/models/lines_model.h"
+#include "ui/style/colors.h"
 
 #include <QSet>
 
@@ -60,6 +61,8 @@ QVariant LinesModel::data(const QModelIndex& index, int role) const {
     switch (role) {
     case Qt::DisplayRole:
         return cell.text;
+    case Qt::ForegroundRole:
+        return cell.isBad ? QVariant(style::colors().bad.text) : QVariant();
     case Qt::ToolTipRole:
         return cell.toolTip;
     case Qt::TextAlignmentRole:

@@ -12,6 +12,7 @@ struct LineCell {
     QString text;
     QVariant order;
     QString toolTip;
+    bool isBad = false;
     bool operator==(const LineCell&) const = default;
 };
 

@@ -7,6 +7,7 @@
 #include "ui/security/allow_dialog.h"
 #include "ui/security/security_list.h"
 #include "ui/style/format.h"
+#include "ui/style/theme.h"
 #include "ui/widgets/banner.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/filter_bar.h"
@@ -15,6 +16,7 @@
 #include <QButtonGroup>
 #include <QFile>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSaveFile>
@@ -49,6 +51,13 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(list_, 1);
+    open_ = new QLabel(tr("Whoever gets in may change these rules, and passwords, until there is a rule for "
+                          "the cluster: allow somebody to administer it."),
+                       this);
+    open_->setWordWrap(true);
+    open_->hide();
+    style::dress(open_, style::Text::caption, style::Tone::warning);
+    column->addWidget(open_);
     column->addWidget(card);
     connect(list_, &SecurityList::answered, this, [this](const view::AnswerKind& answer) {
         if (const auto* told = std::get_if<view::AclsAnswer>(&answer)) show(told->acls);
@@ -112,6 +121,9 @@ void AclsTab::show(std::vector<view::Acl> acls) {
         if (!principals.contains(qt(acl.principal))) principals << qt(acl.principal);
     }
     test_->setPrincipals(principals);
+    const auto guards = [](const view::Acl& acl) { return acl.resource.kind == view::ResourceKind::cluster; };
+    open_->setVisible(!acls_.empty() && cluster_.bridge().cluster().security.open_without_acl &&
+                      std::ranges::none_of(acls_, guards));
     list_->set(std::move(lines));
     if (!same || !matrix_->isTold()) showMatrix();
 }

@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+class QLabel;
 class QLineEdit;
 class QPushButton;
 class QTableView;
@@ -39,6 +40,7 @@ private:
 
     ClusterContext& cluster_;
     SecurityList* list_;
+    QLabel* open_ = nullptr; ///< says that nothing guards the rules
     std::vector<view::Acl> acls_;
     AccessMatrix* matrix_;
     QTableView* matrixView_ = nullptr;

@@ -34,15 +34,15 @@ struct Whose {
 
 Line lineOf(const view::Certificate& it, const Whose& whose, qint64 nowMs) {
     const QString until = QDateTime::fromMSecsSinceEpoch(it.until_ms).toString(u"yyyy-MM-dd"_s);
-    return {
-        u"%1/%2"_s.arg(whose.order).arg(qt(it.serial)),
-        {{whose.text, whose.order, {}},
-         {qt(it.subject), {}, CertificatesTab::tr("Signed by %1").arg(qt(it.issuer))},
-         {it.principal.empty() ? QString(format::none) : qt(it.principal),
-          {},
-          CertificatesTab::tr("Access rules know its owner by this name")},
-         {validityText(it, nowMs), qlonglong(it.until_ms), CertificatesTab::tr("Valid until %1").arg(until)},
-         {qt(it.serial), {}, {}}}};
+    return {u"%1/%2"_s.arg(whose.order).arg(qt(it.serial)),
+            {{whose.text, whose.order, {}},
+             {qt(it.subject), {}, CertificatesTab::tr("Signed by %1").arg(qt(it.issuer))},
+             {it.principal.empty() ? QString(format::none) : qt(it.principal),
+              {},
+              CertificatesTab::tr("Access rules know its owner by this name")},
+             {validityText(it, nowMs), qlonglong(it.until_ms),
+              CertificatesTab::tr("Valid until %1").arg(until), it.revoked || it.until_ms <= nowMs},
+             {qt(it.serial), {}, {}}}};
 }
 
 } // namespace
@@ -112,6 +112,9 @@ void CertificatesTab::show(const view::CertificatesAnswer& answer) {
         Line& line = lines.emplace_back(
             lineOf(it, broker ? Whose{tr("broker %1").arg(*broker), 1} : Whose{tr("cluster"), 3}, now));
         if (broker) resets_[line.key += u"/%1"_s.arg(*broker)] = {broker}; // several may show the same
+        for (const view::CertificateFlaw& flaw : cluster_.bridge().cluster().security.flaws)
+            if (flaw.broker == broker && flaw.kind == view::CertificateFlaw::Kind::wrong_address)
+                line.cells[3] = {tr("wrong address: renew it"), 0, {}, true};
     }
     for (const view::Certificate& it : answer.issued) lines.push_back(lineOf(it, {tr("client"), 2}, now));
     list_->set(std::move(lines));
@@ -184,7 +187,8 @@ void CertificatesTab::askToReset(view::ResetCertificate command) {
                                 "it, and certificates that were issued so far count no longer."),
                              window());
     connect(dialog, &QDialog::accepted, &list_->question(), &RepeatedQuestion::ask);
-    dialog->ask(tr("Renew"), "danger"_L1, [command] { return command; });
+    dialog->ask(command.broker ? tr("Renew") : tr("Replace the authority"), "danger"_L1,
+                [command] { return command; });
 }
 
 void CertificatesTab::renew() {
@@ -205,6 +209,9 @@ void CertificatesTab::askToRevoke() {
     auto* dialog = new QDialog(window());
     QString what =
         tr("Brokers refuse whoever shows it from then on. This cannot be undone; a new one can be issued.");
+    what +=
+        u' ' +
+        tr("Connections that are open stay, until maintenance restarts the brokers or a rule denies them.");
     if (std::ranges::any_of(issued_, [it](const view::Certificate& other) {
             return &other != it && other.subject == it->subject && !other.revoked;
         }))

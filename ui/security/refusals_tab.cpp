@@ -172,6 +172,7 @@ void RefusalsTab::refresh() {
     model_.set(std::move(lines));
     stack_->setCurrentWidget(any ? static_cast<QWidget*>(table_) : empty_);
     if (any && (follows || !table_->currentIndex().isValid())) table_->setCurrentIndex(sorted_.index(0, 0));
+    if (!isVisible()) table_->scrollToTop();
     refreshDetail();
     emit countChanged();
 }

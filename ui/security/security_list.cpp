@@ -58,6 +58,7 @@ SecurityList::SecurityList(ClusterContext& cluster, About about, std::vector<Lin
         if (first_) first_();
     });
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &SecurityList::changed);
+    connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this, &SecurityList::changed);
     connect(question_, &RepeatedQuestion::answered, this, [this](const view::AnswerKind& answer) {
         emit answered(answer);
         refresh();
@@ -119,7 +120,10 @@ void SecurityList::enable(QPushButton* button, bool needsLine, const QString& he
 }
 
 QString SecurityList::currentKey() const {
-    return table_->currentIndex().data(LinesModel::keyRole).toString();
+    // The focus makes a line current without showing it.
+    return table_->selectionModel()->hasSelection()
+               ? table_->currentIndex().data(LinesModel::keyRole).toString()
+               : QString();
 }
 
 void SecurityList::act(view::Command command, const QString& done,
