@@ -5,6 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/which.h"
+#include "client/users.h"
 #include "cluster/private_files.h"
 #include "cluster/secrets.h"
 
@@ -79,6 +80,18 @@ std::string password_to_write(const Call& call) {
     return line;
 }
 
+/// The one that is asked for, or the only one that the user has a password for.
+std::optional<std::string> mechanism_of(const Call& call, const std::string& user) {
+    if (call.has("--mechanism")) return call.value("--mechanism");
+    const auto client = reach(call);
+    if (!client) return {};
+    if (const auto users = (*client)->wait(client::describe_users(***client)))
+        for (const client::User& one : *users)
+            if (one.name == user && one.iterations.size() == 1)
+                return std::string(security::name_of(one.iterations.begin()->first));
+    return {};
+}
+
 /// Into a folder, with what it needs beside it.
 int write_config(const fs::path& folder, view::ClientLanguage language, view::ClientAccess access) {
     std::error_code error;
@@ -122,7 +135,7 @@ int client_config(const Call& call) {
     if (const auto user = call.value("--user")) {
         access->user = *user;
         access->password = password_to_write(call);
-        access->mechanism = call.value("--mechanism").value_or(access->mechanism);
+        access->mechanism = mechanism_of(call, *user).value_or(access->mechanism);
     }
     if (const auto folder = call.value("--out")) return write_config(*folder, *language, std::move(*access));
     return print(view::client_config(*language, *access).text);

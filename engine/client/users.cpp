@@ -67,6 +67,10 @@ Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& c
 Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string user, std::string password,
                                        security::ScramMechanism mechanism, std::int32_t iterations) {
     const auto state = cluster.state();
+    if (user == "*" || user == "ANONYMOUS" || user.starts_with(' ') || user.ends_with(' '))
+        co_return base::Error(ErrorCode::unacceptable_credential,
+                              "Choose another name: to access rules * is everybody and ANONYMOUS who does "
+                              "not log in, and clients drop spaces at the ends");
     wire::AlterUserScramCredentialsRequest request;
     auto& wanted = request.upsertions.emplace_back();
     wanted.name = user;

@@ -61,6 +61,8 @@ class Secured(unittest.TestCase):
             self.assertFalse(self.line().log_in_plainly(user, 'guess'))
             audited(self.data, cause=cause, principal=f'User:{user}', listener='scram')
         owner(self.data, 'user', 'add', 'old', '--mechanism', 'SCRAM-SHA-256')
+        self.assertIn('SCRAM-SHA-256', owner(self.data, 'client-config', '--user', 'old'))
+        self.assertIn('another name', ctl(self.data, 'user', 'add', '*')[2])
         subprocess.run(['kcat', '-qLm3', '-b', self.listeners['scram'], '-Xsecurity.protocol=sasl_ssl', f'-Xssl.ca.location={self.authority}',
                         '-Xsasl.mechanism=SCRAM-SHA-512', '-Xsasl.username=old', '-Xsasl.password=any'], capture_output=True, check=False)
         audited(self.data, cause='mechanism_other', detail='SCRAM-SHA-256')
