@@ -2,6 +2,7 @@
 #include "app/ctl/quantities.h"
 #include "base/utf8.h"
 #include "formats/record_draft.h"
+#include "formats/record_file.h"
 #include "wire/json.h"
 
 #include <array>
@@ -187,6 +188,9 @@ void append_json(std::string& out, std::string_view topic, const client::ScanRec
 base::Result<> read_json(std::string_view line, client::ProduceOne& record) {
     auto draft = formats::record_of_json(line);
     if (!draft) return draft.error();
+    if (!formats::is_whole_record(std::string(line)))
+        return Error(ErrorCode::invalid_request,
+                     "it has fields that a record has not; without --json the whole line is the value");
     if (draft->key) record.key = std::move(draft->key);
     record.value = std::move(draft->value);
     if (draft->timestamp_ms) record.timestamp_ms = draft->timestamp_ms;

@@ -108,10 +108,13 @@ struct Described {
 std::string text_of(const Described& it) {
     std::int64_t records = 0;
     for (const auto& [partition, extent] : it.extents) records += extent.end - extent.first;
-    std::string out = fmt::format(
-        "{}: {}, {} each, at most {}, {}\n", it.topic.name,
-        how_many(static_cast<std::int64_t>(it.topic.partitions.size()), "partition"),
-        how_many(replicas_of(it.topic), "replica"), how_many(records, "record"), state_of(it.topic));
+    std::string out =
+        fmt::format("{}: {}, {} each, at most {}, {}\n", it.topic.name,
+                    how_many(static_cast<std::int64_t>(it.topic.partitions.size()), "partition"),
+                    how_many(replicas_of(it.topic), "replica"),
+                    how_many(records, "record") +
+                        (count_partitions(it.topic, has_no_leader) > 0 ? " where somebody leads" : ""),
+                    state_of(it.topic));
     for (const client::TopicConfig& setting : it.settings)
         out += fmt::format("  {}={}\n", setting.name, setting.value.value_or("(hidden)"));
     Table table{"PARTITION", "LEADER", "REPLICAS", "IN SYNC", "FIRST", "END"};

@@ -12,7 +12,8 @@ Payload bytes_of_text(std::string_view text) {
     return std::vector<base::Byte>(bytes.begin(), bytes.end());
 }
 
-/// It has nothing that a record has not. Else it is a value, one of whose fields is called "value".
+} // namespace
+
 bool is_whole_record(const std::string& line) {
     const auto parsed = JsonTree::parse(line);
     const auto* json = std::get_if<JsonTree>(&parsed);
@@ -23,8 +24,6 @@ bool is_whole_record(const std::string& line) {
         if (json->member(0, name)) ++known;
     return known == json->node(0).child_count;
 }
-
-} // namespace
 
 RecordFile::Kind RecordFile::kind_of(const std::string& path) {
     const std::string ending = path.substr(std::min(path.rfind('.'), path.size()));
@@ -85,7 +84,9 @@ base::Result<std::optional<RecordDraft>> RecordFile::next() {
     } else {
         auto whole =
             kind_ == Kind::json_lines ? record_of_json(line) : base::Result<RecordDraft>(RecordDraft());
-        const bool is_record = kind_ == Kind::json_lines && whole && is_whole_record(line);
+        const bool is_record =
+            kind_ == Kind::json_lines && !of_values_.value_or(false) && whole && is_whole_record(line);
+        if (!of_values_) of_values_ = !is_record;
         if (is_record) record = std::move(*whole);
         if (!is_record) record.value = bytes_of_text(line);
         if (kind_ == Kind::json_lines && !is_record) {

@@ -8,6 +8,10 @@
 
 namespace formats {
 
+/// This JSON has nothing that a record has not. Else it is a value, one of whose fields may be called
+/// "value".
+bool is_whole_record(const std::string& line);
+
 class RecordFile {
 public:
     enum class Kind {
@@ -43,7 +47,8 @@ private:
     std::vector<std::string> names_; ///< of the columns
     std::int64_t position_ = 0, size_ = 0, line_ = 0;
     bool too_long_ = false;
-    bool carriage_return_ = false; ///< stood before the end of the last line
+    std::optional<bool> of_values_; ///< the first line was one: so are all, whatever their fields
+    bool carriage_return_ = false;  ///< stood before the end of the last line
 };
 
 } // namespace formats

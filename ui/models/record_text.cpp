@@ -60,6 +60,7 @@ QByteArray csvBytes(const std::optional<base::Buffer>& part) {
 } // namespace
 
 bool isText(base::Bytes bytes) {
+    if (base::as_text(bytes).starts_with("\xef\xbb\xbf")) return false; // Qt would drop the byte order mark
     for (std::size_t at = 0; at < bytes.size();) {
         const std::size_t size = sequenceAt(bytes, at);
         if (size == 0) return false;

@@ -78,13 +78,13 @@ SendManyDialog::SendManyDialog(ClusterContext& cluster, const QString& topic, co
 void SendManyDialog::build(const QString& title, const QString& what, const QString& topic, bool ofFile) {
     setWindowTitle(title);
     QVBoxLayout* column = beginDialog(this, title, what);
-    if (ofFile) buildFile(column);
+    auto* form = new QFormLayout;
+    if (ofFile) buildFile(form);
     topic_ = new QComboBox(this);
     for (const auto& [key, row] : cluster_.bridge().topics())
         if (!row.internal) topic_->addItem(qt(key.name));
     topic_->setCurrentText(topic);
     topic_->setAccessibleName(tr("Topic"));
-    auto* form = new QFormLayout;
     form->addRow(tr("To topic"), topic_);
     column->addLayout(form);
     partitions_ = new QCheckBox(tr("Keep partitions"), this);
@@ -109,7 +109,7 @@ void SendManyDialog::build(const QString& title, const QString& what, const QStr
     refresh();
 }
 
-void SendManyDialog::buildFile(QVBoxLayout* column) {
+void SendManyDialog::buildFile(QFormLayout* form) {
     path_ = new QLineEdit(this);
     path_->setAccessibleName(tr("File"));
     auto* choose = new QPushButton(tr("Choose…"), this);
@@ -130,12 +130,12 @@ void SendManyDialog::buildFile(QVBoxLayout* column) {
     preview_ = new QLabel(this);
     preview_->setFont(style::font(style::Text::mono));
     preview_->setWordWrap(true);
-    auto* form = new QFormLayout;
+    preview_->setMinimumHeight(preview_->fontMetrics().lineSpacing() * 3);
+    preview_->setAlignment(Qt::AlignTop);
     form->addRow(tr("File"), file);
     form->addRow(tr("Form"), kind_);
     form->addRow(tr("Key"), key_);
     form->addRow(tr("First record"), preview_);
-    column->addLayout(form);
 }
 
 void SendManyDialog::chooseFile() {

@@ -9,11 +9,11 @@
 
 class QCheckBox;
 class QComboBox;
+class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QProgressBar;
 class QPushButton;
-class QVBoxLayout;
 
 namespace ui {
 
@@ -29,7 +29,7 @@ public:
 
 private:
     void build(const QString& title, const QString& what, const QString& topic, bool ofFile);
-    void buildFile(QVBoxLayout* column);
+    void buildFile(QFormLayout* form);
     void chooseFile();
     void fileChosen();
     /// The file's first record in words, or what is wrong with it.
