@@ -88,7 +88,7 @@ void Scan::State::finish(const base::Result<>& result) {
     if (!result && !failure && !cancelled) failure = result.error();
     if (best) give_best();
     if (merge && !cancelled && !failure) next = merge->rest();
-    if (!offline.empty() && !failure)
+    if (!offline.empty() && !failure && !cancelled)
         failure = base::Error(kafka::ErrorCode::leader_not_available,
                               fmt::format("Left out, for want of a leader: partition {} of {}",
                                           fmt::join(offline, ", "), query.topic));

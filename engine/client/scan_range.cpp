@@ -4,6 +4,7 @@
 #include "client/scan_state.h"
 
 #include <algorithm>
+#include <boost/asio/co_spawn.hpp>
 
 namespace client {
 namespace {
@@ -29,18 +30,16 @@ Awaitable<base::Result<>> Scan::State::read_all() {
 Awaitable<base::Result<>> Scan::State::find_ranges() {
     const auto self = shared_from_this();
     const std::int64_t now = cluster->clock.wall_ms();
-    auto* const left_out = of_all_partitions && query.start != Start::live ? &offline : nullptr;
-    const auto first =
-        co_await cluster->list_offsets(query.topic, query.partitions, earliest, false, left_out);
-    if (!first) co_return first.error();
-    if (!offline.empty())
-        for (const PartitionOffset& one : *first) query.partitions.push_back(one.partition);
+    // The ends first: what is written while a leader is waited for is news to a live scan.
+    auto* const left_out = of_all_partitions ? &offline : nullptr;
     const auto last =
-        co_await cluster->list_offsets(query.topic, query.partitions, latest, query.read_committed);
+        co_await cluster->list_offsets(query.topic, query.partitions, latest, query.read_committed, left_out);
     if (!last) co_return last.error();
-    // A topic may have grown between the questions: what both of them know is what is read.
     query.partitions.clear();
-    for (std::size_t i = 0; i < std::min(first->size(), last->size()); ++i) {
+    for (const PartitionOffset& one : *last) query.partitions.push_back(one.partition);
+    const auto first = co_await cluster->list_offsets(query.topic, query.partitions, earliest, false);
+    if (!first) co_return first.error();
+    for (std::size_t i = 0; i < last->size(); ++i) {
         Range range;
         range.partition = (*last)[i].partition;
         range.first = (*first)[i].offset;
@@ -51,7 +50,6 @@ Awaitable<base::Result<>> Scan::State::find_ranges() {
         end.time_ms = now;
         ends.push_back(end);
         range.asked_ms = now;
-        query.partitions.push_back(range.partition);
         ranges.push_back(range);
     }
     co_return base::Result<>();
@@ -72,6 +70,8 @@ ScanPosition Scan::State::position_on(const Range& range, std::int64_t by_time) 
     if (const auto after = place_in(query.after, range.partition); goes_on && after != query.after.end()) {
         position.next = std::max(range.first, after->offset);
         position.reached_ms = after->time_ms;
+        // A commit may be from before the log was cut.
+        if (!of_all_partitions && !query.read_committed) position.next = std::min(position.next, range.end);
     }
     return position;
 }
@@ -98,7 +98,36 @@ Awaitable<base::Result<>> Scan::State::read_on() {
         if (merge) merge->begin(position);
         if (query.start != Start::live) total += std::max<std::int64_t>(0, position.end - position.next);
     }
+    if (query.start == Start::live)
+        for (const std::int32_t partition : offline)
+            boost::asio::co_spawn(cluster->context, join_when_led(partition),
+                                  [self](const std::exception_ptr&, bool) {});
     co_return co_await read_ranges(std::move(positions));
+}
+
+/// Where it ended is not known any more when it is back: what is as new as the scan counts.
+Awaitable<bool> Scan::State::join_when_led(std::int32_t partition) {
+    const auto self = shared_from_this();
+    const std::vector<std::int32_t> one(1, partition);
+    const std::int64_t since = ranges.front().asked_ms;
+    Retry retrying = cluster->retry();
+    while (!stopping && !cluster->closed) {
+        co_await retrying.pause();
+        const auto end = co_await cluster->list_offsets(query.topic, one, latest, query.read_committed);
+        if (!end) continue;
+        const auto news = co_await cluster->list_offsets(query.topic, one, since, query.read_committed);
+        if (!news || stopping) continue;
+        const std::int64_t from = news->front().offset < 0
+                                      ? end->front().offset
+                                      : std::min(news->front().offset, end->front().offset);
+        std::erase(offline, partition);
+        ranges.push_back({.partition = partition, .first = 0, .end = from});
+        readers.push_back(std::make_shared<Reader>());
+        readers.back()->positions.push_back(position_on(ranges.back(), -1));
+        set_off(readers.back());
+        co_return true;
+    }
+    co_return false;
 }
 
 // ---- from the ends back

@@ -6,6 +6,7 @@
 #include <boost/asio/co_spawn.hpp>
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <tuple>
 
 namespace client {
@@ -73,8 +74,15 @@ void Scan::State::look_for_new_partitions() {
     const auto told = [self = shared_from_this()](const std::exception_ptr&,
                                                   const base::Result<Metadata>& known) {
         if (self->stopping || !known || known->topics.empty()) return;
+        if (!self->topic_id) self->topic_id = known->topics[0].id; // what was cached may be older
+        if (self->topic_id != known->topics[0].id) {
+            self->failure = base::Error(kafka::ErrorCode::inconsistent_topic_id,
+                                        "The topic was deleted and made anew: read again");
+            return self->stop_reading();
+        }
         const auto reader = std::make_shared<Reader>();
-        for (auto index = self->ranges.size(); index < known->topics[0].partitions.size(); ++index) {
+        for (auto index = self->ranges.size() + self->offline.size();
+             index < known->topics[0].partitions.size(); ++index) {
             self->ranges.push_back({.partition = static_cast<std::int32_t>(index)});
             reader->positions.push_back(self->position_on(self->ranges.back(), -1));
         }
@@ -115,6 +123,12 @@ Awaitable<base::Result<>> Scan::State::read(ReaderPtr reader) {
         }
         if (!reader->retry) reader->retry.emplace(cluster->retry());
         cluster->forget(query.topic);
+        // A live view outlasts a partition without a leader, and meanwhile the others have their turns.
+        if (query.start == Start::live && done.error().code == kafka::ErrorCode::leader_not_available) {
+            std::ranges::rotate(reader->positions, reader->positions.begin() + 1);
+            if (of_all_partitions && !reader->retry->allows(done.error()))
+                reader->retry.emplace(cluster->retry());
+        }
         if (cluster->closed || !reader->retry->allows(done.error())) co_return done.error();
         co_await reader->retry->pause();
     }
@@ -240,7 +254,15 @@ Awaitable<base::Result<>> Scan::State::skip_to_start(ScanPosition& position) {
     const auto first = co_await cluster->list_offsets(query.topic, one, earliest, query.read_committed);
     if (!first) co_return first.error();
     const std::int64_t start = first->front().offset;
-    position.next = std::max(position.next + (start <= position.next ? 1 : 0), start);
+    if (start <= position.next) {
+        failure = base::Error(
+            kafka::ErrorCode::offset_out_of_range,
+            fmt::format(
+                "Partition {} has no offset {} any more: its log was cut, or the topic made anew. Read again",
+                position.partition, position.next));
+        stop_reading();
+    }
+    position.next = std::max(position.next, start);
     co_return base::Result<>();
 }
 

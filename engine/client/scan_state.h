@@ -36,6 +36,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     Awaitable<base::Result<>> read_all();
     Awaitable<base::Result<>> find_ranges();
     Awaitable<base::Result<>> read_on();
+    Awaitable<bool> join_when_led(std::int32_t partition);
     Awaitable<base::Result<>> read_back();
     /// How far back each partition must be read before the newest are known for sure.
     Awaitable<base::Result<std::vector<std::int64_t>>> far_enough(std::int64_t depth);
@@ -84,6 +85,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     const bool of_all_partitions = query.partitions.empty(); // as it was asked: find_ranges() names them
     OnPage on_page;
     ScanFilter filter;
+    std::optional<base::TopicId> topic_id;
     boost::asio::steady_timer page_timer;
     boost::asio::steady_timer wake, all_read; // never expire: cancelling them wakes all that wait
     std::vector<Range> ranges;
@@ -99,7 +101,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     bool stopping = false, paused = false, read_to_end = false, over = false, cancelled = false;
     std::optional<base::Error> failure;
     const base::Instant begun = std::chrono::steady_clock::now();
-    base::Instant looked = begun; // for new partitions
+    base::Instant looked{}; // for new partitions
     base::Instant last_page{};
 };
 

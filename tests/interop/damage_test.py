@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """What keeps consumers from a part of the records is said, and keeps nobody from the rest."""
+import json
 import pathlib
 import shutil
 import subprocess
@@ -59,6 +60,22 @@ class Damage(unittest.TestCase):
             (missing,) = set('012') - set(read.split())
             self.assertIn(f'partition {missing} of lone', said)
             self.assertEqual(code, 1)
+
+    def test_who_follows_gets_the_others_then_the_one_that_is_back_and_hears_of_a_new_topic(self):
+        with self.serve(preset='ha'):
+            owner(self.data, 'topic', 'create', 'lone:3:1')
+            led_by = {row['leader']: row['partition'] for row in json.loads(owner(self.data, 'status', '--json', '--partitions'))['each_partition']}
+            owner(self.data, 'broker', 'kill', '2')
+            seen = self.folder / 'seen'
+            follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'lone', '--follow'], stdout=seen.open('w'), stderr=subprocess.PIPE)
+            self.addCleanup(follower.kill)
+            until(lambda: owner(self.data, 'produce', 'lone', '--partition', led_by[1], given='here') or seen.read_text(), 'the others')
+            owner(self.data, 'heal')
+            owner(self.data, 'produce', 'lone', '--partition', led_by[2], given='back')
+            until(lambda: 'back' in seen.read_text(), 'the one that is back')
+            owner(self.data, 'topic', 'delete', 'lone')
+            owner(self.data, 'topic', 'create', 'lone:3:1')
+            self.assertEqual(follower.wait(60), 1)
 
 
 if __name__ == '__main__':

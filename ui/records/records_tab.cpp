@@ -345,7 +345,7 @@ void RecordsTab::refresh() {
 qint64 RecordsTab::newRecords() const {
     // Further pages, and those before the end, stay what they are.
     const bool newest = std::holds_alternative<view::FromNewest>(asked_.start) && pages_.size() == 1;
-    if (scan_ || !(newest || last_.next.empty())) return 0;
+    if (scan_ || !failure_.isEmpty() || !(newest || last_.next.empty())) return 0;
     std::map<std::int32_t, std::int64_t> ends;
     for (const view::RecordPlace& end : last_.ends) ends[end.partition] = end.offset;
     if (ends.empty()) return 0;
