@@ -130,6 +130,7 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
         keep_losses();
         power_was_cut_ = true;
     }
+    if (std::holds_alternative<view::StopMaintenance>(command)) roll_out_stopped_ = true;
     if (const auto* rules = std::get_if<view::SetNetworkRules>(&command))
         return set_network_rules(ticket, rules->rules);
     if (answer_about_security(ticket, command) || answer_about_settings(ticket, command)) return;
@@ -169,6 +170,7 @@ void EmbeddedCluster::Host::audit(std::string lines) {
 }
 
 void EmbeddedCluster::Host::begin() {
+    waits_.open();
     failure_.reset();
     if (const auto prepared = prepare(); !prepared) return fail(prepared.error());
     open_first_controller();
@@ -497,7 +499,7 @@ void EmbeddedCluster::Host::tear_down() {
     if (overview_.losses_changed() || power_was_cut_) keep_losses();
     keeps_losses_ = power_was_cut_ = false;
     if (maintenance_) maintenance_->end_with_cluster();
-    waits_.cancel();
+    waits_.close();
     if (node_commands_) node_commands_->lift_for_stop();
     client_.reset();
     // In a later turn: the fleet is not to go while one of its nodes still tells that it has stopped.

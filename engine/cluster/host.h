@@ -131,6 +131,7 @@ private:
     NodePlan plan_;
     std::optional<NodeTls> node_tls_;
     std::optional<view::Ticket> rolling_out_; ///< who changes listeners or settings
+    bool roll_out_stopped_ = false;           ///< while controllers restart, which is no maintenance yet
     std::string public_host_;                 ///< empty: only this machine reaches the cluster
     std::string client_listener_;             ///< where `client_` comes in
     std::string application_bootstrap_;       ///< empty while stopped

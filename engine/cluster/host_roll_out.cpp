@@ -76,6 +76,7 @@ void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wa
     }
     public_host_ = *host;
     rolling_out_ = ticket;
+    roll_out_stopped_ = false;
     for (const node::Config& node : plan_.brokers) fleet_->reconfigure(node);
     if (inside)
         for (const node::Config& node : plan_.controllers) fleet_->reconfigure(node);
@@ -88,6 +89,8 @@ void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wa
 }
 
 void EmbeddedCluster::Host::restart_controllers(std::size_t from, NodeHost::Done done) {
+    if (roll_out_stopped_ || waits_.closed())
+        return done(base::Error(ErrorCode::operation_not_attempted, "Maintenance was stopped."));
     if (from >= plan_.controllers.size()) return done({});
     const view::NodeRef ref{view::NodeKind::controller, plan_.controllers[from].id.value};
     const auto led = [this] {

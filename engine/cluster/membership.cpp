@@ -144,6 +144,7 @@ void Membership::await_arrival(view::Ticket ticket, const std::vector<client::Re
 }
 
 void Membership::free_throttle(Throttled throttled) {
+    if (cluster_.waits.closed()) return;
     throttled.bytes_per_second = 0;
     const auto free = [throttled](client::ClusterClient& client) { return set_throttle(client, throttled); };
     cluster_.client.ask(free, [](const Result<>& result) {
@@ -233,7 +234,7 @@ void Membership::add(view::Ticket ticket, const view::AddBroker& command) {
 void Membership::take_back(std::int32_t broker) {
     // In a later turn: this one is still the node's own.
     cluster_.fleet.control().post([this, broker, alive = std::weak_ptr(alive_)] {
-        if (alive.expired()) return;
+        if (alive.expired() || cluster_.waits.closed()) return;
         const NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
         if (!node || node->state() != NodeHost::State::down || node->busy()) return;
         const auto folder = node->config().folder;
@@ -307,13 +308,14 @@ void Membership::await_drained(view::Ticket ticket, std::int32_t broker) {
     };
     cluster_.waits.until(drained, never, [this, ticket, broker](bool done) {
         if (done) return take_away(ticket, broker);
-        removed(ticket, Error(ErrorCode::operation_not_attempted, "The cluster was stopped."));
+        removed(ticket, cluster_stopped());
     });
 }
 
 void Membership::take_away(view::Ticket ticket, std::int32_t broker) {
     NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
     cluster_.nodes.stop(*node, [this, ticket, broker](const Result<>&) {
+        if (cluster_.waits.closed()) return removed(ticket, cluster_stopped()); // its client is gone
         const auto ask = [broker](client::ClusterClient& client) { return client.unregister_broker(broker); };
         cluster_.client.ask(ask, [this, ticket, broker](const Result<>& result) {
             if (!result) return removed(ticket, result);

@@ -11,8 +11,6 @@ using view::NodeState;
 
 namespace {
 
-/// Recovery of many logs may take its time; a node that is not back by then is told of as such.
-
 std::string name_of(view::NodeRef node) {
     return fmt::format("{} {}", node.kind == view::NodeKind::broker ? "Broker" : "Controller", node.id);
 }
@@ -81,6 +79,7 @@ void NodeCommands::kill(NodeHost& node, view::FaultKind kind, Done done) {
 }
 
 void NodeCommands::start(NodeHost& node, Done done) {
+    if (waits_.closed()) return done(cluster_stopped());
     const view::NodeRef ref = node.ref();
     const auto failed = [this, ref, done](const Result<>& result) {
         overview_.life(ref, NodeState::offline);
@@ -100,8 +99,9 @@ void NodeCommands::start(NodeHost& node, Done done) {
 
 void NodeCommands::await_online(view::NodeRef ref, Done done) {
     const auto online = [this, ref] { return overview_.online(ref); };
-    waits_.until(online, start_limit, [ref, done = std::move(done)](bool came) {
+    waits_.until(online, start_limit, [this, ref, done = std::move(done)](bool came) {
         if (came) return done({});
+        if (waits_.closed()) return done(cluster_stopped());
         done(Error(ErrorCode::request_timed_out,
                    fmt::format("{} runs, but has not joined the cluster. Does it reach a majority of the "
                                "controllers?",

@@ -7,6 +7,7 @@
 namespace cluster {
 
 void Waits::until(std::function<bool()> condition, base::Duration limit, std::function<void(bool)> done) {
+    if (closed_) return done(false);
     any_ = true; // before asking: a change that comes meanwhile pokes
     waits_.push_back({std::move(condition), control_.turn_time() + limit, std::move(done)});
     check();
@@ -20,7 +21,8 @@ void Waits::poke() {
     });
 }
 
-void Waits::cancel() {
+void Waits::close() {
+    closed_ = true;
     for (Wait& wait : std::exchange(waits_, {})) wait.done(false);
     arm();
 }

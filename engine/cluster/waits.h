@@ -2,6 +2,7 @@
 // What the control thread waits for: a condition over what the nodes report, or a deadline. Nothing polls:
 // conditions are asked again when poke() says that something changed. Thread: control, but poke().
 
+#include "base/result.h"
 #include "net/loop.h"
 
 #include <atomic>
@@ -17,11 +18,14 @@ public:
     explicit Waits(net::Loop& control) : control_(control), timer_(control) {}
 
     /// Calls `done` with true once `condition` holds, at once when it does now; with false after `limit`, or
-    /// when cancel() comes first.
+    /// when it is closed.
     void until(std::function<bool()> condition, base::Duration limit, std::function<void(bool)> done);
     /// Something that a condition may depend on has changed. Any thread; several calls are one.
     void poke();
-    void cancel();
+    /// Ends every wait, and until open() each new one at once: none outlives the cluster that it was about.
+    void close();
+    void open() { closed_ = false; }
+    bool closed() const { return closed_; }
 
 private:
     struct Wait {
@@ -35,8 +39,13 @@ private:
     net::Loop& control_;
     net::Timer timer_;
     std::list<Wait> waits_;
+    bool closed_ = false;
     std::atomic<bool> any_{false};
     std::atomic<bool> poked_{false};
 };
+
+inline base::Error cluster_stopped() {
+    return {kafka::ErrorCode::operation_not_attempted, "The cluster was stopped."};
+}
 
 } // namespace cluster

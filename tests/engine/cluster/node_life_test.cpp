@@ -42,6 +42,22 @@ private slots:
         QVERIFY(is<view::RecordsAnswer>(watch.ask(scan)));
         QCOMPARE(watch.records.size(), std::size_t{12});
     }
+    void whatever_is_under_way_ends_with_its_cluster() {
+        view::SwitchListeners secure;
+        secure.plan.tls = secure.plan.in_cluster_tls = true;
+        const std::vector<view::Command> commands{view::AddBroker{"a"}, view::RemoveBroker{2}, secure,
+                                                  view::StartMaintenance{}};
+        for (const view::Command& command : commands)
+            for (int turns = 0; turns < 200; turns += 1 + turns) {
+                cluster::EmbeddedCluster session(*view::preset("dev"), {});
+                Watcher watch(session);
+                QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
+                const view::Ticket ticket = session.submit(command);
+                for (int turn = 0; turn < turns; ++turn) watch.ask(view::DismissLosses{});
+                QVERIFY(is<view::Done>(watch.ask(view::StopCluster{})));
+                QVERIFY(watch.wait_for([&] { return watch.finished.contains(ticket); }));
+            }
+    }
     void a_node_that_does_not_exist_is_refused_with_a_sentence() {
         cluster::EmbeddedCluster session(*view::preset("single"), {});
         Watcher watch(session);
