@@ -140,6 +140,8 @@ std::string fault_text(const json::object& fault) {
 /// Of those that the lines of nodes and partitions do not show.
 std::string problem_text(const json::object& problem) {
     const std::string kind = text(problem, "kind");
+    if (kind == "no_active_controller")
+        return "No controller is active: nobody is elected, and brokers tell clients what was true before.\n";
     if (kind == "restart_due")
         return "A change of listeners or settings is not finished: some nodes run as before. Ask for it once "
                "more.\n";

@@ -154,7 +154,13 @@ void Overview::frozen(view::NodeRef node, bool frozen) {
         row.frozen = frozen;
         feed_.put(row);
     };
-    if (node.kind == view::NodeKind::broker && frozen) silence(id);
+    if (node.kind == view::NodeKind::broker && frozen && brokers_.contains(id)) {
+        view::BrokerRow& row = brokers_[id].row;
+        row.bytes_in_rate = row.bytes_out_rate = row.records_in_rate = 0;
+        row.clients.clear();
+        silence(id);
+        publish_az(row.az);
+    }
     if (node.kind == view::NodeKind::broker && brokers_.contains(id)) mark(brokers_[id].row);
     if (node.kind == view::NodeKind::controller && controllers_.contains(id)) mark(controllers_[id]);
 }

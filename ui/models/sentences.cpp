@@ -439,7 +439,8 @@ QString reasonText(view::LeaderChangeReason reason, std::int32_t from) {
     case view::LeaderChangeReason::preferred_election:
         return Sentences::tr("the preferred replica leads again");
     case view::LeaderChangeReason::unclean_election:
-        return Sentences::tr("unclean election, records may be lost");
+        return Sentences::tr(
+            "unclean election: no replica was known to be complete (Problems names any loss)");
     case view::LeaderChangeReason::reassignment:
         return Sentences::tr("its replicas were reassigned");
     }

@@ -32,7 +32,11 @@ QString shape(const ClusterContext& cluster) {
     QString nodes = cluster.isRunning() && now.brokers_online < now.brokers
                         ? StatusLine::tr("%1 of %2 brokers online").arg(now.brokers_online).arg(now.brokers)
                         : StatusLine::tr("%n broker(s)", nullptr, brokers);
-    if (controllers > 0) nodes += u", "_s + StatusLine::tr("%n controller(s)", nullptr, controllers);
+    if (cluster.isRunning() && now.controllers_alive < now.controllers)
+        nodes +=
+            u", "_s + StatusLine::tr("%1 of %2 controllers").arg(now.controllers_alive).arg(now.controllers);
+    else if (controllers > 0)
+        nodes += u", "_s + StatusLine::tr("%n controller(s)", nullptr, controllers);
     parts << nodes;
     if (!cluster.isRunning()) parts << word(row.state);
     return parts.join(u" · "_s);
