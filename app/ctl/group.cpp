@@ -206,9 +206,13 @@ bool is_sound_reset(const Call& call) {
 
 /// What the group has committed, of the topics asked for; of those that it never read, all partitions from 0.
 base::Result<Offsets> places_to_reset(client::WaitingClient& client, const Call& call, const Offsets& all) {
-    const auto topics = call.values("--topic");
-    if (topics.empty()) return all;
+    auto topics = call.values("--topic");
+    const bool named = !topics.empty();
+    if (!named && call.has("--shift-by")) return all;
+    for (const auto& [place, offset] : all)
+        if (!named && (topics.empty() || topics.back() != place.first)) topics.push_back(place.first);
     const auto known = client.wait(client->metadata(topics));
+    if (!known && !named) return all; // one of them is gone
     if (!known) return known.error();
     Offsets places;
     for (const client::Topic& topic : known->topics)

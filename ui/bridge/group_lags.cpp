@@ -3,6 +3,7 @@
 #include <QDateTime>
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 namespace ui {
 
@@ -37,10 +38,14 @@ void GroupLags::update(qint64 nowMs) {
     if (nowMs < updatedMs_ + pace_ms && nowMs >= updatedMs_) return;
     updatedMs_ = nowMs;
     const auto& groups = bridge_.groups();
-    std::erase_if(lines_, [&](const auto& line) { return !groups.contains({line.first}); });
+    const auto gone = [&](const auto& it) { return !groups.contains({it.first}); };
+    std::erase_if(lines_, gone);
+    std::erase_if(counted_, gone);
     for (const auto& [key, row] : groups) {
         qint64 all = 0;
         for (const view::GroupOffset& place : row.offsets) all += lag(bridge_, place).value_or(0);
+        // With the first commit of a partition its lag appears, and has not grown.
+        if (std::exchange(counted_[key.id], row.offsets.size()) != row.offsets.size()) lines_.erase(key.id);
         extend(lines_[key.id], all, nowMs);
     }
 }

@@ -34,6 +34,7 @@ private:
 
     SessionBridge& bridge_;
     std::map<std::string, Line> lines_;
+    std::map<std::string, std::size_t> counted_; ///< partitions in a group's line
     qint64 updatedMs_ = 0;
     QTimer timer_;
 };

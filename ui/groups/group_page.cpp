@@ -112,6 +112,8 @@ void GroupPage::showFacts() {
     if (const auto ms = reading_->behindMs(); ms && lag > 0)
         behind = tr("%1, %2").arg(behind, format::durationMs(*ms < 1000 ? *ms : *ms / 1000 * 1000));
     QStringList facts{groupStateText(it->state), memberCount(it->members.size()), behind};
+    if (const auto unknown = placesOf(cluster_, *it).size() - it->offsets.size(); unknown > 0)
+        facts << tr("partitions without a commit, not counted: %1").arg(unknown);
     if (!it->assignor.empty()) facts << tr("assignor %1").arg(qt(it->assignor));
     facts_->setText(facts.join(u" · "_s));
     facts_->setToolTip(groupStateHelp(it->state));

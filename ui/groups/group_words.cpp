@@ -59,4 +59,16 @@ QString whyNotChange(const ClusterContext& cluster, const view::Group& group) {
         .arg(memberCount(group.members.size()));
 }
 
+std::vector<view::GroupOffset> placesOf(const ClusterContext& cluster, const view::Group& group) {
+    std::map<std::string, std::map<std::int32_t, std::int64_t>> topics;
+    for (const view::GroupOffset& one : group.offsets) topics[one.topic][one.partition] = one.offset;
+    std::vector<view::GroupOffset> places;
+    for (auto& [topic, offsets] : topics) {
+        for (std::int32_t index = 0; cluster.bridge().partitions().contains({topic, index}); ++index)
+            offsets.emplace(index, -1);
+        for (const auto& [index, offset] : offsets) places.push_back({topic, index, offset});
+    }
+    return places;
+}
+
 } // namespace ui

@@ -24,4 +24,7 @@ QString memberCount(std::size_t members);
 /// Empty: its offsets can be set and it can be deleted.
 QString whyNotChange(const ClusterContext& cluster, const view::Group& group);
 
+/// Where it has committed, and with offset -1 the other partitions of those topics.
+std::vector<view::GroupOffset> placesOf(const ClusterContext& cluster, const view::Group& group);
+
 } // namespace ui

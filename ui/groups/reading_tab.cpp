@@ -55,7 +55,7 @@ ReadingTab::ReadingTab(ClusterContext& cluster, QWidget* parent)
     partitions->setAccessibleName(tr("Partitions"));
     partitions->setSelectionMode(QAbstractItemView::SingleSelection);
     partitions->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
-    partitions->present(&sorted_, {-110, 74, 90, 90, 70, 100, 130}, true);
+    partitions->present(&sorted_, {-110, 74, 90, 90, 70, 100, 170}, true);
     partitions->setTextElideMode(Qt::ElideMiddle);
     connect(partitions, &DataTable::rowActivated, this, &ReadingTab::openPartition);
     card->body()->addWidget(partitions);

@@ -87,6 +87,7 @@ void ResetGroupDialog::plan() {
                             const view::PartitionRow& row) -> std::optional<std::int64_t> {
         if (target == earliest) return row.log_start_offset;
         if (target == latest) return row.high_watermark;
+        if (target == shift && before.offset < 0) return std::nullopt;
         // Bounded first: what is typed may be larger than any sum.
         const qint64 most = std::max(before.offset, row.high_watermark);
         return target == shift ? before.offset + std::clamp(typed, -most, most) : typed;
@@ -97,7 +98,8 @@ void ResetGroupDialog::findTime() {
     const std::optional<qint64> wanted = time_->timeMs();
     if (!wanted) return refuse(TimeEdit::help());
     view::FindOffsets question{{}, *wanted};
-    for (const view::GroupOffset& place : group_.offsets) // a topic that is gone would be waited for
+    for (const view::GroupOffset& place :
+         placesOf(cluster_, group_)) // a topic that is gone would be waited for
         if (groupLag(cluster_, place)) question.places.push_back(place);
     refuse(tr("The brokers are looking for that time."));
     cluster_.bridge().submit(
@@ -153,7 +155,7 @@ void ResetGroupDialog::copyFrom(const QString& name) {
 }
 
 void ResetGroupDialog::propose(const Wanted& wanted) {
-    propose(group_.offsets, wanted);
+    propose(placesOf(cluster_, group_), wanted);
 }
 
 void ResetGroupDialog::propose(const std::vector<view::GroupOffset>& places, const Wanted& wanted) {
