@@ -178,7 +178,7 @@ QString RecordsModel::badge(const view::Record& record) const {
     if (!record.control.empty()) return qt(record.control);
     if (record.fate == view::Fate::aborted) return tr("aborted");
     if (record.fate != view::Fate::pending) return {};
-    return record.transactional ? tr("open") : tr("held back");
+    return tr("held back"); // its own transaction may be over
 }
 
 /// Records of other partitions may stand between those of a batch.
@@ -226,7 +226,9 @@ QString RecordsModel::toolTip(const view::Record& record, int column) const {
             return tr("Its transaction was aborted: read_committed consumers never see it.");
         if (record.fate == view::Fate::pending)
             return tr("A transaction is open in front of it: read_committed consumers do not see it yet.");
-        return record.value ? QString() : tr("Tombstone: compaction deletes this key.");
+        return record.value
+                   ? QString()
+                   : tr("No value. In a compacted topic that is a tombstone, which deletes its key.");
     case size:
         return tr("%1 bytes before compression").arg(format::number(record.size));
     }
@@ -257,7 +259,7 @@ QVariant RecordsModel::data(const QModelIndex& index, int role) const {
     case nullRole:
         return null;
     case noteRole:
-        return null && column == value && it.key ? tr("tombstone: compaction deletes this key") : QString();
+        return null && column == value && it.key ? tr("tombstone") : QString();
     case badgeRole:
         return column == value ? badge(it) : QString();
     case badgeKindRole:

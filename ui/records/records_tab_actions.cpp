@@ -73,9 +73,10 @@ void RecordsTab::showHeaderMenu(const QPoint& at) {
 
 void RecordsTab::refreshResend() {
     line_->setResend(static_cast<int>(table_->selectionModel()->selectedRows().size()),
-                     !current()                    ? tr("Select a record first.")
-                     : !current()->control.empty() ? tr("Only the cluster writes markers.")
-                                                   : whyNotProduce(cluster_));
+                     !current() ? tr("Select a record first.")
+                     : !current()->control.empty() && selectedRows().size() < 2
+                         ? tr("Only the cluster writes markers.")
+                         : whyNotProduce(cluster_));
 }
 
 QList<int> RecordsTab::selectedRows() const {
@@ -168,6 +169,9 @@ void RecordsTab::write(const QString& path, bool asCsv) {
         written = written && file.write(asCsv ? recordAsCsvLine(*it) : recordAsJsonLine(*it)) >= 0;
     if (!written || !file.commit())
         tell(window(), tr("Export records"), tr("%1 could not be written: %2").arg(path, file.errorString()));
+    else if (std::ssize(records) < model_.rowCount())
+        tell(window(), tr("Export records"),
+             tr("Written: %1. Markers and records known to be aborted were left out.").arg(records.size()));
 }
 
 } // namespace ui
