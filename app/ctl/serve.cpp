@@ -4,6 +4,7 @@
 #include "app/ctl/layouts.h"
 #include "app/ctl/listeners.h"
 #include "app/ctl/table.h"
+#include "app/ctl/which.h"
 #include "app/last_words.h"
 #include "base/log.h"
 #include "cluster/document.h"
@@ -58,6 +59,7 @@ boost::system::result<Arguments, int> parse_serve(const Call& call) {
     kept = call.value("--data-dir").value_or("");
     if ((preset && !file.empty()) || (!preset && file.empty() && kept.empty()))
         return usage_error("serve wants --preset NAME, a document, or the --data-dir of a cluster.");
+    if (!preset && file.empty()) kept = *data_dir_of(call); // as every other command understands it
     auto layout = preset          ? view::preset(*preset)
                   : !file.empty() ? cluster::load_document(file)
                                   : cluster::layout_kept_in(kept);
