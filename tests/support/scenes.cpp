@@ -312,7 +312,9 @@ std::vector<Scene> topicScenes() {
              cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
              settle(f);
              f.window().findChild<ui::RecordsTab*>()->findChild<ui::DataTable*>()->selectAll();
-             press(f, [](const QAbstractButton& it) { return it.text().startsWith("Resend "_L1); });
+             press(f, [](const QAbstractButton& it) {
+                 return it.text() == QCoreApplication::translate("ui::ResultLine", "Resend %1…").arg(500);
+             });
          }},
         {"topic-partitions",
          [](Fixture& f) {

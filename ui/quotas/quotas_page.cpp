@@ -144,6 +144,7 @@ void QuotasPage::showWaiting() {
         }
     std::ranges::sort(lines, {}, &Line::key);
     waitingTable_->setVisible(!lines.empty());
+    static_cast<QVBoxLayout*>(layout())->setStretchFactor(waitingCard_, lines.empty() ? 0 : 2);
     waitingCard_->setSubtitle(lines.empty() ? tr("nobody") : QString());
     waitingCard_->setVisible(cluster_.isRunning());
     waiting_.set(std::move(lines));

@@ -154,6 +154,14 @@ void CertificatesTab::tellFiles(const view::FilesAnswer& files, const QString& s
                         [folder] { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); });
 }
 
+void CertificatesTab::tellReplaced() {
+    list_->question().ask();
+    list_->banner().say(Banner::Kind::info,
+                        cluster_.isRunning()
+                            ? tr("It is replaced.")
+                            : tr("It is replaced. Nodes get their certificates at the next start."));
+}
+
 void CertificatesTab::issue() {
     if (!list_->whyNot().isEmpty()) return;
     auto* dialog = new CertificateDialog(cluster_, std::nullopt, window());
@@ -169,7 +177,7 @@ void CertificatesTab::importAuthority() {
                                   window());
     const QLineEdit* certificate = dialog->addFile(tr("Certificate (PEM)"));
     const QLineEdit* key = dialog->addFile(tr("Its key (PEM)"));
-    connect(dialog, &QDialog::accepted, &list_->question(), &RepeatedQuestion::ask);
+    connect(dialog, &QDialog::accepted, this, &CertificatesTab::tellReplaced);
     dialog->ask(tr("Import"), "danger"_L1, [certificate, key] {
         return view::ImportAuthority{certificate->text().toStdString(), key->text().toStdString()};
     });
@@ -186,7 +194,7 @@ void CertificatesTab::askToReset(view::ResetCertificate command) {
                              tr("Brokers get certificates from it at once. Every client has to trust "
                                 "it, and certificates that were issued so far count no longer."),
                              window());
-    connect(dialog, &QDialog::accepted, &list_->question(), &RepeatedQuestion::ask);
+    connect(dialog, &QDialog::accepted, this, &CertificatesTab::tellReplaced);
     dialog->ask(command.broker ? tr("Renew") : tr("Replace the authority"), "danger"_L1,
                 [command] { return command; });
 }

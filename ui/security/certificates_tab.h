@@ -30,6 +30,7 @@ private:
     void renew();
     void askToReset(view::ResetCertificate command);
     void askToRevoke();
+    void tellReplaced();
     void tellFiles(const view::FilesAnswer& files, const QString& sentence);
     /// Null when none that a client has is selected.
     const view::Certificate* current() const;

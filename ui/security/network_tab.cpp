@@ -97,7 +97,7 @@ void NetworkTab::add(const QString& addresses) {
             &QWidget::hide); // its Undo knows the rules of before
     dialog->ask(tr("Add rule"), "primary"_L1, [this, from, ports] {
         QString rule = from->text().trimmed();
-        if (const QString range = ports->text().trimmed(); !range.isEmpty())
+        if (const QString range = ports->text().trimmed(); !range.isEmpty() && range != "all"_L1)
             rule = (rule.contains(u':') ? u"[%1]:%2"_s : u"%1:%2"_s).arg(rule, range);
         view::SetNetworkRules more = inForce();
         if (!more.rules) more.rules.emplace();

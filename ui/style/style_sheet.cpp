@@ -106,6 +106,8 @@ QCheckBox, QRadioButton { spacing: 6px; }
 QCheckBox:focus, QRadioButton:focus { color: $accent; }
 QCheckBox::indicator, QAbstractItemView::indicator { width: 14px; height: 14px; border: 1px solid $textFaint; border-radius: 4px; background: $surface; }
 QCheckBox::indicator:checked, QAbstractItemView::indicator:checked { background: $primary; border-color: $primary; image: url(:/icons/$mode/check.svg); }
+QRadioButton::indicator { width: 14px; height: 14px; border: 1px solid $textFaint; border-radius: 8px; background: $surface; }
+QRadioButton::indicator:checked { width: 6px; height: 6px; border: 5px solid $primary; }
 QCheckBox::indicator:disabled { border-color: $line; background: $window; }
 QCheckBox::indicator:checked:disabled { border-color: $textFaint; background: $textFaint; }
 QProgressBar { background: $track; border: none; border-radius: 3px; max-height: 6px; text-align: center; }
