@@ -528,10 +528,6 @@
         <translation>bản sao ưu tiên lại làm leader</translation>
     </message>
     <message>
-        <source>unclean election, records may be lost</source>
-        <translation>bầu chọn không sạch, có thể mất bản ghi</translation>
-    </message>
-    <message>
         <source>its replicas were reassigned</source>
         <translation>các bản sao được phân bổ lại</translation>
     </message>
@@ -698,6 +694,10 @@
     <message>
         <source>Application %1 gave up</source>
         <translation>Ứng dụng %1 đã bỏ cuộc</translation>
+    </message>
+    <message>
+        <source>unclean election: no replica was known to be complete (Problems names any loss)</source>
+        <translation>bầu không sạch: không bản sao nào chắc chắn đầy đủ (mục Vấn đề nêu mọi mất mát)</translation>
     </message>
 </context>
 <context>
@@ -1030,6 +1030,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>It was the last one for %1, which everybody may use now.</source>
         <translation>Đó là quy tắc cuối cùng cho %1, nên giờ ai cũng dùng được.</translation>
+    </message>
+    <message>
+        <source>Whoever gets in may change these rules, and passwords, until there is a rule for the cluster: allow somebody to administer it.</source>
+        <translation>Ai vào được đều có thể đổi các quy tắc này và mật khẩu, cho đến khi có quy tắc cho cụm: hãy cho phép ai đó quản trị cụm.</translation>
     </message>
 </context>
 <context>
@@ -1843,6 +1847,26 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Renew</source>
         <translation>Gia hạn</translation>
+    </message>
+    <message>
+        <source>wrong address: renew it</source>
+        <translation>sai địa chỉ: hãy gia hạn</translation>
+    </message>
+    <message>
+        <source>It is replaced.</source>
+        <translation>Đã thay.</translation>
+    </message>
+    <message>
+        <source>It is replaced. Nodes get their certificates at the next start.</source>
+        <translation>Đã thay. Các nút nhận chứng chỉ ở lần khởi động tới.</translation>
+    </message>
+    <message>
+        <source>Replace the authority</source>
+        <translation>Thay CA</translation>
+    </message>
+    <message>
+        <source>Connections that are open stay, until maintenance restarts the brokers or a rule denies them.</source>
+        <translation>Các kết nối đang mở vẫn còn, cho đến khi bảo trì khởi động lại các broker hoặc một quy tắc từ chối chúng.</translation>
     </message>
 </context>
 <context>
@@ -3404,6 +3428,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>partitions without a commit, not counted: %1</source>
+        <translation>partition chưa commit, không được tính: %1</translation>
     </message>
 </context>
 <context>
@@ -7418,16 +7446,8 @@ không thể bớt partition đi. Số mới:</translation>
         <translation>Không có khóa: producer tự chọn partition.</translation>
     </message>
     <message>
-        <source>Tombstone: compaction deletes this key.</source>
-        <translation>Tombstone: việc nén sẽ xóa khóa này.</translation>
-    </message>
-    <message>
         <source>%1 bytes before compression</source>
         <translation>%1 byte trước khi nén</translation>
-    </message>
-    <message>
-        <source>tombstone: compaction deletes this key</source>
-        <translation>tombstone: việc nén sẽ xóa khóa này</translation>
     </message>
     <message>
         <source>Partition</source>
@@ -7463,10 +7483,6 @@ không thể bớt partition đi. Số mới:</translation>
         <translation>bị hủy</translation>
     </message>
     <message>
-        <source>open</source>
-        <translation>còn mở</translation>
-    </message>
-    <message>
         <source>end of a transaction of producer %1</source>
         <translation>kết thúc một giao dịch của producer %1</translation>
     </message>
@@ -7481,6 +7497,14 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>held back</source>
         <translation>bị giữ lại</translation>
+    </message>
+    <message>
+        <source>No value. In a compacted topic that is a tombstone, which deletes its key.</source>
+        <translation>Không có giá trị. Trong topic được thu gọn, đó là tombstone xóa khóa của nó.</translation>
+    </message>
+    <message>
+        <source>tombstone</source>
+        <translation>tombstone</translation>
     </message>
 </context>
 <context>
@@ -7696,6 +7720,10 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>Those that it had were deleted, by retention or by hand.</source>
         <translation>Các bản ghi trước đây đã bị xóa, do hết hạn lưu giữ hoặc do xóa thủ công.</translation>
+    </message>
+    <message>
+        <source>Written: %1. Markers and records known to be aborted were left out.</source>
+        <translation>Đã ghi: %1. Các marker và bản ghi đã biết là bị hủy được bỏ qua.</translation>
     </message>
 </context>
 <context>
@@ -9052,6 +9080,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>
             <numerusform>%n vấn đề</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 of %2 controllers</source>
+        <translation>%1 trên %2 controller</translation>
     </message>
 </context>
 <context>
