@@ -14,7 +14,7 @@ class Quotas(unittest.TestCase):
     def setUpClass(cls):
         server.serve(cls)
         clients.create_topic(cls.server, 'limited')
-        for client in ('slow writer', 'slow reader'):
+        for client in ('slow writer', 'slow reader', 'hasty'):
             subprocess.run([server.CTL, '--bootstrap', cls.server.bootstrap, 'quota', 'set', '--client', client,
                             'producer_byte_rate=1000', 'consumer_byte_rate=1000'], check=True, timeout=30, capture_output=True)
 
@@ -36,6 +36,12 @@ class Quotas(unittest.TestCase):
                 self.assertGreater(time.monotonic() - begun, 1)
         self.assertGreater(max(told), 1)
         self.assertFalse(others)
+
+    def test_so_is_one_that_does_not_wait_for_answers(self):
+        begun = time.monotonic()
+        subprocess.run(['kcat', '-Pb', self.server.bootstrap, '-t', 'limited', '-p0', '-Xclient.id=hasty', '-Xbatch.num.messages=1'],
+                       input=(b'x' * 4000 + b'\n') * 4, check=True, timeout=60)
+        self.assertGreater(time.monotonic() - begun, 1)
 
     def test_a_reader_beyond_its_quota_is_told(self):
         clients.create_topic(self.server, 'read')

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 namespace broker {
 
@@ -73,6 +74,7 @@ void ProduceHandler::handle(node::Request request) {
         for (std::size_t p = 0; p < body.topic_data[t].partition_data.size(); ++p)
             produce_partition(*pending, pending, body, t, p);
     }
+    charge(*pending); // now: the next requests of this connection are read before this one is answered
     if (--pending->undecided == 0) finish(*pending);
 }
 
@@ -284,11 +286,15 @@ void ProduceHandler::answer_writers() {
     }
 }
 
+void ProduceHandler::charge(Pending& pending) {
+    if (pending.bytes == 0) return;
+    pending.response.throttle_time_ms =
+        broker_.charge(pending.request.connection(), pending.request.header().client_id,
+                       metadata::producer_byte_rate, static_cast<double>(std::exchange(pending.bytes, 0)));
+}
+
 void ProduceHandler::finish(Pending& pending) {
-    if (pending.bytes > 0)
-        pending.response.throttle_time_ms =
-            broker_.charge(pending.request.connection(), pending.request.header().client_id,
-                           metadata::producer_byte_rate, static_cast<double>(pending.bytes));
+    charge(pending); // what had waited for its transaction
     if (pending.acks != 0) {
         pending.request.reply(pending.response);
         return;

@@ -73,6 +73,7 @@ private:
     void append_verified(Partition& partition, const Slot& at, const base::Buffer& batch,
                          const std::string& transactional_id, const ProduceTerms& terms);
     void write_staged();
+    void charge(Pending& pending);
     void finish(Pending& pending);
     void arm_timer();
 
