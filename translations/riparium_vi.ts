@@ -4104,6 +4104,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Only a key that no file has any more can be deleted. Until then, Enable takes it back.</source>
         <translation>Chỉ xóa được khóa mà không tệp nào còn dùng. Trước lúc đó, bật lại khóa sẽ hủy việc xóa.</translation>
     </message>
+    <message>
+        <source>A key is disabled: enable or delete it first.</source>
+        <translation>Có một khóa đang bị tắt: hãy bật hoặc xóa nó trước.</translation>
+    </message>
 </context>
 <context>
     <name>ui::LatencyDialog</name>

@@ -19,6 +19,7 @@
 #include <QRandomGenerator>
 #include <QUuid>
 #include <QVBoxLayout>
+#include <algorithm>
 
 namespace ui {
 
@@ -127,8 +128,11 @@ void KeysTab::refresh() {
     toggle_->setText(key && key->use > view::KeyUse::reads ? tr("Enable") : tr("Disable…"));
     list_->enable(toggle_, true, {}, needed);
     list_->enable(delete_, true, {}, needed);
-    list_->enable(decrypt_, false, {}, busy);
-    list_->enable(again_, false, {}, busy);
+    // It would be stopped for this, and might not start again.
+    const bool shut = cluster_.isActive() && atRest() &&
+                      std::ranges::count(atRest()->keys, view::KeyUse::disabled, &view::KeyRow::use) > 0;
+    for (QPushButton* button : {decrypt_, again_})
+        list_->enable(button, false, {}, shut ? tr("A key is disabled: enable or delete it first.") : busy);
     list_->enable(next_, false, {}, busy);
 }
 
