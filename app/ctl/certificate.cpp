@@ -168,7 +168,9 @@ int certificate_revoke(const Call& call) {
     const auto count = secrets->revoke(which);
     if (!count) return failed(count.error().detail);
     if (*count == 0)
-        return failed(fmt::format("No certificate {} that still counts was issued here.", which));
+        return failed(fmt::format("No certificate {} that still counts was issued here. One that was signed "
+                                  "elsewhere is kept out by 'acl deny'.",
+                                  which));
     (void)ask_status(*data_dir_of(call)); // a cluster that runs has taken it up when it answers
     if (const auto all = secrets->issued())
         for (const auto& gone : *all)

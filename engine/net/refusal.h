@@ -20,6 +20,7 @@ enum class TlsProblem {
     not_yet_valid,
     revoked,
     wrong_name,    ///< it was made for another name or address
+    unfit,         ///< for another reason, such as its purpose
     not_welcome,   ///< a valid certificate of somebody who has no business here
     we_distrusted, ///< the other end does not accept our certificate
     we_misnamed,   ///< because it called us by a name that is not in there

@@ -121,6 +121,8 @@ std::string_view words_for(TlsProblem problem) {
         return "its certificate was revoked";
     case TlsProblem::wrong_name:
         return "its certificate was made for another name or address";
+    case TlsProblem::unfit:
+        return "its certificate does not fit";
     case TlsProblem::not_welcome:
         return "its certificate gives no right to come in here";
     case TlsProblem::we_distrusted:

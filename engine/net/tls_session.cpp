@@ -35,7 +35,7 @@ TlsProblem problem_of_certificate(long verdict) {
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         return TlsProblem::unknown_authority;
     default:
-        return TlsProblem::other;
+        return TlsProblem::unfit;
     }
 }
 
@@ -205,7 +205,7 @@ void TlsSession::failed(int result) {
     std::string_view more;
     if (ERR_GET_REASON(code) == SSL_R_CERTIFICATE_VERIFY_FAILED) {
         problem = problem_of_certificate(verdict);
-        if (problem == TlsProblem::other) more = X509_verify_cert_error_string(verdict);
+        if (problem == TlsProblem::unfit) more = X509_verify_cert_error_string(verdict);
     } else if (const char* text = ERR_reason_error_string(code); text && problem == TlsProblem::other) {
         more = text;
     }

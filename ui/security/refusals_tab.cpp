@@ -171,8 +171,8 @@ void RefusalsTab::refresh() {
         table_->currentIndex().row() <= 0 && std::ssize(lines) > model_.rowCount() && !underMouse();
     model_.set(std::move(lines));
     stack_->setCurrentWidget(any ? static_cast<QWidget*>(table_) : empty_);
-    if (any && (follows || !table_->currentIndex().isValid())) table_->setCurrentIndex(sorted_.index(0, 0));
-    if (!isVisible()) table_->scrollToTop();
+    if (any && (follows || !isVisible() || !table_->currentIndex().isValid()))
+        table_->setCurrentIndex(sorted_.index(0, 0));
     refreshDetail();
     emit countChanged();
 }
