@@ -56,7 +56,7 @@ private:
     base::Error damaged_at(std::uint64_t at) const {
         return {ErrorCode::kafka_storage_error,
                 fmt::format("{} was changed or damaged near byte {}: it cannot be decrypted. Where another "
-                            "node has a replica, move {} away: it is then copied anew",
+                            "node has a replica that was in sync, put a copy of its folder in place of {}",
                             path_.string(), at, path_.parent_path().string())};
     }
 

@@ -59,6 +59,9 @@ Result<std::unique_ptr<LogDir>> LogDir::open(Disk& disk, const base::Clock& cloc
     dir->cleaned_ = read_offsets(disk, dir->folder_ / cleaner_checkpoint);
     *dir->cleaner_text_ = encode_offsets(dir->cleaned_);
     if (auto forgotten = dir->forget_clean_stop(); !forgotten) return forgotten.error();
+    for (const auto& [partition, offset] : dir->recovery_points_)
+        if (!std::ranges::binary_search(dir->found_, partition, {}, &FoundPartition::partition))
+            dir->check_whole(partition, Offset(0));
     return dir;
 }
 
@@ -113,6 +116,14 @@ Result<> LogDir::forget_clean_stop() {
     return disk_.sync_folder(folder_);
 }
 
+/// Whoever says that it stopped cleanly may lead at once, and the others would cut what it lacks.
+void LogDir::check_whole(const TopicPartition& partition, Offset end) {
+    if (clean_epoch_ < 0 || end >= offset_in(recovery_points_, partition)) return;
+    base::log::warn("storage", "{} has less than at the last stop, which therefore counts as unclean",
+                    folder_of(partition).string());
+    clean_epoch_ = -1;
+}
+
 DiskWork LogDir::leftovers() {
     if (leftovers_.empty()) return {};
     return [folders = std::exchange(leftovers_, {}), disk = &disk_] {
@@ -139,8 +150,10 @@ OpenOptions LogDir::as_left(const TopicPartition& partition, OpenOptions options
 Result<std::unique_ptr<Log>> LogDir::open_log(const FoundPartition& found) {
     const OpenOptions options{
         .topic_id = found.topic_id.value_or(base::TopicId()), .cache = cache_, .open_files = open_files_};
-    return Log::open(disk_, clock_, folder_of(found.partition), found.partition, {},
-                     as_left(found.partition, options));
+    auto log = Log::open(disk_, clock_, folder_of(found.partition), found.partition, {},
+                         as_left(found.partition, options));
+    if (log) check_whole(found.partition, (*log)->log_end_offset());
+    return log;
 }
 
 Result<std::unique_ptr<Log>> LogDir::open_log(const TopicPartition& partition, base::TopicId topic_id,

@@ -50,7 +50,8 @@ public:
     base::Uuid directory_id() const { return directory_id_; }
     /// The last stop was clean.
     bool was_clean() const { return was_clean_; }
-    /// The broker epoch that the clean stop noted; -1 after an unclean one (KIP-966).
+    /// The broker epoch that the clean stop noted; -1 after an unclean one (KIP-966), or when a log has lost
+    /// records since.
     std::int64_t clean_epoch() const { return clean_epoch_; }
     /// What was here at the start, sorted. Those that the metadata does not know are strays: set_aside().
     const std::vector<FoundPartition>& found() const { return found_; }
@@ -108,6 +109,7 @@ private:
     OpenOptions as_left(const TopicPartition& partition, OpenOptions options) const;
     Result<> find_partitions();
     Result<> forget_clean_stop();
+    void check_whole(const TopicPartition& partition, Offset end);
     std::optional<base::TopicId> topic_id_in(const TopicPartition& partition) const;
     fs::path other_name(const TopicPartition& partition, std::string_view suffix);
     /// Its folder has another name afterwards.

@@ -49,6 +49,17 @@ class Damage(unittest.TestCase):
             owner(self.data, 'transaction', 'release', 'paid', '0')
             until(lambda: 'hangs' not in owner(self.data, 'status'), 'its end')
 
+    def test_a_replica_that_was_taken_from_a_stopped_cluster_does_not_empty_the_others(self):
+        with self.serve(preset='ha'):
+            owner(self.data, 'topic', 'create', 'orders:1')
+            owner(self.data, 'produce', 'orders', given='kept')
+        for harm in (shutil.rmtree, lambda folder: next(folder.glob('*.log')).write_text('')):
+            for broker in '123':
+                harm(self.folder / f'data/broker-{broker}/orders-0')
+                with self.serve(preset='ha'):
+                    until(lambda: status(self.data)['partitions']['healthy'] == 1, 'every replica')
+                    self.assertEqual(owner(self.data, 'consume', 'orders'), 'kept')
+
     def test_an_offline_partition_is_named_and_the_others_are_read(self):
         with self.serve(preset='ha'):
             owner(self.data, 'topic', 'create', 'lone:3:1')
