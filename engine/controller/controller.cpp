@@ -118,7 +118,7 @@ base::LeaderEpoch Controller::epoch() const {
 void Controller::report() {
     node::ControllerReport report;
     report.id = config_.id;
-    report.state = state_;
+    report.state = failure_ && state_ == view::NodeState::online ? view::NodeState::fenced : state_;
     report.active = active_ && state_ == view::NodeState::online;
     report.epoch = epoch().value;
     if (log_.is_open()) report.log_end_offset = log_.end().value;

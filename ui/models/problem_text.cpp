@@ -95,6 +95,8 @@ void writeNode(const view::Problem& it, qint64 nowMs, ProblemText& out) {
         if (it.trouble != view::Trouble::fenced) break;
         out.detail = it.fault ? Problems::tr("its disk is too slow to take part")
                               : reasonText(it.reason, it.session_ms);
+        if (it.node->kind == view::NodeKind::controller)
+            out.detail = Problems::tr("its metadata log has failed; the Timeline says how");
         if (out.detail.isEmpty())
             out.detail = Problems::tr("it cannot write, or the controller does not hear it");
     }
