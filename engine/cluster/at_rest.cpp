@@ -265,7 +265,8 @@ base::Result<security::Keyring> AtRest::open_and_encrypt() const {
                                  key));
     auto ring = open();
     if (!ring) return ring;
-    (void)note_place(); // only a hint: a full disk does not keep the cluster locked
+    // A copy does not make the entry in the desktop's keyring forgotten. A full disk does not keep it locked.
+    if (const auto known = row(); known && known->master.entry.empty()) (void)note_place();
     storage::PosixDisk plain;
     if (!plain.exists(data_dir_ / mixed_mark)) return ring;
     if (const auto done = Rewriting(data_dir_, *ring, true).run(); !done) return done.error();

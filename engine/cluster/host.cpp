@@ -130,6 +130,9 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
         keep_losses();
         power_was_cut_ = true;
     }
+    if (std::holds_alternative<view::StartMaintenance>(command))
+        if (const auto returns = at_rest().check_readable(); !returns)
+            return answers_.answer(ticket, returns);
     if (std::holds_alternative<view::StopMaintenance>(command)) roll_out_stopped_ = true;
     if (const auto* rules = std::get_if<view::SetNetworkRules>(&command))
         return set_network_rules(ticket, rules->rules);
