@@ -205,6 +205,14 @@ void EmbeddedCluster::Host::alter_all_brokers(view::Ticket ticket, view::AlterCo
         0)
         return client_->run(ticket, std::move(command));
     base::Result<> possible = metadata::validate_static_broker_configs({settings.begin(), settings.end()});
+    view::ClusterLayout trial = layout_;
+    trial.broker_config = settings;
+    if (auto all = node_settings(trial);
+        possible && metadata::parse_integer(all["broker.heartbeat.interval.ms"]) >=
+                        metadata::parse_integer(all["broker.session.timeout.ms"]))
+        possible = base::Error(ErrorCode::invalid_config,
+                               "Brokers would be fenced between two heartbeats: broker.heartbeat.interval.ms "
+                               "must be less than broker.session.timeout.ms.");
     if (possible) possible = may_roll_out();
     if (!possible) return answers_.answer(ticket, possible);
     const auto then = [this, ticket, settings,

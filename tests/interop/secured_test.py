@@ -192,6 +192,7 @@ class Secured(unittest.TestCase):
         self.serve('plaintext')
         self.assertIn('config roll', ctl(self.data, 'config', 'set', 'cluster', 'auto.create.topics.enable=true')[2])
         self.assertIn('perhaps', ctl(self.data, 'config', 'roll', 'auto.create.topics.enable=perhaps')[2])
+        self.assertIn('would be fenced', ctl(self.data, 'config', 'roll', 'broker.heartbeat.interval.ms=5000')[2])
         owner(self.data, 'config', 'roll', 'auto.create.topics.enable=true')
         owner(self.data, 'produce', 'first', given='x')
         self.server.stop()

@@ -50,6 +50,13 @@ ConfigEditor::ConfigEditor(ClusterContext& cluster, view::ConfigOwner owner, QWi
     });
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ConfigEditor::followState);
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, &ConfigEditor::followState);
+    connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this,
+            [this] { // a fault may have been in the way
+                if (model_.changes().empty() || saving_) return;
+                failure_.clear();
+                check();
+                refresh();
+            });
     connect(&cluster_.bridge(), &SessionBridge::factsArrived, this, &ConfigEditor::listen);
     auto* key = new QShortcut(QKeySequence(u"Ctrl+Return"_s), this);
     key->setContext(Qt::WidgetWithChildrenShortcut);
