@@ -148,6 +148,9 @@ client::Awaitable<base::Result<>> come_in(boost::asio::io_context& context,
 
 /// As a stranger that has only what the person gives it.
 void EmbeddedCluster::Host::try_connection(view::Ticket ticket, const view::TryConnection& trial) {
+    if (trial.certificate.ends_with(".p12"))
+        return answers_.fail(ticket, ErrorCode::invalid_request,
+                             "Choose the .pem file beside it: it has the same certificate.");
     client::ConnectionOptions options;
     options.client_id = "riparium-trial";
     if (trial.listener == view::ListenerKind::tls || trial.listener == view::ListenerKind::scram) {

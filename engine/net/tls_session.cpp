@@ -206,7 +206,8 @@ void TlsSession::failed(int result) {
     if (ERR_GET_REASON(code) == SSL_R_CERTIFICATE_VERIFY_FAILED) {
         problem = problem_of_certificate(verdict);
         if (problem == TlsProblem::unfit) more = X509_verify_cert_error_string(verdict);
-    } else if (const char* text = ERR_reason_error_string(code); text && problem == TlsProblem::other) {
+    } else if (const char* text = ERR_reason_error_string(code);
+               text && (problem == TlsProblem::other || problem == TlsProblem::we_distrusted)) {
         more = text;
     }
     if (problem == TlsProblem::we_distrusted && SSL_is_server(ssl_))

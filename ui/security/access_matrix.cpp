@@ -167,7 +167,7 @@ QVariant AccessMatrix::data(const QModelIndex& index, int role) const {
 
 QVariant AccessMatrix::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || section >= columnCount()) return {};
-    if (section == 0) return role == Qt::DisplayRole ? QVariant(tr("Who")) : QVariant();
+    if (section == 0) return role == Qt::DisplayRole ? QVariant(tr("Who, from 127.0.0.1")) : QVariant();
     return role == Qt::DisplayRole || role == Qt::ToolTipRole ? QVariant(resourceText(resource(section)))
                                                               : QVariant();
 }

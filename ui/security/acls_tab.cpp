@@ -187,17 +187,22 @@ void AclsTab::allow(const std::optional<view::Acl>& proposed) {
 }
 
 void AclsTab::remove(const view::Acl& acl) {
-    const bool opens = cluster_.bridge().cluster().security.open_without_acl &&
-                       std::ranges::none_of(acls_, [&](const view::Acl& other) {
-                           return other != acl && covers(other.resource, acl.resource);
-                       });
-    list_->act(view::RemoveAcls{{acl}}, {}, [this, acl, opens](const view::AnswerKind&) {
+    // Asked anew: this tab may never have been shown.
+    const auto removed = [this, acl](const view::AnswerKind& answer) {
+        const auto* left = std::get_if<view::AclsAnswer>(&answer);
+        const bool opens = left && cluster_.bridge().cluster().security.open_without_acl &&
+                           std::ranges::none_of(left->acls, [&](const view::Acl& other) {
+                               return other != acl && covers(other.resource, acl.resource);
+                           });
         QString said = tr("The rule “%1” is removed.").arg(aclText(acl));
         if (opens)
             said += u' ' + tr("It was the last one for %1, which everybody may use now.")
                                .arg(resourceText(acl.resource));
         list_->banner().say(opens ? Banner::Kind::warning : Banner::Kind::info, said, tr("Undo"),
                             [this, acl] { list_->act(view::AddAcls{{acl}}, {}); });
+    };
+    list_->act(view::RemoveAcls{{acl}}, {}, [this, removed](const view::AnswerKind&) {
+        cluster_.bridge().submit(view::DescribeAcls{}, this, removed);
     });
 }
 

@@ -146,6 +146,7 @@ void RefusalsTab::buildDetail() {
     for (QLabel** label : {&what_, &remedy_, &facts_}) {
         *label = new QLabel(detail_);
         (*label)->setWordWrap(true);
+        (*label)->setMinimumWidth(1); // strangers choose their names
         (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
         detail_->body()->addWidget(*label);
     }

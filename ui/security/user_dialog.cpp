@@ -111,6 +111,7 @@ void UserDialog::save() {
         note_->setText(failureSentence(*failed));
         style::setTone(note_, style::Tone::bad);
         note_->setVisible(true);
+        resize(width(), std::max(height(), heightForWidth(width())));
     });
 }
 
