@@ -289,7 +289,8 @@ void MainWindow::sayFindings(ClusterContext& cluster) {
 
 void MainWindow::showPalette() {
     auto* palette = new CommandPalette(registry_, *shelf_, navigator_, currentCluster(), this);
-    palette->open();
+    palette->show(); // not modal: a click beside it ends it
+    palette->activateWindow();
 }
 
 void MainWindow::say(const QString& sentence) {
