@@ -118,7 +118,7 @@ std::vector<Command> record_commands() {
           {"--count", "N", "ends after so many"},
           {"--partition", "N", "of this one only", true},
           {"--key", "TEXT", "with exactly this key"},
-          {"--grep", "TEXT", "with this text in key, value or a header"},
+          {"--grep", "TEXT", "with these bytes in key, value or a header (decoded fields: --where)"},
           {"--where", "FILTER", "for which this is so: '$.status == \"shipped\" && $.total > 10'"},
           {"--key-format", "TYPE", "reads keys as auto, text, json, int8 to int64, float, double (with -le: lowest byte first), uuid, "
                                    "hex, msgpack, avro:FILE, protobuf:FILE or protobuf:FILE#MESSAGE"},
