@@ -840,12 +840,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>%1? %2</translation>
     </message>
     <message>
-        <source>Who</source>
-        <translation>Ai</translation>
-    </message>
-    <message>
         <source>everything but %1</source>
         <translation>mọi thứ trừ %1</translation>
+    </message>
+    <message>
+        <source>Who, from 127.0.0.1</source>
+        <translation>Ai, từ 127.0.0.1</translation>
     </message>
 </context>
 <context>
@@ -6054,6 +6054,10 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>Show transactions</source>
         <translation>Xem giao dịch</translation>
+    </message>
+    <message>
+        <source>its metadata log has failed; the Timeline says how</source>
+        <translation>log metadata của nó bị lỗi; Dòng thời gian cho biết chi tiết</translation>
     </message>
 </context>
 <context>
