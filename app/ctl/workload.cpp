@@ -74,8 +74,11 @@ std::string second_text(const Crew& crew) {
 
 std::string total_text(const Crew& crew) {
     const Sum written = crew.sum(true), read = crew.sum(false);
-    return fmt::format("{} written, {} failed   {} read, {} twice, {} missing\n",
-                       how_many(written.done, "record"), written.failed, read.done, read.again, read.missing);
+    return fmt::format("{} written, {} failed   {} read, {} twice, {} missing{}\n",
+                       how_many(written.done, "record"), written.failed, read.done, read.again, read.missing,
+                       read.done > 0 && read.done + read.missing < written.done
+                           ? " (the rest came before readers joined or after they left)"
+                           : "");
 }
 
 boost::json::object second_json(const Crew& crew) {

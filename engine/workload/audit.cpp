@@ -32,6 +32,7 @@ Audit::Reading Audit::read(const std::string& group, const Place& place, std::in
     // Without a number only the offset tells. With one it does not: a topic may have been made anew, and a
     // leader without the last records gives their offsets to others.
     if (!number) return new_offset ? Reading::first : Reading::again;
+    if (offset == 0) read.numbers[number->run].insert(-1); // who begins there wanted the earlier numbers too
     if (read.numbers[number->run].insert(number->sequence)) return Reading::first;
     return new_offset ? Reading::twice : Reading::again;
 }

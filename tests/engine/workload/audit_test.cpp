@@ -73,6 +73,12 @@ private slots:
         read(audit, 1, 1, 4);
         QCOMPARE(audit.missing("billing", orders), 0);
     }
+    void the_first_records_are_missed_by_who_reads_from_the_beginning() {
+        Audit audit;
+        write(audit, 1, 10);
+        read(audit, 0, 1, 4);
+        QCOMPARE(audit.missing("billing", orders), 4);
+    }
     void reading_again_is_told_from_a_second_copy() {
         Audit audit;
         QCOMPARE(read(audit, 7, 1, 0), Reading::first);
