@@ -6,6 +6,7 @@
 #include "app/ctl/table.h"
 #include "app/ctl/which.h"
 #include "client/users.h"
+#include "cluster/client_files.h"
 #include "cluster/private_files.h"
 #include "cluster/secrets.h"
 
@@ -98,20 +99,18 @@ int write_config(const fs::path& folder, view::ClientLanguage language, view::Cl
     fs::create_directories(folder, error);
     if (error) return failed(fmt::format("{} cannot be made: {}", folder.string(), error.message()));
     std::string written;
-    const auto write = [&](const fs::path& path, std::string_view text) {
-        const auto done = cluster::write_private_file(path, text);
-        written += path.string() + '\n';
-        return done ? 0 : failed(done.error().detail);
-    };
     if (!access.authority.empty()) {
         const auto text = cluster::read_private_file(access.authority);
         if (!text) return failed(text.error().detail);
         access.authority = absolute((folder / "ca.pem").string());
-        if (const int code = write(access.authority, *text); code != 0) return code;
+        if (const auto done = cluster::write_trusted_file(folder, *text); !done)
+            return failed(done.error().detail);
+        written = access.authority + '\n';
     }
     const view::ClientConfig config = view::client_config(language, access);
-    if (const int code = write(folder / config.file, config.text); code != 0) return code;
-    return print(written);
+    if (const auto done = cluster::write_private_file(folder / config.file, config.text); !done)
+        return failed(done.error().detail);
+    return print(written + (folder / config.file).string() + '\n');
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "cluster/private_files.h"
 #include "security/pkcs12.h"
+#include "storage/posix_disk.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -35,7 +36,7 @@ base::Result<> add_store(std::vector<ClientFile>& files, std::string name,
 base::Result<std::vector<std::string>> write_files(const fs::path& folder, const std::string& name,
                                                    const security::Identity& identity,
                                                    const std::string& trusted, const std::string& password) {
-    std::vector<ClientFile> files{{name + ".pem", identity.key + identity.certificates}, {"ca.pem", trusted}};
+    std::vector<ClientFile> files{{name + ".pem", identity.key + identity.certificates}};
     if (!password.empty()) {
         if (auto added = add_store(files, name + ".p12", security::key_store(identity, name, password));
             !added)
@@ -48,12 +49,14 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
             !added)
             return added.error();
     }
+    if (auto written = write_trusted_file(folder, trusted); !written) return written.error();
     std::vector<std::string> names;
     for (const ClientFile& file : files) {
         if (auto written = write_private_file(folder / file.name, file.content); !written)
             return written.error();
         names.push_back(file.name);
     }
+    names.insert(names.begin() + 1, "ca.pem");
     return names;
 }
 
@@ -120,6 +123,19 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
         return base::Error(fits.error().code,
                            fmt::format("{}: {}", (folder / (name + ".pem")).string(), fits.error().detail));
     return write_files(folder, name, identity, trusted, password);
+}
+
+base::Result<> write_trusted_file(const fs::path& folder, const std::string& trusted) {
+    storage::PosixDisk disk;
+    const fs::path file = folder / "ca.pem";
+    if (const auto there = storage::read_file(disk, file); there && base::as_text(*there) != trusted) {
+        if (disk.exists(folder / "ca.key"))
+            return base::Error(ErrorCode::invalid_request,
+                               file.string() + " is another authority. Choose another folder.");
+        const auto kept = folder / fmt::format("former-ca-{}.pem", base::SystemClock().wall_ms());
+        if (auto moved = disk.rename(file, kept); !moved) return moved;
+    }
+    return write_private_file(file, trusted);
 }
 
 } // namespace cluster

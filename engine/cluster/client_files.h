@@ -35,4 +35,8 @@ base::Result<std::vector<std::string>> renew_client_files(const std::filesystem:
                                                           const std::string& trusted,
                                                           const std::string& password);
 
+/// As ca.pem; one that says something else is kept beside it. Error: it is somebody's authority, with its
+/// key.
+base::Result<> write_trusted_file(const std::filesystem::path& folder, const std::string& trusted);
+
 } // namespace cluster

@@ -311,6 +311,16 @@ class Secured(unittest.TestCase):
         openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', self.folder / 'thief.pem', input=b'')
         audited(self.data, cause='certificate_revoked')
 
+    def test_files_for_clients_destroy_no_other_authority(self):
+        self.serve('tls')
+        certificate, key = self.authority_of_our_own('ca')
+        own = certificate.read_text()
+        self.assertIn('another authority', ctl(self.data, 'certificate', 'issue', '--name', 'app', '--out', self.folder)[2])
+        self.assertNotIn('CN=app', owner(self.data, 'certificate', 'list'))
+        key.unlink()
+        owner(self.data, 'client-config', '--out', self.folder)
+        self.assertEqual([kept.read_text() for kept in self.folder.glob('former-ca-*')], [own])
+
     def test_a_renewal_keeps_the_password_of_a_key_store(self):
         self.serve('mtls')
         owner(self.data, 'certificate', 'issue', '--name', 'app', '--out', self.folder)
