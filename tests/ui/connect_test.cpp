@@ -20,7 +20,7 @@ class ConnectTest : public QObject {
 private slots:
     void every_snippet_is_filled_with_the_real_servers_and_topic() {
         const auto snippets = ui::connectSnippets(servers, u"orders"_s);
-        QCOMPARE(snippets.size(), std::size_t{6});
+        QCOMPARE(snippets.size(), std::size_t{7});
         for (const ui::Snippet& snippet : snippets) {
             QVERIFY2(snippet.code.contains(u"127.10.3.1:9092"_s), qPrintable(snippet.client));
             for (const QString& hole : {u"@B"_s, u"@Q"_s, u"@T"_s, u"@I"_s})
@@ -43,7 +43,7 @@ private slots:
         QTest::mouseClick(f.find<QPushButton>("connect"), Qt::LeftButton);
         auto* dialog = f.find<QDialog>("connectDialog");
         QVERIFY(dialog);
-        QCOMPARE(dialog->findChild<QTabWidget*>()->count(), 6);
+        QCOMPARE(dialog->findChild<QTabWidget*>()->count(), 7);
         auto* copy = dialog->findChild<QFrame*>(u"bootstrap"_s)->findChild<QPushButton*>();
         QTest::mouseClick(copy, Qt::LeftButton);
         QCOMPARE(QApplication::clipboard()->text(), servers);

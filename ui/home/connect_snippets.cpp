@@ -1,4 +1,5 @@
 #include "ui/home/connect_snippets.h"
+#include "view/client_config.h"
 
 #include <QCoreApplication>
 
@@ -148,6 +149,9 @@ std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& to
         {u"kafka-python"_s, u"pip install kafka-python"_s, fill(kafka_python, bootstrap, topic, u'"')},
         {u"confluent-kafka"_s, u"pip install confluent-kafka"_s, fill(confluent, bootstrap, topic, u'"')},
         {u"Node"_s, u"npm install kafkajs"_s, fill(node, bootstrap, topic, u'\'')},
+        {u"Go"_s, u"go get github.com/twmb/franz-go"_s,
+         QString::fromStdString(
+             view::client_config(view::ClientLanguage::go, {bootstrap.toStdString()}).text)},
         {u"librdkafka C++"_s, ConnectSnippets::tr("apt install librdkafka-dev"),
          fill(librdkafka, bootstrap, topic, u'"')},
     };
