@@ -142,7 +142,11 @@ void NodeTls::watch() {
     for (const auto& [name, facts] : *all) {
         const auto own = names_.find(name.substr(0, name.find('.')));
         if (!imported_for(name) || own == names_.end()) continue;
-        const bool fits = std::ranges::count(facts.names, own->second.front()) > 0;
+        // Brokers advertise addresses; their other names are a convenience.
+        const bool fits = std::ranges::all_of(own->second, [&names = facts.names](const std::string& one) {
+            return one.find_first_not_of("0123456789.") != std::string::npos ||
+                   std::ranges::count(names, one) > 0;
+        });
         watched_.push_back(
             {fits ? Kind::expires_soon : Kind::wrong_address, imported_for(name), facts.period.until});
     }

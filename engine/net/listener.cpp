@@ -152,7 +152,11 @@ void Listener::State::accepted(const boost::system::error_code& error, tcp::sock
 
 bool Listener::State::may_enter(const Endpoint& remote, bool ours) {
     if (!ours && config.rules && !config.rules->admit(remote.host, config.endpoint.port))
-        refused({remote, config.name, RefusalKind::network_rule, {}, "no network rule lets this address in"});
+        refused({remote,
+                 config.name,
+                 RefusalKind::network_rule,
+                 {},
+                 fmt::format("no network rule lets this address in at port {}", config.endpoint.port)});
     else if (!ours && channels.size() >= config.max_connections)
         refused(
             {remote, config.name, RefusalKind::too_many, {}, fmt::format("{} are open", channels.size())});

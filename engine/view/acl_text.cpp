@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdio>
 #include <fmt/format.h>
 #include <map>
 #include <optional>
@@ -84,6 +85,15 @@ std::optional<Acl> parse_rule(const ResourcePattern& resource, std::string_view 
     if (!known || principal->find(':') == principal->npos || (!allow && *permission != "DENY"))
         return std::nullopt;
     return Acl{resource, std::string(*principal), std::string(*host), *known, allow};
+}
+
+/// Rules compare text: 127.000.0.1 is nobody.
+bool is_written_as_address(const std::string& host) {
+    if (std::ranges::count(host, ':') > 1)
+        return host.find_first_not_of("0123456789abcdef:.") == std::string::npos;
+    unsigned a = 0, b = 0, c = 0, d = 0;
+    return std::sscanf(host.c_str(), "%3u.%3u.%3u.%3u", &a, &b, &c, &d) == 4 && (a | b | c | d) < 256 &&
+           host == fmt::format("{}.{}.{}.{}", a, b, c, d);
 }
 
 } // namespace
@@ -173,10 +183,7 @@ AclSlip slip_in(const Acl& acl) {
     if (const auto comma = acl.principal.find(", ");
         acl.principal.find('=') < comma && comma != std::string::npos && acl.principal[comma - 1] != '\\')
         return AclSlip::spaced_subject;
-    const bool v6 = std::ranges::count(acl.host, ':') > 1;
-    if (acl.host != "*" &&
-        acl.host.find_first_not_of(v6 ? "0123456789abcdef:." : "0123456789.") != std::string::npos)
-        return AclSlip::host_no_address;
+    if (acl.host != "*" && !is_written_as_address(acl.host)) return AclSlip::host_no_address;
     const ResourcePattern& it = acl.resource;
     const bool all = it.name == "*" && it.pattern == PatternKind::literal;
     return it.kind == ResourceKind::topic && !all && it.name.find('*') != std::string::npos

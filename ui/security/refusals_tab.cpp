@@ -213,6 +213,7 @@ void RefusalsTab::refreshDetail() {
     if (!fact.client_id.empty()) facts << tr("client.id %1").arg(qt(fact.client_id));
     if (!fact.principal.empty()) facts << qt(fact.principal);
     if (!fact.api.empty()) facts << qt(fact.api);
+    if (fact.cause == view::RefusalCause::address_blocked) facts << qt(fact.detail);
     facts_->setText(facts.join(u" · "_s));
     const Cure cure = cureOf(fact);
     cure_->setVisible(cure != Cure::none);
