@@ -134,7 +134,9 @@ QString triedSentences(const formats::Decoded& decoded) {
 }
 
 QString decodedCell(const formats::Decoded& decoded, base::Bytes bytes, std::size_t limit) {
-    if (decoded.format == Format::text || decoded.format == Format::hex) return cellText(bytes, limit);
+    if (decoded.format == Format::hex && !bytes.empty())
+        return hexText(bytes, std::min<std::size_t>(limit, 48));
+    if (decoded.format == Format::text) return cellText(bytes, limit);
     const QString text = cellText(base::as_bytes(decoded.text), limit);
     return decoded.cut && !text.endsWith(u'…') ? text + u'…' : text;
 }

@@ -35,7 +35,7 @@ struct Whose {
 Line lineOf(const view::Certificate& it, const Whose& whose, qint64 nowMs) {
     const QString until = QDateTime::fromMSecsSinceEpoch(it.until_ms).toString(u"yyyy-MM-dd"_s);
     return {u"%1/%2"_s.arg(whose.order).arg(qt(it.serial)),
-            {{whose.text, whose.order, {}},
+            {{whose.text, QString(QString::number(whose.order) + qt(it.subject)), {}},
              {qt(it.subject), {}, CertificatesTab::tr("Signed by %1").arg(qt(it.issuer))},
              {it.principal.empty() ? QString(format::none) : qt(it.principal),
               {},

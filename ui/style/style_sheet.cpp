@@ -71,6 +71,7 @@ QPushButton[kind="primary"]:hover { background: $primaryHover; border-color: $pr
 QPushButton[kind="primary"]:focus { border: 2px solid $accentTint; padding: 3px 13px; }
 QPushButton[kind="primary"]:disabled { background: $track; border-color: $track; color: $textFaint; }
 QPushButton[kind="danger"] { color: $badText; border-color: $bad; }
+QPushButton[kind="danger"]:disabled { color: $textFaint; border-color: $line; }
 QPushButton[kind="danger"]:hover { background: $badTint; }
 QPushButton[kind="link"] { background: transparent; border: 1px solid transparent; color: $accent; padding: 2px 4px; }
 QPushButton[kind="link"]:hover { text-decoration: underline; background: transparent; }
