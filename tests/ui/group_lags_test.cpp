@@ -2,6 +2,7 @@
 
 #include "support/test_program.h"
 #include "ui/bridge/group_lags.h"
+#include "ui/groups/trend_delegate.h"
 
 #include <QDateTime>
 
@@ -47,6 +48,20 @@ private slots:
         QCOMPARE(line(cluster, start), (Points{{0, 100}, {2'000, 100}, {4'000, 100}, {6'000, 600}}));
         const auto change = ui::GroupLags::change(*lags(cluster).find("billing"));
         QCOMPARE(change, std::optional<qint64>(250));
+    }
+    void a_large_lag_that_grows_slowly_has_an_arrow_and_a_first_commit_makes_none() {
+        rig::Cluster cluster;
+        const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+        for (int step = 0; step < 20; ++step) {
+            report(cluster, 100'000 + 10 * step, 0);
+            lags(cluster).update(start + 2'000 * step);
+        }
+        QCOMPARE(ui::trendArrow(lags(cluster).find("billing")), QStringLiteral("↗"));
+        cluster.session->next.groups = {
+            {"billing", "Stable", 1, {{"orders", 0, 0}, {"orders", 1, 0}, {"gone", 3, 7}}}};
+        cluster.bridge->drainNow();
+        lags(cluster).update(start + 40'000);
+        QCOMPARE(ui::trendArrow(lags(cluster).find("billing")), QString());
     }
     void a_line_is_as_long_as_its_window_and_ends_with_its_group() {
         rig::Cluster cluster;

@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QPointer>
 
 using namespace Qt::StringLiterals;
 
@@ -38,6 +39,14 @@ int fit(const QString& title, const QString& typed) {
 class PaletteTest : public QObject {
     Q_OBJECT
 private slots:
+    void it_goes_when_the_window_beside_it_is_clicked() {
+        Typed f;
+        f.type(u"top"_s);
+        const QPointer<QDialog> palette = f.palette;
+        QTRY_VERIFY(QApplication::activeWindow() == palette);
+        f.window().activateWindow();
+        QTRY_VERIFY(!palette || !palette->isVisible());
+    }
     void the_title_itself_fits_best() {
         QCOMPARE(fit(u"Create topic…"_s, u"create topic"_s), 0);
         QVERIFY(fit(u"Topics"_s, u"topics"_s) < fit(u"topics-of-others"_s, u"topics"_s));

@@ -23,6 +23,7 @@ private slots:
         QCOMPARE(ui::cellText(base::as_bytes(text), 3), QString::fromUtf8("é…"));
     }
     void exports_tell_null_text_and_binary_apart() {
+        QVERIFY(ui::recordAsJsonLine(rig::record(0, 0, {}, "\xef\xbb\xbfhi")).contains("77u/aGk="));
         auto record = rig::record(3, 7, std::nullopt, "a,\"b\"\n");
         record.headers.push_back({"trace", std::nullopt});
         QVERIFY(ui::recordAsCsvLine(record).startsWith(

@@ -44,6 +44,16 @@ private slots:
         QVERIFY(std::ranges::equal((*first->key(1))->bytes(), (*again->key(1))->bytes()));
     }
 
+    void a_copy_of_the_master_key_does_not_displace_the_keyrings_entry() {
+        LockedFolder at;
+        const std::string secret = security::SecretKey::random().text();
+        at.at_rest.use({{{}, "shop"}, secret});
+        QVERIFY(at.at_rest.open_and_encrypt());
+        QVERIFY(write_private_file(at.master, secret));
+        QVERIFY(AtRest(at.data, at.master, at.clock).open_and_encrypt());
+        QCOMPARE(at.at_rest.row()->master.entry, "shop");
+    }
+
     void one_master_key_may_open_several_clusters() {
         LockedFolder at;
         QVERIFY(at.at_rest.open());

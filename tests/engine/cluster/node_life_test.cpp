@@ -42,6 +42,24 @@ private slots:
         QVERIFY(is<view::RecordsAnswer>(watch.ask(scan)));
         QCOMPARE(watch.records.size(), std::size_t{12});
     }
+    void a_frozen_broker_has_no_traffic() {
+        cluster::EmbeddedCluster session(*view::preset("single"), {});
+        Watcher watch(session);
+        QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
+        QVERIFY(is<view::Done>(watch.ask(topic("orders", 1))));
+        while (watch.brokers[1].bytes_in_rate == 0)
+            QVERIFY(is<view::ProduceAnswer>(watch.ask(record("orders", "k", "v"))));
+        QVERIFY(is<view::Done>(watch.ask(view::FreezeNode{{NodeKind::broker, 1}})));
+        QCOMPARE(watch.brokers[1].bytes_in_rate, 0.0);
+    }
+    void a_trial_names_the_network_rule_that_keeps_it_out() {
+        cluster::EmbeddedCluster session(*view::preset("single"), {});
+        Watcher watch(session);
+        QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
+        QVERIFY(is<view::Done>(watch.ask(view::SetNetworkRules{std::vector<std::string>{"10.0.0.0/8"}})));
+        QVERIFY(
+            std::get<view::Failed>(watch.ask(view::TryConnection{})).detail.starts_with("No network rule"));
+    }
     void whatever_is_under_way_ends_with_its_cluster() {
         view::SwitchListeners secure;
         secure.plan.tls = secure.plan.in_cluster_tls = true;

@@ -44,6 +44,8 @@ private slots:
     void a_value_with_a_field_called_value_stays_whole() {
         const char* const line = "{\"id\":5,\"value\":21.5}";
         QCOMPARE(read(line, RecordFile::Kind::json_lines), read(line, RecordFile::Kind::lines));
+        const char* const two = "{\"id\":5}\n{\"value\":3}";
+        QCOMPARE(read(two, RecordFile::Kind::json_lines), read(two, RecordFile::Kind::lines));
     }
     void a_key_may_stand_in_the_value() {
         QCOMPARE(read("{\"id\":7}\n{\"x\":1}\n", RecordFile::Kind::json_lines, "$.id"),

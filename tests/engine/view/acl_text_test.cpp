@@ -33,7 +33,7 @@ private slots:
         };
         for (const char* host : {"*", "127.0.0.1", "0:0:0:0:0:0:0:1"})
             QCOMPARE(slip("*", "User:bob", host), view::AclSlip::none);
-        for (const char* host : {"localhost", "127.0.0.0/8", "127.0.0.1:9092"})
+        for (const char* host : {"localhost", "127.0.0.0/8", "127.0.0.1:9092", "127.000.0.1", "127.1"})
             QCOMPARE(slip("a", "User:bob", host), view::AclSlip::host_no_address);
         QCOMPARE(slip("a", "user:bob", "*"), view::AclSlip::principal_type);
         QCOMPARE(slip("a", "User:CN=a, O=b", "*"), view::AclSlip::spaced_subject);
