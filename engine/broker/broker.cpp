@@ -64,6 +64,7 @@ base::Result<> Broker::open() {
         if (!log) return log.error();
         found_logs_.emplace(found.partition, FoundLog{id, std::move(*log)});
     }
+    opened_ = true;
     return {};
 }
 
@@ -151,7 +152,8 @@ void Broker::close(std::function<void()> stopped) {
     }
     partitions_.clear();
     services_.disk_pool.run([this, closing, stopped = std::move(stopped)] {
-        if (log_dir_ && channel_) close_logs(*closing);
+        // Nothing vouches for logs that were not even opened.
+        if (log_dir_ && opened_) close_logs(*closing);
         // A flush may still be under way on another thread, or held back by a disk that was slow.
         services_.disk_pool.drop([&loop = services_.loop, stopped] { loop.post(stopped); });
     });

@@ -265,6 +265,7 @@ private:
     node::Grants grants_{services_.loop, services_.observer, config_.id};
     node::AccessControl access_{config_, refusals_, grants_};
     std::unique_ptr<ClientQuotas> quotas_;
+    bool opened_ = false; ///< every log that was found
     std::unique_ptr<Logins> logins_;
 };
 

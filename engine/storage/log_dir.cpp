@@ -306,7 +306,9 @@ Result<> LogDir::close(std::span<const CheckpointRow> rows, std::int64_t broker_
     // A folder of a deleted partition that kept its name would look like a stray at the next start.
     while (!leaving_.empty()) finish_removal(TopicPartition(leaving_.begin()->first));
     if (auto saved = checkpoint_job(rows)(); !saved) return saved;
-    const std::string text = fmt::format("{{\"version\":0,\"brokerEpoch\":{}}}", broker_epoch);
+    // One that has not registered since is what it was at its last stop.
+    const std::string text =
+        fmt::format("{{\"version\":0,\"brokerEpoch\":{}}}", broker_epoch < 0 ? clean_epoch_ : broker_epoch);
     auto saved = replace_file(disk_, folder_ / clean_file, base::as_bytes(text), true);
     lock_.reset();
     return saved;

@@ -53,7 +53,12 @@ class Damage(unittest.TestCase):
         with self.serve(preset='ha'):
             owner(self.data, 'topic', 'create', 'orders:1')
             owner(self.data, 'produce', 'orders', given='kept')
-        for harm in (shutil.rmtree, lambda folder: next(folder.glob('*.log')).write_text('')):
+
+        def after_a_start_that_failed_on_it(folder):
+            (folder / f'{9:020}.log').mkdir()
+            self.assertEqual(ctl(self.data, 'serve')[0], 1)
+            shutil.rmtree(folder)
+        for harm in (shutil.rmtree, after_a_start_that_failed_on_it, lambda folder: next(folder.glob('*.log')).write_text('')):
             for broker in '123':
                 harm(self.folder / f'data/broker-{broker}/orders-0')
                 with self.serve(preset='ha'):
