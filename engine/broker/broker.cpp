@@ -83,7 +83,8 @@ base::Result<> Broker::start() {
                                             [this](Partition& partition) { folder_made(partition); });
     keeper_ = std::make_unique<LogKeeper>(
         services_, *log_dir_, [this](const auto& visit) { each_log(visit); },
-        [this](const Error& error) { disk_failed(error); });
+        [this](const Error& error) { disk_failed(error); },
+        [this](Partition& partition) { changed(partition); });
 
     quotas_ = std::make_unique<ClientQuotas>(channel_->image());
     logins_ = std::make_unique<Logins>(*this, services_.disk_pool);

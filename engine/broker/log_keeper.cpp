@@ -22,10 +22,11 @@ constexpr std::size_t most_at_once = 32;
 } // namespace
 
 LogKeeper::LogKeeper(node::Services& services, storage::LogDir& dir, Each each,
-                     std::function<void(const base::Error&)> failed)
+                     std::function<void(const base::Error&)> failed,
+                     std::function<void(Partition&)> shortened)
     : services_(services), dir_(dir), each_(std::move(each)), failed_(std::move(failed)),
-      flush_timer_(services.loop), checkpoint_timer_(services.loop), retention_timer_(services.loop),
-      producers_timer_(services.loop) {}
+      shortened_(std::move(shortened)), flush_timer_(services.loop), checkpoint_timer_(services.loop),
+      retention_timer_(services.loop), producers_timer_(services.loop) {}
 
 void LogKeeper::start(base::Duration retention_interval) {
     retention_interval_ = retention_interval;
@@ -159,6 +160,7 @@ void LogKeeper::apply_retention() {
                         result->segments, result->bytes);
         if (result->work) services_.disk_pool.run(std::move(result->work));
         wrote(partition);
+        shortened_(partition);
     });
 }
 

@@ -16,10 +16,11 @@ class Partition;
 
 class LogKeeper {
 public:
-    /// `each` calls its argument for every partition with a log; `failed` hears that the disk did.
+    /// `each` calls its argument for every partition with a log; `failed` hears that the disk did,
+    /// `shortened` of retention.
     using Each = std::function<void(const std::function<void(Partition&)>&)>;
     LogKeeper(node::Services& services, storage::LogDir& dir, Each each,
-              std::function<void(const base::Error&)> failed);
+              std::function<void(const base::Error&)> failed, std::function<void(Partition&)> shortened);
 
     /// Begins with retention and checkpoints; every `retention_interval`.
     void start(base::Duration retention_interval);
@@ -48,6 +49,7 @@ private:
     storage::LogDir& dir_;
     Each each_;
     std::function<void(const base::Error&)> failed_;
+    std::function<void(Partition&)> shortened_;
     std::unordered_set<Partition*> dirty_;
     std::unordered_set<Partition*> flushing_;
     bool together_ = false; ///< a sync of all that was dirty is under way

@@ -65,6 +65,12 @@ class Damage(unittest.TestCase):
                     until(lambda: status(self.data)['partitions']['healthy'] == 1, 'every replica')
                     self.assertEqual(owner(self.data, 'consume', 'orders'), 'kept')
 
+    def test_what_retention_takes_from_an_idle_topic_is_shown(self):
+        with self.serve('--config', 'log.retention.check.interval.ms=200', '--config', 'log.retention.ms=3000'):
+            owner(self.data, 'topic', 'create', 'brief:1')
+            owner(self.data, 'produce', 'brief', given='x')
+            until(lambda: '"log_start_offset":1' in owner(self.data, 'status', '--json', '--partitions'), 'the new start')
+
     def test_an_offline_partition_is_named_and_the_others_are_read(self):
         with self.serve(preset='ha'):
             owner(self.data, 'topic', 'create', 'lone:3:1')
