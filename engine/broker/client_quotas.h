@@ -17,6 +17,8 @@ class QuotaWindow {
 public:
     /// Takes note of an amount. How long until no more than `limit` a second was used.
     base::Duration use(double amount, double limit, base::Instant now);
+    /// What may be used at once without a wait.
+    static double holds(double limit) { return limit * (samples - 1); }
     bool idle(base::Instant now) const { return now - begun_ > span; }
 
 private:

@@ -45,7 +45,8 @@ class Quotas(unittest.TestCase):
 
     def test_a_reader_beyond_its_quota_is_told(self):
         clients.create_topic(self.server, 'read')
-        clients.Confluent.produce(self.server, 'read', [(None, b'x' * 12000, [])])
+        for _ in range(5):
+            clients.Confluent.produce(self.server, 'read', [(None, b'x' * 12000, [])])
         told = []
         consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'client.id': 'slow reader', 'group.id': 'unused',
                                              'throttle_cb': lambda event: told.append(event.throttle_time)})
@@ -55,6 +56,7 @@ class Quotas(unittest.TestCase):
         while not told:
             self.assertLess(time.monotonic(), deadline)
             consumer.poll(0.1)
+        self.assertLess(told[0], 30, 'one answer holds what ten seconds allow, or one batch')
         consumer.close()
 
 

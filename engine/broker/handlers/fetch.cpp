@@ -32,6 +32,15 @@ void FetchHandler::handle(node::Request request) {
     wire::FetchRequest& body = fetch.body;
     // What can never be in an answer is not waited for.
     body.max_bytes = std::min(body.max_bytes, most_bytes);
+    // As in Kafka, no more than the quota's window holds: the wait after it would outlast the client's
+    // patience.
+    if (const net::Connection& line = fetch.request.connection();
+        !broker_.image().quotas().empty() && line.az() == net::outside)
+        if (const auto quota =
+                metadata::quota_of(broker_.image(), metadata::consumer_byte_rate, line.caller.principal.name,
+                                   fetch.request.header().client_id.value_or("")))
+            body.max_bytes =
+                static_cast<std::int32_t>(std::min<double>(body.max_bytes, QuotaWindow::holds(quota->limit)));
     body.min_bytes = std::min(body.min_bytes, body.max_bytes);
     const std::int16_t version = fetch.request.version();
     fetch.connection = fetch.request.connection().id();
