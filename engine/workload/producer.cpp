@@ -61,8 +61,8 @@ bool Producer::open() {
     conf->set("dr_cb", static_cast<RdKafka::DeliveryReportCb*>(this), refused);
     client_.reset(RdKafka::Producer::create(conf.get(), refused));
     if (!client_) report_.trouble(refused);
-    run_ = rng_.next();
-    sequences_.clear();
+    // Its numbers go on with a new client: a loss shows only between two of them.
+    if (run_ == 0) run_ = rng_.next();
     partitions_ = 0;
     may_write_ = !is_transactional();
     return client_ != nullptr;

@@ -50,7 +50,7 @@ private:
     Events events_;
     std::unique_ptr<RdKafka::Producer> client_;
     bool may_write_ = false;              ///< transactions were prepared, or are not wanted
-    std::uint64_t run_ = 0;               ///< of this client, for the numbers of its records
+    std::uint64_t run_ = 0;               ///< for the numbers of its records
     std::int32_t partitions_ = 0;         ///< 0: not known
     std::int32_t next_partition_ = 0;     ///< of a record without a key
     base::Instant look_again_;            ///< for new partitions
