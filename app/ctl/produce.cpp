@@ -133,7 +133,12 @@ public:
         written_ += done.written;
         if (!done.failure) return true;
         base::Error error = *done.failure;
-        error.detail += "." + written();
+        error.detail +=
+            written_ == 0
+                ? ". Nothing was acknowledged."
+                : fmt::format(
+                      ". Acknowledged: {}, which need not be the first: each partition goes by itself.",
+                      how_many(written_, "record"));
         return refused(error, "topic " + recipe_.like.topic), false;
     }
 

@@ -149,7 +149,7 @@ class Ctl(unittest.TestCase):
         self.ctl('produce', name, given=lines)
         self.assertEqual(self.ctl('consume', name), lines)
         error = self.ctl('produce', name, given=b'ok\n' + b'z' * 30000 + b'\n', code=1)
-        self.assertIn('1 record before it was written', error)
+        self.assertIn('Acknowledged: 1 record', error)
         self.assertIn('max.message.bytes', error)
 
     def test_where_consume_begins_and_ends(self):
