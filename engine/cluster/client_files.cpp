@@ -42,8 +42,8 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
             !added)
             return added.error();
         // Another client in this folder may open ca.p12 with another password.
-        std::error_code error;
-        const bool own = password != default_store_password && fs::exists(folder / "ca.p12", error);
+        const auto there = read_private_file(folder / "ca.p12");
+        const bool own = there && !security::opens_store(base::as_bytes(*there), password);
         if (auto added =
                 add_store(files, own ? name + "-ca.p12" : "ca.p12", security::trust_store(trusted, password));
             !added)
