@@ -94,12 +94,15 @@ void Reporter::changed(Partition& partition) {
 void Reporter::assigned(Partition& partition, const metadata::PartitionInfo& info) {
     changed(partition);
     const auto [at, fresh] = known_.try_emplace(&partition);
-    const Known before = std::exchange(at->second, {info.leader, info.isr});
+    const Known before = std::exchange(at->second, {info.leader, info.isr, info.elr});
     if (fresh || info.leader != broker_.config().id) return;
     const metadata::BrokerRegistration* self = broker_.image().broker(broker_.config().id);
     if (!self || !self->active()) return; // an old story that is being replayed
-    if (before.leader != info.leader) tell_leader(partition, before.leader, info);
-    if (!same_members(before.isr, info.isr)) tell_isr(partition, before.isr, info);
+    // A lone replica stays "recovering" for good; when it was eligible, this election was clean.
+    metadata::PartitionInfo told = info;
+    told.recovering = info.recovering && !contains(before.elr, info.leader);
+    if (before.leader != info.leader) tell_leader(partition, before.leader, told);
+    if (!same_members(before.isr, info.isr)) tell_isr(partition, before.isr, told);
 }
 
 void Reporter::tell_leader(const Partition& partition, base::BrokerId before,

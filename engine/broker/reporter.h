@@ -34,7 +34,7 @@ public:
 private:
     struct Known {
         base::BrokerId leader = base::no_broker;
-        metadata::Replicas isr;
+        metadata::Replicas isr, elr;
     };
 
     void report();

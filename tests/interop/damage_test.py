@@ -71,6 +71,15 @@ class Damage(unittest.TestCase):
             owner(self.data, 'produce', 'brief', given='x')
             until(lambda: '"log_start_offset":1' in owner(self.data, 'status', '--json', '--partitions'), 'the new start')
 
+    def test_a_lone_replica_is_unclean_after_a_kill_and_not_for_ever(self):
+        with self.serve(preset='ha'):
+            owner(self.data, 'topic', 'create', 'lone:3:1')
+            owner(self.data, 'broker', 'kill', '1')
+            owner(self.data, 'heal')
+            until(lambda: owner(self.data, 'events').count('unclean_election') == 2, 'a new leader and ISR')
+            owner(self.data, 'maintenance')
+            self.assertEqual(owner(self.data, 'events').count('unclean_election'), 2)
+
     def test_an_offline_partition_is_named_and_the_others_are_read(self):
         with self.serve(preset='ha'):
             owner(self.data, 'topic', 'create', 'lone:3:1')
