@@ -431,6 +431,7 @@ void EmbeddedCluster::Host::hide_addresses() {
 }
 
 void EmbeddedCluster::Host::brokers_changed() {
+    if (fleet_) node_tls_->keep_only(plan_.brokers);
     show_shape();
     let_applications_in();
     feed_.put(row_);

@@ -1,5 +1,6 @@
 #include "cluster/node_tls.h"
 
+#include "base/log.h"
 #include "security/certificates.h"
 #include "security/principal_rules.h"
 
@@ -130,6 +131,20 @@ Result<> NodeTls::reload() {
         if (context->is_ready())
             if (const auto loaded = context->reload(); !loaded && first) first = loaded;
     return first;
+}
+
+void NodeTls::keep_only(const std::vector<node::Config>& brokers) {
+    std::erase_if(names_, [&](const auto& known) {
+        const std::string& name = known.first;
+        if (!name.starts_with("broker-") || std::ranges::count(brokers, name, &node::Config::name) > 0)
+            return false;
+        if (const auto retired = secrets_.retire(name); !retired)
+            base::log::warn("cluster", "the certificate of {} is not revoked: {}", name,
+                            retired.error().detail);
+        calls_.erase(name);
+        std::erase_if(given_, [&](const Given& one) { return one.node == name; });
+        return true;
+    });
 }
 
 void NodeTls::watch() {

@@ -21,6 +21,9 @@ public:
     /// the same context. Error: a sentence about the file or setting that is in the way.
     base::Result<> equip(node::Config& node, net::ClientCertificate certificates);
 
+    /// Brokers that were equipped and are not among these have left: their certificates count no longer.
+    void keep_only(const std::vector<node::Config>& brokers);
+
     /// What a client on librdkafka needs to call brokers as they call each other.
     base::Result<std::vector<std::pair<std::string, std::string>>> of_own_client();
 

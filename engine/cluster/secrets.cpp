@@ -235,8 +235,6 @@ base::Result<std::map<std::string, security::CertificateFacts>> Secrets::nodes()
 
 base::Result<std::size_t> Secrets::revoke(const std::string& serial_or_subject) {
     const FolderTurn turn(folder_);
-    const auto authority_now = signer();
-    if (!authority_now) return authority_now.error();
     const auto all = issued();
     if (!all) return all.error();
     std::size_t count = 0;
@@ -250,10 +248,28 @@ base::Result<std::size_t> Secrets::revoke(const std::string& serial_or_subject) 
         ++count;
     }
     if (count == 0) return count;
-    const auto list = security::revocation_list(*authority_now, *serials, clock_.wall_ms());
-    if (!list) return list.error();
-    if (auto done = write_private_file(revocations(), *list); !done) return done.error();
+    if (auto done = write_revocations(*serials); !done) return done.error();
     return count;
+}
+
+base::Result<> Secrets::write_revocations(const std::vector<std::string>& serials) const {
+    const auto authority_now = signer();
+    if (!authority_now) return authority_now.error();
+    const auto list = security::revocation_list(*authority_now, serials, clock_.wall_ms());
+    return list ? write_private_file(revocations(), *list) : list.error();
+}
+
+base::Result<> Secrets::retire(const std::string& name) {
+    (void)reset_served(name);
+    const FolderTurn turn(folder_);
+    const auto text = read_private_file(folder_ / (name + ".pem"));
+    const auto facts = text ? security::describe(*text) : text.error();
+    auto serials = revoked();
+    if (!facts || !serials) return facts ? serials.error() : facts.error();
+    serials->push_back(facts->serial);
+    std::error_code error;
+    for (const char* end : {".pem", ".key"}) fs::remove(folder_ / (name + end), error);
+    return write_revocations(*serials);
 }
 
 void Secrets::take_back(const std::string& serial) {

@@ -63,6 +63,8 @@ public:
     /// By serial, or by subject: then all of this subject. Returns how many. Running brokers refuse them as
     /// soon as they have read revocations() again.
     base::Result<std::size_t> revoke(const std::string& serial_or_subject);
+    /// A node has left for good: its certificate is revoked, its files go.
+    base::Result<> retire(const std::string& name);
     /// One that nobody got: revoked, and listed no longer.
     void take_back(const std::string& serial);
     /// The same key for another period. Error: there is none with this serial, or it is revoked.
@@ -87,6 +89,7 @@ private:
     base::Result<> write_trusted(const std::string& own) const;
     base::Result<> keep(const std::string& certificates) const;
     base::Result<std::vector<std::string>> revoked() const;
+    base::Result<> write_revocations(const std::vector<std::string>& serials) const;
 
     std::filesystem::path folder_;
     const base::Clock& clock_;

@@ -321,6 +321,17 @@ class Secured(unittest.TestCase):
         owner(self.data, 'client-config', '--out', self.folder)
         self.assertEqual([kept.read_text() for kept in self.folder.glob('former-ca-*')], [own])
 
+    def test_the_certificate_of_a_removed_broker_is_revoked(self):
+        self.serve('mtls')
+        owner(self.data, 'broker', 'add', 'a')
+        stolen = self.folder / 'stolen.pem'
+        stolen.write_text(''.join(file.read_text() for file in self.folder.glob('data/security/broker-2.*')))
+        owner(self.data, 'broker', 'remove', '2')
+        status(self.data)
+        openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', stolen, input=b'')
+        audited(self.data, cause='certificate_revoked', principal='CN=broker-2')
+        owner(self.data, 'broker', 'add', 'a')
+
     def test_a_renewal_keeps_the_password_of_a_key_store(self):
         self.serve('mtls')
         owner(self.data, 'certificate', 'issue', '--name', 'app', '--out', self.folder)
