@@ -7733,6 +7733,10 @@ không thể bớt partition đi. Số mới:</translation>
         <source>Written: %1. Markers and records known to be aborted were left out.</source>
         <translation>Đã ghi: %1. Các marker và bản ghi đã biết là bị hủy được bỏ qua.</translation>
     </message>
+    <message>
+        <source>Text is looked for in the bytes; decoded fields are found by a filter such as $.total &gt; 10.</source>
+        <translation>Văn bản được tìm trong các byte; trường đã giải mã được tìm bằng bộ lọc như $.total &gt; 10.</translation>
+    </message>
 </context>
 <context>
     <name>ui::RefusalsTab</name>

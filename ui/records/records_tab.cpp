@@ -417,7 +417,11 @@ void RecordsTab::refreshEmpty() {
     else if (isFiltered())
         empty_->set(u"search"_s, tr("No record matches %1").arg(bar_->wanted()),
                     tr("0 matches in %1 of %2 records.")
-                        .arg(format::number(last_.scanned), format::number(last_.total)),
+                            .arg(format::number(last_.scanned), format::number(last_.total)) +
+                        (asked_.contains.empty()
+                             ? QString()
+                             : u' ' + tr("Text is looked for in the bytes; decoded fields are found by a "
+                                         "filter such as $.total > 10.")),
                     {});
     else if (records() > 0)
         empty_->set(u"document"_s, tr("No records here"),
