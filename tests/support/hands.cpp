@@ -5,6 +5,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QDesktopServices>
+#include <QDrag>
 #include <QEventLoop>
 #include <QFileDialog>
 #include <QLineEdit>
@@ -96,6 +97,7 @@ void Hands::act(const std::function<bool()>& more) {
 
 void Hands::step() {
     if (!more_) return;
+    QDrag::cancel(); // its loop holds the hand that would let go
     if (!more_()) return end();
     const quint64 mine = ++steps_;
     const auto next = [this, mine] {

@@ -14,6 +14,7 @@
 #include <QMimeData>
 #include <QPainter>
 #include <QPushButton>
+#include <QScopedValueRollback>
 #include <QVBoxLayout>
 
 namespace ui {
@@ -145,6 +146,11 @@ void DraftCard::mouseMoveEvent(QMouseEvent* event) {
     // A drag waits for its drop in a loop of its own, and the drop makes this card anew: neither it nor its
     // event may be waited for.
     const auto carry = [&draft = draft_, id = id_, look = grab(), at = pressed_] {
+        // Two moves may come before the first drag begins; a second one would leave the first's loop for
+        // good.
+        static bool dragging = false;
+        if (dragging) return;
+        const QScopedValueRollback during(dragging, true);
         auto* carried = new QMimeData;
         carried->setData(QLatin1StringView(DraftColumn::mime), QByteArray::number(id));
         auto* drag = new QDrag(&draft);
