@@ -5,7 +5,6 @@
 #include <QAction>
 #include <QStackedWidget>
 #include <QStatusBar>
-#include <QTimer>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
@@ -147,6 +146,7 @@ void DockArea::makeRoom(const Dock& dock) {
     const int wanted = wantedHeight(dock);
     QList<QDockWidget*> others;
     int top = widget->y(), allWant = wanted;
+    const auto byHand = [](const Dock& it) { return it.asked || !it.pane->visibleAtFirst; }; // by any action
     const Dock* asked = nullptr;
     for (const auto& [id, other] : byId_) {
         if (other.widget == widget || !other.widget->isVisible() || other.widget->isFloating()) continue;
@@ -154,7 +154,7 @@ void DockArea::makeRoom(const Dock& dock) {
         others << other.widget;
         top = std::min(top, other.widget->y());
         allWant += wantedHeight(other);
-        if (other.asked) asked = &other;
+        if (byHand(other)) asked = &other;
     }
     if (others.isEmpty()) return;
     // Not the sum of their heights: those that give way still have their old ones.
@@ -162,13 +162,10 @@ void DockArea::makeRoom(const Dock& dock) {
     if (column < allWant) {
         window_.tabifyDockWidget(others.front(), widget);
         // What came by itself takes nothing away from who works in the other.
-        QDockWidget* front = asked && !dock.asked ? asked->widget : widget;
-        front->raise();
-        // Once more when the tabs are laid out. Raising what is on top already does not choose its tab.
-        return QTimer::singleShot(0, front, [front] {
-            front->lower();
-            front->raise();
-        });
+        QDockWidget* front = asked && !byHand(dock) ? asked->widget : widget;
+        window_.layout()->activate(); // only then are there tabs to choose from
+        front->lower();               // raising what is on top already does not choose its tab
+        return front->raise();
     }
     if (dock.pane->roomyLines == 0 || widget->height() >= wanted) return;
     const int mine = std::min(wanted, column * 3 / 4);
