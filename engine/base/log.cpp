@@ -27,6 +27,7 @@ std::atomic<Level> sink_level{Level::off};
 std::mutex sink_mutex;
 std::function<void(const Line&)> sink;
 thread_local std::string_view current_node;
+thread_local Journal* current_journal = nullptr;
 
 spdlog::level::level_enum to_spdlog(Level level) {
     switch (level) {
@@ -70,8 +71,17 @@ void set_sink(Level level, std::function<void(const Line&)> new_sink) {
     sink = std::move(new_sink);
 }
 
+Journal* journal() {
+    return current_journal;
+}
+
+void set_journal(Journal* journal) {
+    current_journal = journal;
+}
+
 bool enabled(Level level) {
-    return level >= stderr_level || level >= sink_level;
+    return level >= stderr_level || level >= sink_level ||
+           (current_journal && level >= current_journal->least());
 }
 
 void write(Level level, std::string_view category, std::string_view text) {
@@ -81,11 +91,12 @@ void write(Level level, std::string_view category, std::string_view text) {
         else
             logger().log(to_spdlog(level), "[{}] {}: {}", category, current_node, text);
     }
+    const Line line{SystemClock().wall_ms(), level, std::string(category), std::string(current_node),
+                    std::string(text)};
+    if (current_journal) current_journal->write(line);
     if (level < sink_level) return;
     const std::lock_guard lock(sink_mutex);
-    if (sink)
-        sink({SystemClock().wall_ms(), level, std::string(category), std::string(current_node),
-              std::string(text)});
+    if (sink) sink(line);
 }
 
 NodeScope::NodeScope(std::string_view node) : previous_(current_node) {

@@ -11,6 +11,11 @@
 namespace base::log {
 
 enum class Level { trace, debug, info, warn, error, off };
+inline constexpr std::string_view level_words[] = {"trace", "debug", "info", "warn", "error", "off"};
+/// Of a cluster's log; what its timeline tells stands under "alarm", "fault", "group" and "state-change".
+inline constexpr std::string_view categories[] = {"alarm",    "broker",       "client", "cluster",
+                                                  "fault",    "group",        "net",    "raft",
+                                                  "security", "state-change", "storage"};
 
 /// One line as it was written.
 struct Line {
@@ -25,6 +30,18 @@ struct Line {
 void start(Level level);
 /// Also hands every line from `level` on to `sink`, on the thread that logs; `{}` removes it.
 void set_sink(Level level, std::function<void(const Line&)> sink);
+
+/// The log of one cluster: it gets the lines of the threads that work for it.
+class Journal {
+public:
+    virtual ~Journal() = default;
+    /// Nothing below it is wanted, of whatever category.
+    virtual Level least() const = 0;
+    virtual void write(Line line) = 0;
+};
+/// Of this thread; null: none. Loops and disk pools take that of who starts them, which outlives them.
+Journal* journal();
+void set_journal(Journal* journal);
 
 bool enabled(Level level);
 void write(Level level, std::string_view category, std::string_view text);

@@ -70,6 +70,11 @@ base::Result<> Broker::open() {
 
 base::Result<> Broker::start() {
     const base::log::NodeScope node(config_.name);
+    meter_.emplace(*this, life_.disk_uses(),
+                   [this](metrics::Reading reading) { services_.observer.measured(std::move(reading)); });
+    tap_.emplace(*this, services_.observer.wire_tap(), [this](net::Exchange exchange, base::Buffer frame) {
+        dispatch(std::move(exchange), std::move(frame));
+    });
     produce_ = std::make_unique<ProduceHandler>(*this);
     fetch_ = std::make_unique<FetchHandler>(*this);
     share_fetch_ = std::make_unique<ShareFetchHandler>(*this);
@@ -179,6 +184,8 @@ void Broker::drop_parts() {
     coordinators_.reset();
     leader_doubt_.reset();
     produce_.reset();
+    tap_.reset();
+    meter_.reset();
 }
 
 void Broker::close_logs(std::vector<ClosingLog>& closing) {
@@ -225,6 +232,21 @@ void Broker::serve(net::Exchange exchange, base::Buffer frame) {
     if (caller.protocol == security::Protocol::ssl && caller.principal != security::Principal())
         grants_.logged_in(caller, "SSL");
     if (security::asks_login(caller.protocol) && !logins_->admits(exchange, frame)) return;
+    net::Passage* const passage = exchange.passage();
+    if (passage && frame.size() >= 2 * sizeof(std::int16_t)) {
+        passage->kind = base::load_be<std::int16_t>(frame.data()); // one that is not served is broken off
+        clients_.asked(exchange.connection(), frame);
+        if (!tap_->is_idle()) return tap_->take(std::move(exchange), std::move(frame));
+    }
+    dispatch(std::move(exchange), std::move(frame));
+}
+
+void Broker::on_done(const net::Connection& connection, const net::Passage& passage) {
+    if (meter_ && !passage.broken_off) meter_->ended(connection, passage);
+    if (tap_ && passage.note) tap_->ended(connection, passage);
+}
+
+void Broker::dispatch(net::Exchange exchange, base::Buffer frame) {
     if (quotas_ && quotas_->any()) return dispatch_timed(std::move(exchange), std::move(frame));
     node::dispatch(*this, broker_apis(), std::move(exchange), std::move(frame));
 }
@@ -250,7 +272,9 @@ std::int32_t Broker::charge(net::Connection& connection, const std::optional<std
     connection.mute_for(wait);
     Clients::hold_back(connection, kind, wait, services_.loop.turn_time());
     if (reporter_) reporter_->changed();
-    return static_cast<std::int32_t>(std::chrono::ceil<milliseconds>(wait).count());
+    const auto wait_ms = static_cast<std::int32_t>(std::chrono::ceil<milliseconds>(wait).count());
+    if (meter_) meter_->throttled(kind, amount, wait_ms);
+    return wait_ms;
 }
 
 /// A broker that has just started would call every topic unknown, and clients would believe it.
@@ -262,6 +286,7 @@ void Broker::answer_early() {
 }
 
 void Broker::on_open(const std::shared_ptr<net::Connection>& connection) {
+    if (meter_) meter_->count(metrics::Counter::connections_opened);
     if (quotas_ && connection->az() == net::outside) {
         const base::Duration wait = quotas_->connected(connection->remote().host, services_.loop.turn_time());
         if (wait > base::Duration::zero()) connection->mute_for(wait);
@@ -270,6 +295,7 @@ void Broker::on_open(const std::shared_ptr<net::Connection>& connection) {
 }
 
 void Broker::on_close(net::Connection& connection) {
+    if (meter_) meter_->count(metrics::Counter::connections_closed);
     if (fetch_) fetch_->connection_closed(connection.id());
     if (share_fetch_) share_fetch_->connection_closed(connection.id());
     if (logins_) logins_->closed(connection);
@@ -336,14 +362,25 @@ void Broker::received(const node::Request& request, std::int64_t bytes, std::int
     if (!client) return;
     client->bytes_in.add(bytes, now);
     client->records_in.add(records, now);
+    client->reading.bytes_in += bytes;
+    ++client->reading.batches;
 }
 
 void Broker::sending(const node::Request& request, std::int64_t bytes) {
     const base::Instant now = services_.loop.turn_time();
     bytes_out_.add(bytes, now);
-    if (Clients::Client* client = clients_.of(request.connection(), request.header()))
+    if (Clients::Client* client = clients_.of(request.connection(), request.header())) {
         client->bytes_out.add(bytes, now);
+        client->reading.bytes_out += bytes;
+    }
     reporter_->changed();
+}
+
+void Broker::sending(const replica::TopicPartitionId& key, std::size_t bytes) {
+    Partition* here = bytes > 0 ? partition(key.topic, key.partition) : nullptr;
+    if (!here) return;
+    here->bytes_out += static_cast<std::int64_t>(bytes);
+    meter_->changed(*here);
 }
 
 } // namespace broker

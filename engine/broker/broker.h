@@ -21,10 +21,12 @@
 #include "broker/log_creator.h"
 #include "broker/log_keeper.h"
 #include "broker/logins.h"
+#include "broker/meter.h"
 #include "broker/partition.h"
 #include "broker/replica_fetchers.h"
 #include "broker/replication_throttle.h"
 #include "broker/reporter.h"
+#include "broker/tap_point.h"
 #include "metadata/image.h"
 #include "node/access.h"
 #include "node/life.h"
@@ -141,6 +143,9 @@ public:
     void received(const node::Request& request, std::int64_t bytes, std::int64_t records);
     /// The request is about to be answered with records: it is a consumer's.
     void sending(const node::Request& request, std::int64_t bytes);
+    /// The same for each of its partitions.
+    void sending(const replica::TopicPartitionId& key, std::size_t bytes);
+    Meter& meter() { return *meter_; }
     Clients& clients() { return clients_; }
     Logins& logins() { return *logins_; }
     /// Who may do what.
@@ -157,8 +162,10 @@ public:
 private:
     void on_frame(net::Exchange exchange, base::Buffer frame) override;
     void serve(net::Exchange exchange, base::Buffer frame);
+    void dispatch(net::Exchange exchange, base::Buffer frame);
     void dispatch_timed(net::Exchange exchange, base::Buffer frame);
     void on_open(const std::shared_ptr<net::Connection>& connection) override;
+    void on_done(const net::Connection& connection, const net::Passage& passage) override;
     void on_close(net::Connection& connection) override;
     void on_refused(const net::Refusal& refusal) override { refusals_.tell(refusal); }
 
@@ -224,6 +231,8 @@ private:
     std::unique_ptr<storage::LogDir> log_dir_;
     std::map<storage::TopicPartition, FoundLog> found_logs_;
     node::Refusals refusals_;
+    std::optional<Meter> meter_; ///< these two hear of the last requests as the listeners go
+    std::optional<TapPoint> tap_;
     node::Listeners listeners_;
     bool caught_up_ = false;
     std::vector<EarlyRequest> early_; ///< until caught_up_

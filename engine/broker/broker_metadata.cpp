@@ -228,6 +228,7 @@ void Broker::drop_partition(Partitions::iterator at) {
     produce_->forget(partition);
     keeper_->forget(partition);
     cleaner_->forget(partition);
+    meter_->forget(partition);
     reporter_->forget(partition);
     if (partition.log()) {
         const bool written = !partition.log()->wants_folder();

@@ -33,6 +33,7 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
     const bool held_records = partition.log_start() < end;
     const Partition::Replicated done = partition.append_fetched(asked, answer);
     if (done.awaits_folder) return base::Instant::max(); // folder_made()
+    meter_->count(metrics::Counter::replication_in, done.bytes);
     if (done.bytes > 0) wrote(partition);
     if (done.high_watermark_moved) fetch_->committed(partition.key(), done.readable_bytes);
     if (done.code == ErrorCode::kafka_storage_error && !done.detail.empty()) {

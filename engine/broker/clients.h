@@ -4,9 +4,12 @@
 // of its connections is open. Thread: the node's loop. Source: KIP-511 (client software name and version).
 
 #include "broker/rate_meter.h"
+#include "metrics/reading.h"
+#include "security/caller.h"
 #include "view/rows.h"
 #include "wire/headers.h"
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
@@ -25,6 +28,10 @@ public:
         base::Duration wait{};          ///< that it was last told
         base::Instant wait_until{};
         std::string_view waits_for; ///< which quota
+        view::ClientName name;
+        security::Principal principal;
+        metrics::ClientReading reading;                 ///< of this second
+        std::map<std::uint64_t, base::Instant> commits; ///< the last few, by connection
     };
 
     /// What ApiVersions says of whoever is at the other end.
@@ -32,6 +39,13 @@ public:
                    const std::string& software, const std::string& version);
     /// The application behind a request; null: another node.
     Client* of(net::Connection& connection, const wire::RequestHeader& header);
+    /// Null: another node, or it has asked nothing yet.
+    static Client* known(const net::Connection& connection);
+    /// Counts a request that may be served. REQUIRES: it has an API key and a version.
+    void asked(net::Connection& connection, const base::Buffer& frame);
+    static void committed(const net::Connection& connection, const std::string& group, base::Instant now);
+    /// Each that was there since the last time; then counting begins anew.
+    void read(base::Instant now, const std::function<void(const Client&)>& take);
     /// It was beyond its quota. `kind`: Kafka's key, a constant.
     static void hold_back(net::Connection& connection, std::string_view kind, base::Duration wait,
                           base::Instant now);
@@ -40,12 +54,10 @@ public:
     std::vector<view::ClientUse> report(base::Instant now);
 
 private:
-    struct Name {
-        std::string id, software, version;
-        auto operator<=>(const Name&) const = default;
-    };
-    /// Kept alive by its connections (net::Connection::user).
-    std::map<Name, std::weak_ptr<Client>> clients_;
+    void connect(net::Connection& connection, view::ClientName name);
+
+    /// Its connections hold it too (net::Connection::user). Without any it stays until the next read().
+    std::map<view::ClientName, std::shared_ptr<Client>> clients_;
 };
 
 } // namespace broker

@@ -267,12 +267,9 @@ Produced Partition::append(const base::Buffer& records, const ProduceTerms& term
     const auto appended = (*log)->append(std::move(valid.batch), valid.header, leader_->epoch());
     produced.base_offset = appended.base_offset.value;
     produced.waits = true;
-    staged_.push_back({terms, (*log)->next_offset(), size});
-    const Instant now = home_.clock.now();
+    staged_.push_back({terms, (*log)->next_offset(), size, valid.header.record_count});
     produced.bytes = size;
     produced.records = valid.header.record_count;
-    bytes_in_.add(size, now);
-    records_in_.add(valid.header.record_count, now);
     last_record_ms_ = std::max(last_record_ms_, valid.max_timestamp);
     return produced;
 }
@@ -329,6 +326,11 @@ Partition::Effects Partition::write_staged() {
     if (!result) effects.refused = result.error();
     const auto synced = result ? log_->flush_if_due() : base::Result<>();
     if (!synced) effects.refused = synced.error();
+    for (const Instant now = home_.clock.now(); const Staged& one : staged) {
+        if (!result || one.records == 0) continue;
+        bytes_in_.add(one.bytes, now);
+        records_in_.add(one.records, now);
+    }
     if (!leader_) {
         for (const Staged& one : staged)
             effects.answered.push_back({one.terms.waiter, ErrorCode::not_leader_or_follower});

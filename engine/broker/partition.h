@@ -13,6 +13,7 @@
 #include "replica/leader.h"
 #include "storage/log.h"
 #include "storage/log_dir.h"
+#include "view/wire_commands.h"
 #include "wire/messages/fetch.h"
 
 #include <deque>
@@ -184,12 +185,15 @@ public:
     RateMeter& bytes_in() { return bytes_in_; }
     RateMeter& records_in() { return records_in_; }
     std::int64_t last_record_ms() const { return last_record_ms_; }
+    std::int64_t bytes_out = 0;               ///< to consumers
+    std::optional<view::Compacted> compacted; ///< the last time
 
 private:
     struct Staged {
         ProduceTerms terms;
         base::Offset end; ///< offset after the batch
         std::int64_t bytes;
+        std::int64_t records = 0; ///< none of a marker or a retry
     };
     class View final : public replica::LogView {
     public:

@@ -23,11 +23,14 @@ public:
         roll(now);
         std::int64_t sum = 0;
         for (const std::int64_t slot : slots_) sum += slot;
-        return static_cast<double>(sum);
+        // Of the oldest slot as much has left the second as has passed of the newest.
+        const double passed =
+            std::chrono::duration<double>(now.time_since_epoch() % slot_length) / slot_length;
+        return static_cast<double>(sum) - passed * static_cast<double>(slots_[slot_of(now + slot_length)]);
     }
 
 private:
-    static constexpr std::size_t slot_count = 10;
+    static constexpr std::size_t slot_count = 11; ///< a second, and the one that is filling
     static constexpr base::Duration slot_length = std::chrono::milliseconds(100);
 
     static std::int64_t tick_of(base::Instant now) { return now.time_since_epoch() / slot_length; }

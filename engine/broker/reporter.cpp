@@ -87,7 +87,7 @@ Reporter::Reporter(Broker& broker, node::Observer& observer)
     : broker_(broker), observer_(observer), timer_(broker.loop()) {}
 
 void Reporter::changed(Partition& partition) {
-    changed_.insert(&partition);
+    if (changed_.insert(&partition).second) broker_.meter().changed(partition);
     changed();
 }
 
@@ -118,8 +118,11 @@ void Reporter::tell_isr(const Partition& partition, const metadata::Replicas& be
         info.recovering ? view::IsrChangeReason::unclean_election : view::IsrChangeReason::caught_up;
     for (const base::BrokerId id : before)
         if (!info.recovering && !contains(info.isr, id)) reason = why_left(broker_.image(), id, info);
+    broker_.meter().count(info.isr.size() < before.size() ? metrics::Counter::isr_shrinks
+                                                          : metrics::Counter::isr_expands);
     observer_.fact(view::IsrChanged{partition.name().topic, partition.name().partition.value,
-                                    metadata::to_numbers(before), metadata::to_numbers(info.isr), reason});
+                                    metadata::to_numbers(before), metadata::to_numbers(info.isr), reason,
+                                    info.leader.value});
 }
 
 void Reporter::changed() {
@@ -172,6 +175,7 @@ void Reporter::report() {
 }
 
 void Reporter::report_partition(Partition& partition, base::Instant now, node::BrokerReport& report) {
+    broker_.meter().changed(partition); // it may have been read since the first of these changes
     std::int64_t& size = sizes_[&partition];
     disk_used_ += partition.size() - size;
     size = partition.size();

@@ -2,15 +2,17 @@
 // Where answers go: to the window's feed, or to who asked over the control socket. Thread: control.
 
 #include "base/result.h"
+#include "served/guests.h"
 #include "view/feed.h"
 
 namespace cluster {
 
 class Answers {
 public:
-    explicit Answers(view::Feed& feed) : feed_(feed) {}
+    Answers(view::Feed& feed, served::Guests& guests) : feed_(feed), guests_(guests) {}
 
     void answer(view::Ticket ticket, view::AnswerKind what) {
+        if (served::Guests::is_theirs(ticket)) return guests_.answer(ticket, std::move(what));
         const auto found = elsewhere_.find(ticket);
         if (found == elsewhere_.end()) return feed_.answer(ticket, std::move(what));
         const auto taker = std::move(found->second);
@@ -33,6 +35,7 @@ public:
 
 private:
     view::Feed& feed_;
+    served::Guests& guests_;
     std::map<view::Ticket, Taker> elsewhere_;
 };
 

@@ -1,9 +1,9 @@
 #include "cluster/at_rest.h"
 
 #include "cluster/data_dir.h"
-#include "cluster/private_files.h"
 #include "security/sealed_blocks.h"
 #include "storage/posix_disk.h"
+#include "storage/private_files.h"
 
 #include <fmt/format.h>
 
@@ -55,7 +55,7 @@ base::Result<security::SecretKey> AtRest::master() const {
             fmt::format("The master key {} is missing, and without it nothing in {} can be read. Nothing was "
                         "touched",
                         master_key_.place.file, data_dir_.string()));
-    const auto text = read_private_file(master_key_.place.file);
+    const auto text = storage::read_private_file(master_key_.place.file);
     if (!text) return text.error();
     auto key = security::SecretKey::parse(*text);
     if (!key)
@@ -68,7 +68,7 @@ base::Result<security::SecretKey> AtRest::master_to_begin_with() const {
     std::error_code error;
     if (master_key_.place.file.empty() || fs::exists(master_key_.place.file, error)) return master();
     const auto key = security::SecretKey::random();
-    if (auto written = write_private_file(master_key_.place.file, key.text()); !written)
+    if (auto written = storage::write_private_file(master_key_.place.file, key.text()); !written)
         return written.error();
     return key;
 }
@@ -76,7 +76,7 @@ base::Result<security::SecretKey> AtRest::master_to_begin_with() const {
 base::Result<security::Keyring> AtRest::read() const {
     const auto key = master();
     if (!key) return key.error();
-    const auto text = read_private_file(file_);
+    const auto text = storage::read_private_file(file_);
     if (!text) return text.error();
     auto ring = security::Keyring::parse(*text, *key);
     if (!ring)
@@ -91,11 +91,11 @@ base::Result<security::Keyring> AtRest::open() const {
     if (const auto whole = check_keyring(); !whole) return whole.error();
     const auto key = master_to_begin_with();
     if (!key) return key.error();
-    if (auto made = make_private_folder(file_.parent_path()); !made) return made.error();
-    if (auto marked = write_private_file(data_dir_ / mixed_mark, {}); !marked) return marked.error();
+    if (auto made = storage::make_private_folder(file_.parent_path()); !made) return made.error();
+    if (auto marked = storage::write_private_file(data_dir_ / mixed_mark, {}); !marked) return marked.error();
     if (auto noted = note_place(); !noted) return noted.error();
     security::Keyring ring(*key, clock_.wall_ms());
-    if (auto written = write_private_file(file_, ring.text()); !written) return written.error();
+    if (auto written = storage::write_private_file(file_, ring.text()); !written) return written.error();
     return ring;
 }
 
@@ -103,12 +103,12 @@ base::Result<> AtRest::change_with(const std::function<base::Result<>(security::
     if (!is_on())
         return Error(ErrorCode::resource_not_found,
                      fmt::format("The cluster in {} is not encrypted", data_dir_.string()));
-    const FolderTurn turn(file_.parent_path());
+    const storage::FolderTurn turn(file_.parent_path());
     auto ring = read();
     if (!ring) return ring.error();
     ring->delete_due(clock_.wall_ms());
     if (auto changed = with(*ring); !changed) return changed;
-    return write_private_file(file_, ring->text());
+    return storage::write_private_file(file_, ring->text());
 }
 
 base::Result<> AtRest::change_key(const view::ChangeKey& command) const {
@@ -136,15 +136,15 @@ base::Result<> AtRest::change_key(const view::ChangeKey& command) const {
 base::Result<> AtRest::note_place() const {
     const view::MasterKeyPlace& place = master_key_.place;
     std::error_code error;
-    return write_private_file(data_dir_ / master_place_file,
-                              (place.entry.empty() ? fs::absolute(place.file, error).string() : place.entry) +
-                                  '\n');
+    return storage::write_private_file(
+        data_dir_ / master_place_file,
+        (place.entry.empty() ? fs::absolute(place.file, error).string() : place.entry) + '\n');
 }
 
 std::optional<view::AtRestRow> AtRest::row() const {
     if (!is_on()) return std::nullopt;
     view::AtRestRow shown;
-    if (const auto line = read_private_file(data_dir_ / master_place_file))
+    if (const auto line = storage::read_private_file(data_dir_ / master_place_file))
         (line->starts_with('/') ? shown.master.file : shown.master.entry) =
             line->substr(0, line->rfind('\n'));
     const auto ring = read();
@@ -344,7 +344,8 @@ base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest
     storage::PosixDisk plain;
     if (const auto unused = DataDir(plain, data_dir).unused(); !unused) return unused.error();
     if (const auto usable = keys.check_readable(); !usable) return usable.error(); // or it would end half way
-    if (const auto marked = write_private_file(data_dir / mixed_mark, {}); !marked) return marked.error();
+    if (const auto marked = storage::write_private_file(data_dir / mixed_mark, {}); !marked)
+        return marked.error();
     const auto count = Rewriting(data_dir, std::move(*ring), false).run();
     if (!count) return count;
     for (const char* name : {keyring_file, master_place_file, mixed_mark})

@@ -1,9 +1,9 @@
 #include "cluster/certificate_commands.h"
 
 #include "cluster/client_files.h"
-#include "cluster/private_files.h"
 #include "security/principal_rules.h"
 #include "storage/posix_disk.h"
+#include "storage/private_files.h"
 
 namespace cluster {
 
@@ -81,7 +81,7 @@ struct CertificateDeeds {
         storage::PosixDisk disk;
         const auto certificates = storage::read_file(disk, command.certificate_file, 1U << 20U);
         if (!certificates) return failed(certificates.error());
-        const auto key = read_private_file(command.key_file);
+        const auto key = storage::read_private_file(command.key_file);
         if (!key) return failed(key.error());
         const auto done = secrets.import_authority({std::string(base::as_text(*certificates)), *key});
         return done ? Answer(view::Done{}) : failed(done.error());
@@ -103,7 +103,7 @@ private:
     }
     template <class Write>
     Answer told(const std::string& folder, Write write) const {
-        const auto trusted = read_private_file(secrets.trusted());
+        const auto trusted = storage::read_private_file(secrets.trusted());
         if (!trusted) return failed(trusted.error());
         auto files = write(*trusted);
         if (!files) return failed(files.error());

@@ -1,8 +1,8 @@
 #include "cluster/client_files.h"
 
-#include "cluster/private_files.h"
 #include "security/pkcs12.h"
 #include "storage/posix_disk.h"
+#include "storage/private_files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -42,7 +42,7 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
             !added)
             return added.error();
         // Another client in this folder may open ca.p12 with another password.
-        const auto there = read_private_file(folder / "ca.p12");
+        const auto there = storage::read_private_file(folder / "ca.p12");
         const bool own = there && !security::opens_store(base::as_bytes(*there), password);
         if (auto added =
                 add_store(files, own ? name + "-ca.p12" : "ca.p12", security::trust_store(trusted, password));
@@ -52,7 +52,7 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
     if (auto written = write_trusted_file(folder, trusted); !written) return written.error();
     std::vector<std::string> names;
     for (const ClientFile& file : files) {
-        if (auto written = write_private_file(folder / file.name, file.content); !written)
+        if (auto written = storage::write_private_file(folder / file.name, file.content); !written)
             return written.error();
         names.push_back(file.name);
     }
@@ -110,13 +110,13 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
         return base::Error(
             ErrorCode::invalid_request,
             fmt::format("{}.p12 would keep the old certificate: renew it as PKCS12 too.", name));
-    if (const auto store = read_private_file(folder / (name + ".p12"));
+    if (const auto store = storage::read_private_file(folder / (name + ".p12"));
         store && password == default_store_password &&
         !security::opens_store(base::as_bytes(*store), password))
         return base::Error(
             ErrorCode::invalid_request,
             fmt::format("{}.p12 has a password of its own: name it (--password-stdin).", name));
-    const auto kept = read_private_file(folder / (name + ".pem"));
+    const auto kept = storage::read_private_file(folder / (name + ".pem"));
     if (!kept) return kept.error();
     const security::Identity identity{certificate, security::key_in(*kept)};
     if (auto fits = security::check_identity(identity, facts->period.from); !fits)
@@ -135,7 +135,7 @@ base::Result<> write_trusted_file(const fs::path& folder, const std::string& tru
         const auto kept = folder / fmt::format("former-ca-{}.pem", base::SystemClock().wall_ms());
         if (auto moved = disk.rename(file, kept); !moved) return moved;
     }
-    return write_private_file(file, trusted);
+    return storage::write_private_file(file, trusted);
 }
 
 } // namespace cluster

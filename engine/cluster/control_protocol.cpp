@@ -244,6 +244,7 @@ std::map<std::string, Parser, std::less<>> make_table() {
     table["network open"] = [](Arguments&) -> What { return view::Command(view::SetNetworkRules{}); };
     table["losses dismiss"] = [](Arguments&) -> What { return view::Command(view::DismissLosses{}); };
     table["status"] = [](Arguments& args) -> What { return StatusRequest{args.flag("partitions")}; };
+    table["attach"] = [](Arguments& args) -> What { return AttachRequest{args.flag("rows")}; };
     table["events"] = [](Arguments& args) -> What { return EventsRequest{args.flag("follow")}; };
     return table;
 }

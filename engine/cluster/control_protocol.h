@@ -14,7 +14,7 @@
 //   az cut|heal az                 link set from to [latency_ms] [loss] [bandwidth] [cut] [one_way]
 //   link heal [from to]            disk slow|full|ok id [delay_ms]
 //   power-loss [az]                maintenance [hold_ms]      maintenance stop
-//   losses dismiss
+//   losses dismiss                 attach [rows]
 //   listeners [plaintext] [tls] [scram] [sasl_plaintext] [in_cluster_tls] [client_certificates]
 //   network only rules             network open
 //   elect [unclean]                reassign topic partition replicas [throttle]
@@ -33,12 +33,17 @@ struct StatusRequest {
 struct EventsRequest {
     bool follow = false; ///< go on with what happens from now
 };
+/// From now on the socket carries a whole session: engine/served.
+struct AttachRequest {
+    bool with_rows = false;
+};
+
 /// Heals every link that was set.
 struct HealLinks {};
 
 struct ControlRequest {
     std::int64_t id = 0;
-    std::variant<StatusRequest, EventsRequest, HealLinks, view::Command> what;
+    std::variant<StatusRequest, EventsRequest, AttachRequest, HealLinks, view::Command> what;
 };
 
 /// What a number may be, ends included. Whoever takes it in other words (an option, a unit) refuses the same.

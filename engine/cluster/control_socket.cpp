@@ -139,6 +139,12 @@ private:
         else
             send(print_control_answer(id, view::Done{}));
     }
+    void perform(std::int64_t, const AttachRequest& what) {
+        const auto state = state_.lock();
+        if (state && socket_.is_open()) state->cluster.attach(socket_.release(), what.with_rows);
+        close();
+    }
+
     void perform(std::int64_t id, const HealLinks&) {
         const auto state = state_.lock();
         if (!state) return;

@@ -22,6 +22,7 @@ public:
         std::function<view::Batch()> rows;
         /// From number `position` on, which is moved behind them.
         std::function<std::vector<view::Fact>(std::uint64_t& position)> facts_since;
+        std::function<void(int socket, bool with_rows)> attach; ///< takes the socket over
     };
 
     /// Replaces a socket that a killed process left: REQUIRES that the caller owns the folder. Error: a

@@ -1,10 +1,11 @@
 #include "cluster/document.h"
 
-#include "cluster/private_files.h"
+#include "base/json_reader.h"
 #include "metadata/configs.h"
 #include "net/address.h"
 #include "net/network_rules.h"
 #include "storage/posix_disk.h"
+#include "storage/private_files.h"
 
 #include <algorithm>
 #include <array>
@@ -31,65 +32,7 @@ std::string range_text(std::int32_t range) {
     return fmt::format("127.{}.0.0/16", range);
 }
 
-/// Reads values by path and keeps the first thing that was wrong.
-class Reader {
-public:
-    const std::optional<Error>& error() const { return error_; }
-
-    void fail(const std::string& path, std::string_view what) {
-        if (!error_) error_ = Error(ErrorCode::invalid_request, fmt::format("{}: {}", path, what));
-    }
-
-    /// The object at `path`, whose keys must be among `known`; empty after an error.
-    const json::object& object(const json::value& value, const std::string& path,
-                               std::initializer_list<std::string_view> known) {
-        static const json::object none;
-        if (!value.is_object()) {
-            fail(path, "an object is expected here.");
-            return none;
-        }
-        for (const auto& [key, member] : value.as_object())
-            if (known.size() > 0 && std::ranges::find(known, std::string_view(key)) == known.end())
-                fail(path == "document" ? std::string(key) : path + "." + std::string(key),
-                     "this key is not known. Is it misspelt?");
-        return value.as_object();
-    }
-    const json::array& array(const json::object& object, const std::string& key, const std::string& path) {
-        static const json::array none;
-        const json::value* found = member(object, key, path);
-        if (found && found->is_array()) return found->as_array();
-        if (found) fail(path, "a list is expected here.");
-        return none;
-    }
-    std::string text(const json::object& object, const std::string& key, const std::string& path) {
-        const json::value* found = member(object, key, path);
-        if (found && found->is_string()) return std::string(found->as_string());
-        if (found) fail(path, "a text is expected here.");
-        return {};
-    }
-    std::int64_t number(const json::object& object, const std::string& key, const std::string& path,
-                        std::int64_t least, std::int64_t most) {
-        const json::value* found = member(object, key, path);
-        if (!found) return least;
-        if (!found->is_int64()) {
-            fail(path, "a whole number is expected here.");
-            return least;
-        }
-        const std::int64_t value = found->as_int64();
-        if (value < least || value > most)
-            fail(path, fmt::format("a number from {} to {} is expected here.", least, most));
-        return value;
-    }
-
-private:
-    const json::value* member(const json::object& object, const std::string& key, const std::string& path) {
-        const json::value* found = object.if_contains(key);
-        if (!found) fail(path, "this key is missing.");
-        return found;
-    }
-
-    std::optional<Error> error_;
-};
+using Reader = base::JsonReader;
 
 void read_azs(Reader& reader, const json::object& root, view::ClusterLayout& layout) {
     const json::array& azs = reader.array(root, "azs", "azs");
@@ -294,7 +237,7 @@ bool has_secret(const view::ClusterLayout& layout) {
 }
 
 Result<> save_document(const std::filesystem::path& path, const view::ClusterLayout& layout) {
-    if (has_secret(layout)) return write_private_file(path, print_document(layout));
+    if (has_secret(layout)) return storage::write_private_file(path, print_document(layout));
     storage::PosixDisk disk;
     return storage::replace_file(disk, path, base::as_bytes(print_document(layout)), true);
 }

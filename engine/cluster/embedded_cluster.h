@@ -26,6 +26,8 @@ struct EmbeddedOptions {
     /// The file of the master key that a cluster is encrypted with on disk; made when it is missing and the
     /// cluster is not encrypted yet. Empty: it is not to be encrypted, and one that is cannot start.
     std::filesystem::path master_key;
+    /// Ports 11001 and 11002 are open, whatever the cluster's settings say.
+    bool open_monitoring = false;
     /// What is to be otherwise from this start on, whatever document and folder say; may be empty. Called on
     /// `control`.
     std::function<void(view::ClusterLayout&)> amend;

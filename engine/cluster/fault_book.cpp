@@ -1,4 +1,5 @@
 #include "cluster/fault_book.h"
+#include "tap/tap.h"
 
 namespace cluster {
 
@@ -17,10 +18,11 @@ void FaultBook::begin(FaultRow fault) {
         return other.kind == fault.kind && other.node == fault.node && other.az == fault.az &&
                other.to_az == fault.to_az;
     });
-    if (same) lift(same->key);
+    if (same && fault.kind != FaultKind::rule) lift(same->key);
     fault.key = {next_++};
     fault.since_ms = clock_.wall_ms();
     faults_[fault.key] = fault;
+    if (fault.kind == FaultKind::rule) overview_.wire_tap()->arm(all());
     feed_.put(fault);
     overview_.fact(view::FaultStarted{fault});
 }
@@ -30,6 +32,7 @@ void FaultBook::lift(view::FaultKey key) {
     if (found == faults_.end()) return;
     const FaultRow fault = found->second;
     faults_.erase(found);
+    if (fault.kind == FaultKind::rule) overview_.wire_tap()->arm(all());
     feed_.remove(key);
     overview_.fact(view::FaultLifted{fault});
 }

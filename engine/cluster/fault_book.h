@@ -1,6 +1,6 @@
 #pragma once
 // The faults in force, as "Faults you started" lists them: rows and facts go to the feed. It remembers; it
-// does nothing itself. Thread: control.
+// does nothing itself, but that a rule holds as long as it stands here. Thread: control.
 
 #include "cluster/overview.h"
 

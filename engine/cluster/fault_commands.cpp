@@ -218,6 +218,10 @@ bool NodeCommands::operator()(view::Ticket ticket, const view::LiftFault& comman
     case FaultKind::disk_slow:
     case FaultKind::disk_full:
         return (*this)(ticket, view::SetDisk{*fault.node, view::DiskState::ok});
+    case FaultKind::rule:
+        faults_.lift(fault.key);
+        answers_.answer(ticket, view::Done{});
+        return true;
     }
     return refuse(ticket, "This fault cannot be lifted.");
 }
@@ -226,7 +230,7 @@ void NodeCommands::lift_network_and_disks() {
     fleet_.links().heal();
     for (const view::FaultRow& fault : faults_.all()) {
         if (fault.kind == FaultKind::az_cut) cut_az(fault.az, false);
-        if (fault.kind == FaultKind::link) faults_.lift(fault.key);
+        if (fault.kind == FaultKind::link || fault.kind == FaultKind::rule) faults_.lift(fault.key);
         NodeHost* node = fault.node ? fleet_.node(*fault.node) : nullptr;
         const bool of_disk = fault.kind == FaultKind::disk_slow || fault.kind == FaultKind::disk_full;
         if (node && of_disk) set_disk(*node, view::DiskState::ok, 0);

@@ -2,11 +2,11 @@
 
 #include "base/properties.h"
 #include "cluster/at_rest.h"
-#include "cluster/private_files.h"
 #include "cluster/secrets.h"
 #include "cluster/survey.h"
 #include "node/identity.h"
 #include "storage/posix_disk.h"
+#include "storage/private_files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -130,11 +130,11 @@ Result<> write_key_stores(const NodeList& list, const fs::path& data_dir) {
         for (const auto& [end, files] : {std::pair{".pem", secrets.node(node.name, names)},
                                          std::pair{".served.pem", secrets.served(node.name, names)}}) {
             if (!files) return files.error();
-            const auto key = read_private_file(files->key),
-                       certificates = read_private_file(files->certificates);
+            const auto key = storage::read_private_file(files->key),
+                       certificates = storage::read_private_file(files->certificates);
             if (!key || !certificates) return key ? certificates.error() : key.error();
-            if (auto done = write_private_file(data_dir / graduate_folder / (node.name + end),
-                                               security::key_in(*key) + *certificates);
+            if (auto done = storage::write_private_file(data_dir / graduate_folder / (node.name + end),
+                                                        security::key_in(*key) + *certificates);
                 !done)
                 return done;
         }
@@ -239,7 +239,7 @@ Result<view::GraduateAnswer> graduate(storage::Disk& disk, const fs::path& data_
     answer.folder = folder.string();
     const auto write = [&](const std::string& name, const std::string& content) {
         answer.files.push_back((folder / name).string());
-        return write_private_file(folder / name, content); // settings may be secret
+        return storage::write_private_file(folder / name, content); // settings may be secret
     };
     for (const NodeList::Node& node : list->nodes)
         if (const auto done = write(node.name + ".properties", server_properties(*list, node, data_dir));

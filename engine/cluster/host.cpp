@@ -43,7 +43,7 @@ void raise_file_limit() {
 
 EmbeddedCluster::Host::Host(view::ClusterLayout layout, EmbeddedOptions options)
     : given_(std::move(layout)), layout_(given_), options_(std::move(options)), overview_(feed_, clock_),
-      answers_(feed_), faults_(feed_, clock_, overview_), data_dir_(disk_, options_.data_dir),
+      answers_(feed_, guests_), faults_(feed_, clock_, overview_), data_dir_(disk_, options_.data_dir),
       ledger_(real_disk_, options_.document), address_book_(options_.address_book),
       applications_(
           feed_, [this](view::FactKind what) { overview_.fact(std::move(what)); }, options_.niceness) {
@@ -57,13 +57,15 @@ EmbeddedCluster::Host::Host(view::ClusterLayout layout, EmbeddedOptions options)
         if (facts_came_.exchange(true)) return;
         control_.post([this] {
             facts_came_ = false;
-            audit(AuditLog::lines_of(overview_.facts_since(audited_)));
-            if (control_socket_) control_socket_->facts_came();
+            pass_facts_on();
         });
     });
     overview_.on_grant([this](const view::AccessGranted& grant) {
         control_.post([this, grant] { audit(AuditLog::line_of(grant, clock_.wall_ms())); });
     });
+    overview_.watch_by(monitor_.tap(),
+                       [this](metrics::Reading reading) { monitor_.take(std::move(reading)); });
+    control_.post([this] { base::log::set_journal(&monitor_.journal()); });
     master_key_.place.file = options_.master_key.string();
     // What there is, and where, is shown before anything runs.
     memory_ = ledger_.glance(data_dir_.path(), given_);
@@ -106,6 +108,8 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
     if (const auto* begin = std::get_if<view::StartCluster>(&command)) return start(ticket, *begin);
     if (std::holds_alternative<view::StopCluster>(command)) return stop(ticket);
     if (std::holds_alternative<view::Graduate>(command)) return graduate(ticket);
+    if (auto* watching = std::get_if<view::WatchCommand>(&command))
+        return ask_monitor(ticket, std::move(*watching));
     if (answer_about_keys(ticket, command)) return;
     // Also while stopped: a certificate may be why it does not start.
     if (is_about_certificates(command) &&
@@ -134,6 +138,7 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
         if (const auto returns = at_rest().check_readable(); !returns)
             return answers_.answer(ticket, returns);
     if (std::holds_alternative<view::StopMaintenance>(command)) roll_out_stopped_ = true;
+    if (const auto* added = std::get_if<view::AddRule>(&command)) return add_rule(ticket, added->rule);
     if (const auto* rules = std::get_if<view::SetNetworkRules>(&command))
         return set_network_rules(ticket, rules->rules);
     if (answer_about_security(ticket, command) || answer_about_settings(ticket, command)) return;
@@ -274,6 +279,7 @@ void EmbeddedCluster::Host::open_others() {
     if (const auto kept = keep(); !kept) base::log::warn("cluster", "{}", kept.error().detail);
     if (!std::exchange(told_, true)) tell_findings();
     recall_losses();
+    monitor_.begin({data_dir_.path(), row_.name, cluster_id_, options_.open_monitoring});
     open_control_socket();
     std::vector<NodeHost*> others = fleet_->all();
     std::erase(others, fleet_->controllers().front());
@@ -457,6 +463,7 @@ void EmbeddedCluster::Host::open_control_socket() {
         return rows();
     };
     cluster.facts_since = [this](std::uint64_t& position) { return overview_.facts_since(position); };
+    cluster.attach = [this](int socket, bool with_rows) { guests_.admit(socket, with_rows); };
     auto opened = ControlSocket::open(control_, data_dir_.path(), std::move(cluster));
     if (!opened) return base::log::warn("cluster", "{}", opened.error().detail);
     control_socket_ = std::move(*opened);
@@ -524,6 +531,8 @@ void EmbeddedCluster::Host::torn_down() {
         faults_.lift_all();
         overview_.end();
     }
+    pass_facts_on();
+    monitor_.end();
     if (const auto ticket = std::exchange(rolling_out_, {}))
         answers_.fail(*ticket, ErrorCode::operation_not_attempted, "The cluster was stopped.");
     claim_ = {};
@@ -539,6 +548,7 @@ void EmbeddedCluster::Host::torn_down() {
                       failed ? failure_->detail : "The cluster was stopped.");
     for (const view::Ticket ticket : std::exchange(stopping_, {})) answers_.answer(ticket, view::Done{});
     failure_.reset();
+    guests_.dismiss();
     if (on_torn_down_) on_torn_down_();
 }
 

@@ -23,6 +23,7 @@
 #include "net/network_rules.h"
 #include "net/range_claim.h"
 #include "storage/posix_disk.h"
+#include "watch/monitor.h"
 #include "workload/applications.h"
 
 #include <atomic>
@@ -102,6 +103,11 @@ private:
     void brokers_changed();
     void graduate(view::Ticket ticket);
     void open_control_socket();
+    watch::Monitor::Cluster for_monitor();
+    served::Guests::Host for_guests();
+    void pass_facts_on();
+    void ask_monitor(view::Ticket ticket, view::WatchCommand command);
+    void add_rule(view::Ticket ticket, const view::FaultRule& rule);
     view::Batch rows() const;
     void fail(const base::Error& error);
     void stop(view::Ticket ticket);
@@ -167,6 +173,8 @@ private:
     net::Loop control_{"control"}; // after what its thread touches
     Waits waits_{control_};
     net::Timer second_{control_};
+    served::Guests guests_{control_, for_guests()};
+    watch::Monitor monitor_{for_monitor(), options_.data_dir};
     /// Go on while the cluster is stopped, as people's own would. What they tell goes to `control_`.
     workload::Applications applications_;
 };

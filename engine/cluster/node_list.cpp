@@ -1,8 +1,8 @@
 #include "cluster/node_list.h"
 
 #include "cluster/document.h"
-#include "cluster/private_files.h"
 #include "storage/posix_disk.h"
+#include "storage/private_files.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -104,7 +104,7 @@ Result<> save_node_list(storage::Disk& disk, const std::filesystem::path& data_d
             before && base::as_text(*before) == text)
             return {};
     if ((list.layout && has_secret(*list.layout)) || (list.document && has_secret(*list.document)))
-        return write_private_file(path, text);
+        return storage::write_private_file(path, text);
     return storage::replace_file(disk, path, base::as_bytes(text), true);
 }
 

@@ -293,6 +293,31 @@ void Overview::remember(Topic& topic, std::size_t index, std::int32_t leader_epo
     left_.erase(found);
 }
 
+metrics::Census Overview::census() const {
+    const std::lock_guard lock(mutex_);
+    metrics::Census it;
+    for (const auto& [id, row] : controllers_) it.controller_is_active |= row.active && !row.frozen;
+    for (const auto& [name, topic] : topics_) {
+        ++it.topics;
+        for (const view::PartitionRow& row : topic.partitions) {
+            ++it.partitions;
+            it.offline += row.leader < 0;
+            it.away_from_home += row.leader >= 0 && row.leader != row.replicas.front();
+        }
+    }
+    for (const auto& [id, broker] : brokers_) it.brokers.push_back(broker.row);
+    for (const auto& [id, row] : groups_) it.groups.push_back(row);
+    for (const auto& [name, row] : azs_)
+        if (row.cut) it.cut_azs.push_back(name);
+    return it;
+}
+
+std::string Overview::topic_name(const base::TopicId& id) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = topic_names_.find(id);
+    return found == topic_names_.end() ? std::string() : found->second;
+}
+
 view::Batch Overview::rows() const {
     const std::lock_guard lock(mutex_);
     view::Batch batch;
@@ -523,6 +548,7 @@ void Overview::metadata(const node::MetadataReport& report) {
             count_replicas(found->second, -1);
             for (const auto& partition : found->second.partitions) feed_.remove(partition.key);
             feed_.remove(view::TopicKey{name});
+            topic_names_.erase(id);
             topics_.erase(found);
         }
         for (const auto& topic : report.topics) take(topic);
@@ -543,6 +569,7 @@ void Overview::take(const node::TopicReport& report) {
     if (topic.row.id != report.id) topic = {};
     topic.row.name = report.name;
     topic.row.id = report.id;
+    topic_names_[report.id] = report.name;
     topic.row.internal = report.name.starts_with("__");
     topic.row.partitions = static_cast<std::int32_t>(report.partitions.size());
     topic.row.replication_factor =

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "cluster/loss_list.h"
 #include "cluster/losses.h"
+#include "metrics/figures.h"
 #include "node/observer.h"
 #include "view/feed.h"
 
@@ -64,6 +65,9 @@ public:
     /// Whether partitions have lost something since this was last asked.
     bool losses_changed() { return losses_changed_.exchange(false); }
 
+    metrics::Census census() const;
+    /// Empty: there is none.
+    std::string topic_name(const base::TopicId& id) const;
     /// All rows as they are now.
     view::Batch rows() const;
     /// The facts from number `position` on (0: the oldest that is kept), oldest first; moves `position`
@@ -73,6 +77,16 @@ public:
     void on_fact(std::function<void()> fn) { heard_ = std::move(fn); }
     void on_grant(std::function<void(const view::AccessGranted&)> fn) { granted_ = std::move(fn); }
 
+    /// Before the nodes start.
+    void watch_by(tap::Tap& tap, std::function<void(metrics::Reading)> fn) {
+        tap_ = &tap;
+        measured_ = std::move(fn);
+    }
+
+    void measured(metrics::Reading&& reading) override {
+        if (measured_) measured_(std::move(reading));
+    }
+    tap::Tap* wire_tap() override { return tap_; }
     void broker(const node::BrokerReport& report) override;
     void controller(const node::ControllerReport& report) override;
     void metadata(const node::MetadataReport& report) override;
@@ -120,11 +134,14 @@ private:
     std::function<void()> changed_;
     std::function<void()> heard_;
     std::function<void(const view::AccessGranted&)> granted_;
+    std::function<void(metrics::Reading)> measured_;
+    tap::Tap* tap_ = nullptr;
     mutable std::mutex mutex_;
     std::map<std::string, view::AzRow> azs_;
     std::map<base::BrokerId, Broker> brokers_;
     std::map<base::BrokerId, view::ControllerRow> controllers_;
     std::map<std::string, Topic> topics_;
+    std::map<base::TopicId, std::string> topic_names_;
     std::map<std::pair<base::TopicId, std::int32_t>, PartitionMemory> left_; ///< not met yet in this run
     std::atomic<bool> losses_changed_{false};
     std::map<view::LinkKey, view::LinkRow> links_;

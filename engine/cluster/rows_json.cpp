@@ -1,7 +1,12 @@
 #include "cluster/rows_json.h"
 
+#include "base/json_reader.h"
+#include "base/words.h"
 #include "cluster/reconcile.h"
 #include "cluster/security_json.h"
+#include "metrics/catalogue.h"
+#include "metrics/documents.h"
+#include "tap/rules.h"
 #include "view/summary.h"
 
 #include <boost/json.hpp>
@@ -33,8 +38,8 @@ const char* word(view::QuorumRole role) {
     return words[static_cast<std::size_t>(role)];
 }
 const char* word(view::FaultKind kind) {
-    static constexpr const char* words[] = {"node_killed", "node_stopped", "node_frozen", "az_cut",
-                                            "link",        "disk_slow",    "disk_full",   "power_lost"};
+    static constexpr const char* words[] = {"node_killed", "node_stopped", "node_frozen", "az_cut", "link",
+                                            "disk_slow",   "disk_full",    "power_lost",  "rule"};
     return words[static_cast<std::size_t>(kind)];
 }
 const char* word(view::StateReason reason) {
@@ -141,6 +146,10 @@ json::object row_json(const view::ClusterRow& row) {
         {"data_dir", row.data_dir}, {"default_replication_factor", row.default_replication_factor}};
     if (!row.address_note.empty()) object["address_note"] = row.address_note;
     add_ways_in(object, row.security);
+    if (const auto& names = row.watch.alarms; !names.empty())
+        object["alarms"] = json::array(names.begin(), names.end());
+    if (const auto& texts = row.watch.troubles; !texts.empty())
+        object["watch_troubles"] = json::array(texts.begin(), texts.end());
     if (!row.findings.empty()) {
         json::array& found = object["found"].emplace_array();
         for (const view::Finding& finding : row.findings) found.emplace_back(sentence_of(finding));
@@ -433,6 +442,16 @@ struct Describe {
                 {"members", f.members}};
     }
     json::object operator()(const view::AccessRefused& f) const { return refusal_json(f); }
+    json::object operator()(const view::AlarmChanged& f) const {
+        json::object told{{"fact", "alarm_changed"},
+                          {"name", f.name},
+                          {"state", base::word_of(metrics::state_words, f.state)},
+                          {"metric", f.series.metric}};
+        if (f.value) told["value"] = base::json_number(*f.value);
+        json::object& dimensions = told["dimensions"].emplace_object();
+        for (const auto& [name, value] : metrics::dimensions_of(f.series)) dimensions[name] = value;
+        return told;
+    }
 };
 
 } // namespace
@@ -445,6 +464,7 @@ json::object fault_json(const view::FaultRow& row) {
         object["to_az"] = row.to_az;
         object["link"] = link_state(row.link);
     }
+    if (row.kind == view::FaultKind::rule) object["rule"] = tap::phrase(row.rule);
     if (row.kind == view::FaultKind::disk_slow) object["disk_delay_ms"] = row.disk_delay_ms;
     return object;
 }

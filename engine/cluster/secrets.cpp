@@ -1,6 +1,6 @@
 #include "cluster/secrets.h"
 
-#include "cluster/private_files.h"
+#include "storage/private_files.h"
 
 #include <algorithm>
 #include <charconv>
@@ -54,14 +54,14 @@ bool same_names(std::vector<std::string> some, std::vector<std::string> others) 
 base::Result<> write_identity(const fs::path& certificates, const fs::path& key,
                               const security::Identity& identity) {
     // The key first: whoever reads in between finds a pair that does not fit, and reads again.
-    if (auto done = write_private_file(key, identity.key); !done) return done;
-    return write_private_file(certificates, identity.certificates);
+    if (auto done = storage::write_private_file(key, identity.key); !done) return done;
+    return storage::write_private_file(certificates, identity.certificates);
 }
 
 base::Result<security::Identity> read_identity(const fs::path& certificates, const fs::path& key) {
-    auto text = read_private_file(certificates);
+    auto text = storage::read_private_file(certificates);
     if (!text) return text.error();
-    auto secret = read_private_file(key);
+    auto secret = storage::read_private_file(key);
     if (!secret) return secret.error();
     return security::Identity{std::move(*text), std::move(*secret)};
 }
@@ -77,8 +77,8 @@ bool Secrets::exists() const {
 }
 
 base::Result<> Secrets::prepare() {
-    if (auto made = make_private_folder(folder_); !made) return made;
-    const FolderTurn turn(folder_);
+    if (auto made = storage::make_private_folder(folder_); !made) return made;
+    const storage::FolderTurn turn(folder_);
     if (exists()) {
         const auto ready = signer();
         return ready ? base::Result<>() : ready.error();
@@ -95,11 +95,11 @@ base::Result<> Secrets::take_authority(const security::Identity& made) {
     const auto list =
         security::revocation_list(made, before ? *before : std::vector<std::string>(), clock_.wall_ms());
     if (!list) return list.error();
-    if (auto done = make_private_folder(folder_ / "issued"); !done) return done;
-    if (auto done = write_private_file(folder_ / "ca.key", made.key); !done) return done;
-    if (auto done = write_private_file(revocations(), *list); !done) return done;
+    if (auto done = storage::make_private_folder(folder_ / "issued"); !done) return done;
+    if (auto done = storage::write_private_file(folder_ / "ca.key", made.key); !done) return done;
+    if (auto done = storage::write_private_file(revocations(), *list); !done) return done;
     if (auto done = write_trusted(made.certificates); !done) return done;
-    return write_private_file(authority(), made.certificates);
+    return storage::write_private_file(authority(), made.certificates);
 }
 
 base::Result<> Secrets::write_trusted(const std::string& own) const {
@@ -107,11 +107,11 @@ base::Result<> Secrets::write_trusted(const std::string& own) const {
     std::error_code error;
     for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() != ".signers") continue;
-        const auto more = read_private_file(at->path());
+        const auto more = storage::read_private_file(at->path());
         if (!more) return more.error();
         if (all.find(*more) == std::string::npos) all += '\n' + *more;
     }
-    return write_private_file(trusted(), all);
+    return storage::write_private_file(trusted(), all);
 }
 
 base::Result<security::Identity> Secrets::signer() const {
@@ -129,7 +129,7 @@ base::Result<security::Identity> Secrets::signer() const {
 
 base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::vector<std::string>& names) {
     Files files{folder_ / (name + ".pem"), folder_ / (name + ".key")};
-    const FolderTurn turn(folder_);
+    const storage::FolderTurn turn(folder_);
     const auto authority_now = signer();
     if (!authority_now) return authority_now.error();
     const base::TimestampMs now = clock_.wall_ms();
@@ -173,7 +173,7 @@ base::Result<Secrets::Files> Secrets::served(const std::string& name, const std:
 // ---- clients
 
 base::Result<security::Identity> Secrets::issue(const security::Wanted& wanted) {
-    const FolderTurn turn(folder_);
+    const storage::FolderTurn turn(folder_);
     const auto authority_now = signer();
     if (!authority_now) return authority_now.error();
     auto made = security::issue(*authority_now, wanted);
@@ -188,11 +188,11 @@ base::Result<security::Identity> Secrets::issue(const security::Wanted& wanted) 
 base::Result<> Secrets::keep(const std::string& certificates) const {
     const auto facts = security::describe(certificates);
     if (!facts) return facts.error();
-    return write_private_file(folder_ / "issued" / (facts->serial + ".pem"), certificates);
+    return storage::write_private_file(folder_ / "issued" / (facts->serial + ".pem"), certificates);
 }
 
 base::Result<std::vector<std::string>> Secrets::revoked() const {
-    const auto list = read_private_file(revocations());
+    const auto list = storage::read_private_file(revocations());
     if (!list) return list.error();
     return security::revoked_in(*list);
 }
@@ -200,14 +200,14 @@ base::Result<std::vector<std::string>> Secrets::revoked() const {
 base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     const auto gone = revoked();
     if (!gone) return gone.error();
-    const auto root = read_private_file(authority());
+    const auto root = storage::read_private_file(authority());
     if (!root) return root.error();
     std::vector<Issued> all;
     std::error_code error;
     for (fs::directory_iterator at(folder_ / "issued", error), end; !error && at != end;
          at.increment(error)) {
         if (at->path().extension() != ".pem") continue;
-        const auto text = read_private_file(at->path());
+        const auto text = storage::read_private_file(at->path());
         if (!text) return text.error();
         const auto facts = security::describe(*text);
         if (facts && security::signed_by(*text, *root))
@@ -224,7 +224,7 @@ base::Result<std::map<std::string, security::CertificateFacts>> Secrets::nodes()
     std::error_code error;
     for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() != ".pem") continue;
-        const auto text = read_private_file(at->path());
+        const auto text = storage::read_private_file(at->path());
         if (!text) return text.error();
         auto facts = security::describe(*text);
         if (facts && (facts->node || at->path().stem().extension() == ".own"))
@@ -234,7 +234,7 @@ base::Result<std::map<std::string, security::CertificateFacts>> Secrets::nodes()
 }
 
 base::Result<std::size_t> Secrets::revoke(const std::string& serial_or_subject) {
-    const FolderTurn turn(folder_);
+    const storage::FolderTurn turn(folder_);
     const auto all = issued();
     if (!all) return all.error();
     std::size_t count = 0;
@@ -256,13 +256,13 @@ base::Result<> Secrets::write_revocations(const std::vector<std::string>& serial
     const auto authority_now = signer();
     if (!authority_now) return authority_now.error();
     const auto list = security::revocation_list(*authority_now, serials, clock_.wall_ms());
-    return list ? write_private_file(revocations(), *list) : list.error();
+    return list ? storage::write_private_file(revocations(), *list) : list.error();
 }
 
 base::Result<> Secrets::retire(const std::string& name) {
     (void)reset_served(name);
-    const FolderTurn turn(folder_);
-    const auto text = read_private_file(folder_ / (name + ".pem"));
+    const storage::FolderTurn turn(folder_);
+    const auto text = storage::read_private_file(folder_ / (name + ".pem"));
     const auto facts = text ? security::describe(*text) : text.error();
     auto serials = revoked();
     if (!facts || !serials) return facts ? serials.error() : facts.error();
@@ -278,7 +278,7 @@ void Secrets::take_back(const std::string& serial) {
 }
 
 base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
-    const FolderTurn turn(folder_);
+    const storage::FolderTurn turn(folder_);
     const auto authority_now = signer();
     if (!authority_now) return authority_now.error();
     const auto all = issued();
@@ -287,7 +287,7 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
     if (at == all->end() || at->revoked)
         return base::Error(ErrorCode::resource_not_found,
                            fmt::format("No certificate {} that still counts was issued here", serial));
-    const auto text = read_private_file(folder_ / "issued" / (serial + ".pem"));
+    const auto text = storage::read_private_file(folder_ / "issued" / (serial + ".pem"));
     if (!text) return text.error();
     auto made = security::renewed(*authority_now, *text, security::days_from(clock_.wall_ms(), days));
     if (!made) return made;
@@ -310,8 +310,8 @@ base::Result<> Secrets::import_authority(const security::Identity& brought) {
         return base::Error(ErrorCode::invalid_request,
                            "The certificate's file holds a private key too: bring them in two files");
     if (auto good = try_authority(brought, clock_.wall_ms()); !good) return good;
-    if (auto made = make_private_folder(folder_); !made) return made;
-    const FolderTurn turn(folder_);
+    if (auto made = storage::make_private_folder(folder_); !made) return made;
+    const storage::FolderTurn turn(folder_);
     if (const auto former = read_identity(authority(), folder_ / "ca.key")) {
         const std::string name = (folder_ / fmt::format("former-ca-{}", clock_.wall_ms())).string();
         if (auto kept = write_identity(name + ".pem", name + ".key", *former); !kept) return kept;
@@ -333,10 +333,11 @@ base::Result<> Secrets::import_served(const std::string& name, const security::I
         !good)
         return base::Error(good.error().code,
                            "Clients would refuse it from a server: " + good.error().detail);
-    const FolderTurn turn(folder_);
-    const auto own = read_private_file(authority());
+    const storage::FolderTurn turn(folder_);
+    const auto own = storage::read_private_file(authority());
     if (!own) return own.error();
-    if (auto done = write_private_file(folder_ / (name + ".signers"), authorities); !done) return done;
+    if (auto done = storage::write_private_file(folder_ / (name + ".signers"), authorities); !done)
+        return done;
     if (auto done = write_trusted(*own); !done) return done;
     return write_identity(folder_ / (name + ".own.pem"), folder_ / (name + ".own.key"), identity);
 }
@@ -347,19 +348,19 @@ base::Result<> Secrets::reset_authority() {
 }
 
 base::Result<> Secrets::reset_served(const std::string& name) {
-    const FolderTurn turn(folder_);
+    const storage::FolderTurn turn(folder_);
     std::error_code error;
     if (!fs::remove(folder_ / (name + ".own.pem"), error))
         return base::Error(ErrorCode::resource_not_found,
                            error ? error.message() : fmt::format("No certificate was imported for {}", name));
     fs::remove(folder_ / (name + ".own.key"), error);
     fs::remove(folder_ / (name + ".signers"), error);
-    const auto own = read_private_file(authority());
+    const auto own = storage::read_private_file(authority());
     return own ? write_trusted(*own) : own.error();
 }
 
 base::Result<security::CertificateFacts> Secrets::authority_facts() const {
-    const auto text = read_private_file(authority());
+    const auto text = storage::read_private_file(authority());
     return text ? security::describe(*text) : text.error();
 }
 

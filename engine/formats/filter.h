@@ -59,6 +59,10 @@ public:
     static bool is_meant(std::string_view text);
 
     bool matches(const RecordParts& record) const;
+    /// What it was parsed from.
+    const std::string& text() const { return text_; }
+    const Decoder& key_decoder() const { return key_; }
+    const Decoder& value_decoder() const { return value_; }
 
 private:
     friend class FilterParser;
@@ -92,6 +96,7 @@ private:
 
     std::vector<Node> nodes_; ///< the last is the whole
     Decoder key_, value_;
+    std::string text_;
 };
 
 } // namespace formats

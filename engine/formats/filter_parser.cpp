@@ -169,6 +169,7 @@ private:
 
 std::variant<Filter, FilterProblem> Filter::parse(std::string_view text, Decoder key, Decoder value) {
     Filter filter;
+    filter.text_ = text;
     filter.key_ = std::move(key);
     filter.value_ = std::move(value);
     if (const auto problem = FilterParser(text, filter).run()) return *problem;

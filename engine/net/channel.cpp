@@ -79,6 +79,7 @@ void Channel::shut(CloseKind kind, std::string_view reason) {
     tls_.reset();
     out_.clear();
     out_bytes_ = out_head_ = 0;
+    break_passages_off();
     slots_.clear();
     late_.clear();
     late_timer_.reset();
@@ -172,6 +173,7 @@ void Channel::on_read(const boost::system::error_code& error, std::size_t bytes)
 
 void Channel::count_received(std::size_t bytes) {
     active_ = owner_->loop.turn_time();
+    read_at_ = std::chrono::steady_clock::now();
     bytes_in_ += bytes;
     owner_->counters.bytes_in += bytes;
 }
@@ -188,6 +190,7 @@ void Channel::hand_out() {
     if (!admitted_) admit_if_known();
     handing_out_ = true;
     blocked_ = false;
+    base::Instant now = std::chrono::steady_clock::now();
     while (open_ && received_.complete()) {
         if (!may_hand_out()) {
             blocked_ = true;
@@ -195,7 +198,10 @@ void Channel::hand_out() {
         }
         base::Buffer frame = received_.take();
         const std::uint64_t sequence = new_slot(frame.size());
+        slot(sequence).passage.begun = now;
         owner_->handler.on_frame(Exchange(shared_from_this(), sequence), std::move(frame));
+        now = std::chrono::steady_clock::now();
+        if (open_ && slot(sequence).state == Answer::waiting) slot(sequence).passage.handled = now;
     }
     handing_out_ = false;
     if (open_ && received_.refused()) refuse();
@@ -240,7 +246,7 @@ std::uint64_t Channel::new_slot(std::size_t request_bytes) {
         slots_ = std::move(larger);
     }
     Slot& made = slot(next_);
-    made.request_bytes = request_bytes;
+    made.passage = {.received = read_at_, .request_bytes = request_bytes};
     made.state = Answer::waiting;
     unanswered_bytes_ += request_bytes;
     return next_++;
@@ -252,21 +258,56 @@ void Channel::answered(std::uint64_t sequence, base::Buffers&& response, bool no
     Slot& answer = slot(sequence);
     answer.state = none ? Answer::none : Answer::given;
     answer.response = std::move(response);
-    if (sequence == first_) release_answers();
+    const base::Instant now = answer.passage.answered = std::chrono::steady_clock::now();
+    if (answer.passage.handled == base::Instant()) answer.passage.handled = now;
+    if (sequence == first_) release_answers(now);
 }
 
-void Channel::release_answers() {
+void Channel::release_answers(base::Instant now) {
     while (first_ != next_ && slot(first_).state != Answer::waiting) {
         Slot& answer = slot(first_);
+        Passage& passage = answer.passage;
+        passage.released = passage.sent = now;
+        passage.response_bytes = base::total_size(answer.response);
+        if (answer.state == Answer::given) released_bytes_ += length_size + passage.response_bytes;
         if (answer.state == Answer::given && delayed())
-            queue_late(std::move(answer.response), answer.request_bytes);
+            queue_late(std::move(answer.response), passage.request_bytes);
         else if (answer.state == Answer::given)
             queue(answer.response);
         answer.response.clear();
-        unanswered_bytes_ -= answer.request_bytes;
+        unanswered_bytes_ -= passage.request_bytes;
         ++first_;
+        if (passage.kind < 0) continue;
+        if (answer.state == Answer::given)
+            leaving_.emplace_back(released_bytes_, std::move(passage));
+        else
+            owner_->handler.on_done(*this, passage);
     }
     mark_dirty();
+}
+
+void Channel::end_passages() {
+    if (leaving_.empty() || leaving_.front().first > left_bytes_) return;
+    const base::Instant now = std::chrono::steady_clock::now();
+    auto left = leaving_.begin();
+    for (; left != leaving_.end() && left->first <= left_bytes_; ++left) {
+        left->second.sent = now;
+        owner_->handler.on_done(*this, left->second);
+    }
+    leaving_.erase(leaving_.begin(), left);
+}
+
+void Channel::break_passages_off() {
+    const base::Instant now = std::chrono::steady_clock::now();
+    for (std::uint64_t sequence = first_; sequence != next_; ++sequence)
+        leaving_.emplace_back(0, std::move(slot(sequence).passage));
+    for (auto& [end, passage] : std::exchange(leaving_, {})) {
+        for (base::Instant* point : {&passage.handled, &passage.answered, &passage.released})
+            if (*point == base::Instant()) *point = now;
+        passage.sent = now;
+        passage.broken_off = true;
+        if (passage.kind >= 0) owner_->handler.on_done(*this, passage);
+    }
 }
 
 void Channel::queue(const base::Buffers& response) {
@@ -381,10 +422,12 @@ void Channel::sent(std::size_t bytes) {
         tls_->sent(bytes);
     else
         drop_output(bytes);
+    end_passages();
 }
 
 void Channel::drop_output(std::size_t bytes) {
     out_bytes_ -= bytes;
+    left_bytes_ += bytes;
     while (bytes > 0 && bytes >= out_[out_head_].size) {
         bytes -= out_[out_head_].size;
         out_[out_head_++] = {};

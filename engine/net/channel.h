@@ -42,7 +42,7 @@ private:
     enum class Answer : std::uint8_t { waiting, given, none };
     struct Slot {
         base::Buffers response;
-        std::size_t request_bytes = 0;
+        Passage passage;
         Answer state = Answer::waiting;
     };
     struct Segment {
@@ -54,6 +54,7 @@ private:
     };
 
     void answered(std::uint64_t sequence, base::Buffers&& response, bool none) override;
+    Passage* passage(std::uint64_t sequence) override { return open_ ? &slot(sequence).passage : nullptr; }
 
     bool may_hand_out() const;
     void read();
@@ -68,7 +69,10 @@ private:
 
     Slot& slot(std::uint64_t sequence) { return slots_[sequence & (slots_.size() - 1)]; }
     std::uint64_t new_slot(std::size_t request_bytes);
-    void release_answers();
+    void release_answers(base::Instant now);
+    /// Tells the handler of answers that have left.
+    void end_passages();
+    void break_passages_off();
     void queue(const base::Buffers& response);
     // channel_links.cpp: answers to outside clients over a faulty link
     bool delayed() const;
@@ -116,6 +120,10 @@ private:
     Slab gather_; // small answers are copied together here
     std::size_t gathered_ = 0;
     bool dirty_ = false, waiting_writable_ = false;
+    /// Answers on their way out, and where each ends among the bytes of all.
+    std::vector<std::pair<std::uint64_t, Passage>> leaving_;
+    std::uint64_t released_bytes_ = 0, left_bytes_ = 0;
+    base::Instant read_at_{};
 
     struct Late {
         base::Instant due;

@@ -15,6 +15,17 @@
 
 namespace net {
 
+/// When a request reached each point of its way.
+struct Passage {
+    base::Instant received{}, begun{};   ///< its last byte was read; the handler got it
+    base::Instant handled{}, answered{}; ///< the handler returned, or answered before that
+    base::Instant released{}, sent{};    ///< all before it were answered; the system took its last byte
+    std::size_t request_bytes = 0, response_bytes = 0;
+    bool broken_off = false;    ///< the connection ended first
+    std::int16_t kind = -1;     ///< the handler's; -1: it does not want to hear of the end
+    std::shared_ptr<void> note; ///< the handler's
+};
+
 /// One accepted connection. It outlives its socket for as long as somebody holds it; then open() is false.
 class Connection {
 public:
@@ -51,6 +62,7 @@ protected:
     friend class Exchange;
     /// The answer to request `sequence`; `none` for acks=0.
     virtual void answered(std::uint64_t sequence, base::Buffers&& response, bool none) = 0;
+    virtual Passage* passage(std::uint64_t /*sequence*/) { return nullptr; }
 
     std::uint64_t id_ = 0;
     Endpoint remote_, local_;
@@ -85,6 +97,8 @@ public:
     /// REQUIRES: not ended.
     Connection& connection() const { return *connection_; }
     std::shared_ptr<Connection> shared_connection() const { return connection_; }
+    /// Null once it, or the connection, has ended. Not to be kept.
+    Passage* passage() const { return connection_ ? connection_->passage(sequence_) : nullptr; }
 
 private:
     std::shared_ptr<Connection> connection_;
@@ -99,6 +113,8 @@ public:
     /// One complete frame without its length: a slice of the receive buffer, this frame's bytes may be
     /// written to.
     virtual void on_frame(Exchange exchange, base::Buffer frame) = 0;
+    /// A request whose passage was given a `kind` is over. Nothing may be done to the connection here.
+    virtual void on_done(const Connection&, const Passage&) {}
     /// After this no frame of that connection arrives; its exchanges may still be answered in vain.
     virtual void on_close(Connection&) {}
     /// Somebody did not get as far as a request. Strangers can cause any number of these.

@@ -1,10 +1,13 @@
 #include "net/download.h"
+#include "wire/json.h"
 
+#include <charconv>
 #include <fmt/format.h>
 #include <memory>
 #include <openssl/err.h>
 #include <openssl/http.h>
 #include <openssl/ssl.h>
+#include <utility>
 
 namespace net {
 namespace {
@@ -45,6 +48,15 @@ BIO* open_url(const std::string& url, WebServer& server, std::chrono::seconds pa
                          nullptr, 0, largest_download, static_cast<int>(patience.count()));
 }
 
+/// RFC 3986, 2.1
+std::string percent_decoded(std::string text) {
+    for (std::size_t at = 0; at + 2 < text.size(); ++at)
+        if (std::uint8_t byte = 0;
+            text[at] == '%' && std::from_chars(&text[at + 1], &text[at + 3], byte, 16).ptr == &text[at + 3])
+            text.replace(at, 3, 1, static_cast<char>(byte));
+    return text;
+}
+
 } // namespace
 
 base::Result<std::string> download(const std::string& url, std::chrono::seconds patience) {
@@ -71,6 +83,50 @@ base::Result<std::string> download(const std::string& url, std::chrono::seconds 
     }
     ERR_clear_error(); // many servers end without TLS's goodbye
     return text;
+}
+
+// OpenSSL's own client takes every status but 200 for an error, and many webhooks answer 202 or 204.
+base::Result<> post_json(const std::string& url, const std::string& json, std::chrono::seconds patience) {
+    const auto deadline = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now() + patience);
+    int secure = 0;
+    char* parts[5] = {};
+    const bool parsed = OSSL_HTTP_parse_url(url.c_str(), &secure, &parts[4], &parts[0], &parts[1], nullptr,
+                                            &parts[2], nullptr, &parts[3]) == 1;
+    WebServer server{.host = parsed ? parts[0] : ""};
+    const std::string place = parsed ? server.host + ':' + parts[1] : "the URL",
+                      path = parsed ? parts[2] : "";
+    const std::string login =
+        parsed && *parts[4]
+            ? "Authorization: Basic " + wire::base64(base::as_bytes(percent_decoded(parts[4]))) + "\r\n"
+            : "";
+    for (char* part : parts) OPENSSL_free(part);
+    const auto failure = [&](std::string_view what) {
+        ERR_clear_error();
+        return base::Error(kafka::ErrorCode::network_exception, fmt::format("{} {}", place, what));
+    };
+    if (!parsed) return failure("is malformed");
+    std::unique_ptr<BIO, decltype(&BIO_free_all)> line(BIO_new_connect(place.c_str()), BIO_free_all);
+    BIO* const layered = line ? lay_tls_over(line.get(), &server, 1, secure) : nullptr;
+    if (!layered) return failure("cannot be called");
+    BIO_set_nbio(line.release(), 1);
+    line.reset(layered);
+    const char* const no_tls = "does not answer by TLS with a certificate that this machine trusts";
+    const auto goes_on = [&] { return BIO_should_retry(layered) && BIO_wait(layered, deadline, 10) > 0; };
+    const std::string request =
+        fmt::format("POST {} HTTP/1.1\r\nHost: {}\r\n{}Content-Type: application/json\r\n"
+                    "Content-Length: {}\r\nConnection: close\r\n\r\n{}",
+                    path, place, login, json.size(), json);
+    for (std::size_t sent = 0, now = 0; sent < request.size(); sent += std::exchange(now, 0))
+        if (BIO_write_ex(layered, &request[sent], request.size() - sent, &now) != 1 && !goes_on())
+            return failure(secure != 0 ? no_tls : "is not reached");
+    std::string status(sizeof "HTTP/1.1 200" - 1, ' ');
+    for (std::size_t got = 0, now = 0; got < status.size(); got += std::exchange(now, 0))
+        if (BIO_read_ex(layered, &status[got], status.size() - got, &now) != 1 && !goes_on())
+            return failure(secure != 0 ? no_tls : "does not answer");
+    const int code = status.starts_with("HTTP/1.") ? std::atoi(&status[status.size() - 3]) : 0;
+    if (code / 100 != 2)
+        return failure(code == 0 ? "does not speak HTTP" : fmt::format("answers with status {}", code));
+    return {};
 }
 
 } // namespace net

@@ -181,10 +181,12 @@ void Loop::start() {
     state_->work.emplace(state_->context.get_executor());
     // The id is known before anything runs, so that on_loop() is right from the first handler on.
     std::promise<void> known;
-    state_->thread = std::thread([this, ready = known.get_future()]() mutable {
-        ready.wait();
-        state_->thread_main();
-    });
+    state_->thread =
+        std::thread([this, ready = known.get_future(), journal = base::log::journal()]() mutable {
+            base::log::set_journal(journal);
+            ready.wait();
+            state_->thread_main();
+        });
     state_->thread_id = state_->thread.get_id();
     known.set_value();
 }

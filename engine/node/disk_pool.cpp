@@ -1,4 +1,5 @@
 #include "node/disk_pool.h"
+#include "base/log.h"
 
 #include <algorithm>
 #include <pthread.h>
@@ -71,7 +72,10 @@ struct DiskPool::Share {
 
 DiskPool::DiskPool(std::size_t threads) {
     for (std::size_t i = 0; i < threads; ++i) {
-        threads_.emplace_back([this] { work(); });
+        threads_.emplace_back([this, journal = base::log::journal()] {
+            base::log::set_journal(journal);
+            work();
+        });
         pthread_setname_np(threads_.back().native_handle(), ("disk-" + std::to_string(i)).c_str());
     }
 }

@@ -7,8 +7,9 @@ namespace node {
 Life::Life(const Config& config, const Services& shared)
     : shared_loop_(shared.loop), disk_(shared.disk), clock_(shared.clock), observer_(shared.observer),
       links_(shared.links), gate_(std::make_shared<net::Gate>(shared.loop)), loop_(shared.loop, gate_),
-      pool_(shared.disk_pool, [&disk = disk_, folder = config.folder] { return disk.slowness(folder); }) {
-    gate_->delay_writes([&disk = disk_, folder = config.folder] { return disk.slowness(folder); });
+      pool_(shared.disk_pool,
+            [&disk = shared.disk, folder = config.folder] { return disk.slowness(folder); }) {
+    gate_->delay_writes([&disk = shared.disk, folder = config.folder] { return disk.slowness(folder); });
 }
 
 Life::~Life() {

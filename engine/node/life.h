@@ -6,6 +6,7 @@
 #include "net/gate.h"
 #include "node/disk_pool.h"
 #include "node/node.h"
+#include "storage/metered_disk.h"
 
 namespace node {
 
@@ -20,6 +21,7 @@ public:
     /// What the node uses instead of what it was given.
     Services services() { return {loop_, pool_, disk_, clock_, observer_, links_}; }
 
+    storage::MeteredDisk::Uses& disk_uses() { return disk_.uses(); }
     bool frozen() const { return gate_->state() == net::Gate::State::closed; }
     void freeze() { gate_->close(); }
     void thaw() { gate_->open(); }
@@ -30,7 +32,7 @@ public:
 
 private:
     net::Loop& shared_loop_;
-    storage::Disk& disk_;
+    storage::MeteredDisk disk_;
     const base::Clock& clock_;
     Observer& observer_;
     net::Links* links_;

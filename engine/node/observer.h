@@ -4,11 +4,16 @@
 
 #include "base/types.h"
 #include "base/uuid.h"
+#include "metrics/reading.h"
 #include "view/facts.h"
 
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace tap {
+class Tap;
+}
 
 namespace node {
 
@@ -129,6 +134,10 @@ public:
     virtual void metadata(const MetadataReport& report) = 0;
     virtual void fact(view::FactKind what) = 0;
     virtual void granted(const view::AccessGranted&) {}
+    /// Of each broker, once a second.
+    virtual void measured(metrics::Reading&&) {}
+    /// Null: nobody taps.
+    virtual tap::Tap* wire_tap() { return nullptr; }
 };
 
 } // namespace node

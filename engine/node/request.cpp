@@ -1,10 +1,16 @@
 #include "node/request.h"
 
 #include "node/codes.h"
+#include "tap/tap.h"
 #include "wire/messages/cluster.h"
 
 namespace node {
 namespace {
+
+tap::Note* note_of(const net::Exchange& exchange) {
+    const net::Passage* passage = exchange.passage();
+    return passage ? static_cast<tap::Note*>(passage->note.get()) : nullptr;
+}
 
 wire::EnvelopeResponse enveloped(const base::Buffers& response) {
     wire::EnvelopeResponse envelope;
@@ -34,6 +40,12 @@ const security::Caller& Request::caller() const {
     return envelope_ ? forwarded_for_ : exchange_.connection().caller;
 }
 
+kafka::ErrorCode Request::injected(std::string_view topic) const {
+    const tap::Note* note = note_of(exchange_);
+    const view::FaultRule* rule = note && note->rule ? &note->rule->rule : nullptr;
+    return rule && (rule->topic.empty() || rule->topic == topic) ? rule->error : kafka::ErrorCode::none;
+}
+
 bool Request::read(wire::Message& message) {
     const auto decoded = wire::decode(body_, version(), message);
     if (decoded.has_value()) return true;
@@ -46,10 +58,12 @@ void Request::reply(const wire::Message& response) {
 }
 
 void Request::reply_as(const wire::Message& response, std::int16_t version) {
-    reply_encoded(wire::encode_response(header_.correlation_id, response, version));
+    send(wire::encode_response(header_.correlation_id, response, version), &response);
 }
 
-void Request::reply_encoded(base::Buffers response) {
+void Request::send(base::Buffers response, const wire::Message* message) {
+    if (tap::Note* note = note_of(exchange_); note && note->exchange)
+        note->exchange->response = tap::keep_response(*note->exchange, response, message);
     if (envelope_)
         envelope_->reply(enveloped(response));
     else

@@ -30,6 +30,9 @@ public:
     /// Who asks: the client, also when a broker forwarded what it said. REQUIRES: not yet answered.
     const security::Caller& caller() const;
 
+    /// What a fault rule wants as the answer for this topic; mostly NONE.
+    kafka::ErrorCode injected(std::string_view topic) const;
+
     /// Decodes the body. False: it was malformed, the connection is being closed and the request is spent.
     bool read(wire::Message& message);
 
@@ -37,12 +40,14 @@ public:
     /// In another version than was asked for: only ApiVersions may.
     void reply_as(const wire::Message& response, std::int16_t version);
     /// An answer that another node has encoded, header included.
-    void reply_encoded(base::Buffers response);
+    void reply_encoded(base::Buffers response) { send(std::move(response), nullptr); }
     /// acks=0: the client expects nothing.
     void finish_silently();
     void close_connection(std::string_view reason);
 
 private:
+    void send(base::Buffers response, const wire::Message* message);
+
     net::Exchange exchange_;
     std::unique_ptr<Request> envelope_;
     security::Caller forwarded_for_;

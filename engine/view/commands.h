@@ -7,10 +7,12 @@
 #include "view/config_commands.h"
 #include "view/fault_commands.h"
 #include "view/group_commands.h"
+#include "view/metric_commands.h"
 #include "view/quota_commands.h"
 #include "view/rows.h"
 #include "view/security_commands.h"
 #include "view/transaction_commands.h"
+#include "view/wire_commands.h"
 
 #include <memory>
 
@@ -143,6 +145,11 @@ struct PauseScan {
     bool paused = true;
 };
 
+using WatchCommand =
+    std::variant<ReadCurves, ReadLatest, DescribeWatch, SetAlarm, RemoveAlarm, AddRecommendedAlarms,
+                 SetOpenMonitoring, SetLogLevel, DeliverLogs, ReadLogs, OpenTap, ReadWire, FollowExchange,
+                 DescribeRules, DescribeClients, ReadLogFiles>;
+
 using Command =
     std::variant<StartCluster, StopCluster, CreateTopic, DeleteTopic, AddPartitions, DescribeConfig,
                  AlterConfig, DeleteRecords, ProduceRecord, ProduceRecords, ScanRecords, CountByTime,
@@ -154,7 +161,7 @@ using Command =
                  AbortTransaction, AbortHangingTransaction, SwitchListeners, SetNetworkRules, DescribeUsers,
                  SetUser, RemoveUser, DescribeCertificates, IssueCertificate, RevokeCertificate,
                  RenewCertificate, DescribeAcls, AddAcls, RemoveAcls, AskAccess, TryConnection, UseMasterKey,
-                 ChangeKey, DecryptCluster, ImportAuthority, ResetCertificate>;
+                 ChangeKey, DecryptCluster, ImportAuthority, ResetCertificate, AddRule, WatchCommand>;
 
 // ---- answers
 
@@ -224,13 +231,22 @@ struct GraduateAnswer {
     std::vector<std::string> files; ///< one per node, then the README
 };
 
-using AnswerKind =
-    std::variant<Done, Failed, ConfigAnswer, ProduceAnswer, RecordsAnswer, TimesAnswer, GraduateAnswer,
-                 GroupsAnswer, OffsetsAnswer, RecordTimesAnswer, QuotasAnswer, TransactionsAnswer,
-                 UsersAnswer, CertificatesAnswer, AclsAnswer, AccessAnswer, FilesAnswer>;
+using AnswerKind = std::variant<Done, Failed, ConfigAnswer, ProduceAnswer, RecordsAnswer, TimesAnswer,
+                                GraduateAnswer, GroupsAnswer, OffsetsAnswer, RecordTimesAnswer, QuotasAnswer,
+                                TransactionsAnswer, UsersAnswer, CertificatesAnswer, AclsAnswer, AccessAnswer,
+                                FilesAnswer, CurvesAnswer, LatestAnswer, WatchAnswer, LogsAnswer, WireAnswer,
+                                RulesAnswer, ClientsAnswer, LogFilesAnswer>;
 struct Answer {
     Ticket ticket = 0;
     AnswerKind what;
 };
+
+/// Nothing more comes for its ticket.
+inline bool is_last(const AnswerKind& what) {
+    if (const auto* produced = std::get_if<ProduceAnswer>(&what))
+        return produced->failure || produced->done >= produced->repeat;
+    const auto* records = std::get_if<RecordsAnswer>(&what);
+    return !records || records->finished;
+}
 
 } // namespace view

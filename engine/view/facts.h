@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "view/applications.h"
 #include "view/group_facts.h"
+#include "view/metric_commands.h"
 #include "view/rows.h"
 #include "view/security_facts.h"
 
@@ -82,6 +83,7 @@ struct IsrChanged {
     std::vector<std::int32_t> before;
     std::vector<std::int32_t> after;
     IsrChangeReason reason = IsrChangeReason::unknown;
+    std::int32_t leader = -1;
 };
 /// A replica cut its log because its leader has another history.
 struct ReplicaTruncated {
@@ -146,7 +148,7 @@ using FactKind =
                  PartitionsAdded, TopicConfigChanged, LogDirFailed, LeaderChanged, IsrChanged,
                  ReplicaTruncated, RecordsLost, FaultStarted, FaultLifted, ReassignmentChanged,
                  BrokerConfigChanged, MaintenanceChanged, BrokerAdded, BrokerRemoved, FoundAtStart,
-                 ApplicationChanged, GroupRebalanced, GroupTakenOver, AccessRefused>;
+                 ApplicationChanged, GroupRebalanced, GroupTakenOver, AccessRefused, AlarmChanged>;
 
 struct Fact {
     std::int64_t time_ms = 0; ///< wall time

@@ -7,6 +7,8 @@
 #include <optional>
 #include <string>
 
+#include "base/error_code.h"
+
 namespace view {
 
 enum class NodeKind { broker, controller };
@@ -33,6 +35,22 @@ struct LinkState {
 
 enum class DiskState { ok, slow, full };
 
+/// Makes brokers misbehave towards some requests of clients. What is left empty means all.
+struct FaultRule {
+    /// Of the requests that it is about: each `amount`th, that one alone, or so many in a hundred.
+    enum class When { every, nth, percent };
+
+    std::int16_t api = 0; ///< its key
+    std::string topic;
+    std::string client; ///< client.id
+    std::int32_t broker = 0;
+    std::int32_t delay_ms = 0; ///< before anything else happens to it, or to those behind it
+    kafka::ErrorCode error = kafka::ErrorCode::none; ///< is the answer, and nothing is done
+    bool close = false;                              ///< the connection, and nothing is done
+    When when = When::every;
+    std::int32_t amount = 1;
+};
+
 enum class FaultKind {
     node_killed,  ///< sockets reset, nothing flushed; lifted by starting it
     node_stopped, ///< stopped cleanly by a person; lifted by starting it
@@ -42,6 +60,7 @@ enum class FaultKind {
     disk_slow,    ///< each operation of the node's disk takes `disk_delay_ms` more
     disk_full,    ///< the node's disk takes no more bytes
     power_lost,   ///< the node died and lost what was not synced; lifted by starting it
+    rule,         ///< `rule`
 };
 
 /// Names one fault for as long as it lasts; never reused within a session.
@@ -60,6 +79,7 @@ struct FaultRow {
     LinkState link;
     std::int32_t disk_delay_ms = 0;
     std::int64_t since_ms = 0;
+    FaultRule rule;
 };
 
 } // namespace view

@@ -1,5 +1,6 @@
 #include "view/feed.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace view {
@@ -32,62 +33,119 @@ void Feed::change(Change&& apply) {
     wake_idle_.notify_all();
 }
 
+template <class Key, class Row>
+void Feed::store(std::map<Key, std::optional<Row>> Feed::*rows, Key key, std::optional<Row> row) {
+    change([&] {
+        for (Feed* mirror : mirrors_) mirror->store(rows, key, row);
+        if constexpr (std::is_same_v<Row, ApplicationRow>) {
+            all_applications_.erase(key);
+            if (row) all_applications_[key] = *row;
+        }
+        (this->*rows).insert_or_assign(std::move(key), std::move(row));
+    });
+}
+
 void Feed::put(ClusterRow row) {
-    change([&] { cluster_ = std::move(row); });
+    change([&] {
+        for (Feed* mirror : mirrors_) mirror->put(row);
+        cluster_ = std::move(row);
+    });
 }
 void Feed::put(AzRow row) {
-    change([&] { azs_.insert_or_assign(row.name, row); });
-}
-void Feed::put(BrokerRow row) {
-    change([&] { brokers_.insert_or_assign(BrokerKey{row.id}, std::move(row)); });
-}
-void Feed::put(ControllerRow row) {
-    change([&] { controllers_.insert_or_assign(ControllerKey{row.id}, std::move(row)); });
-}
-void Feed::put(TopicRow row) {
-    change([&] { topics_.insert_or_assign(TopicKey{row.name}, std::move(row)); });
-}
-void Feed::put(PartitionRow row) {
-    change([&] { partitions_.insert_or_assign(row.key, std::move(row)); });
+    change([&] {
+        for (Feed* mirror : mirrors_) mirror->put(row);
+        azs_.insert_or_assign(row.name, row);
+    });
 }
 void Feed::put(LinkRow row) {
-    change([&] { links_.insert_or_assign(row.key, std::move(row)); });
+    change([&] {
+        for (Feed* mirror : mirrors_) mirror->put(row);
+        links_.insert_or_assign(row.key, row);
+    });
+}
+void Feed::put(BrokerRow row) {
+    BrokerKey key{row.id};
+    store(&Feed::brokers_, std::move(key), std::optional(std::move(row)));
+}
+void Feed::put(ControllerRow row) {
+    ControllerKey key{row.id};
+    store(&Feed::controllers_, std::move(key), std::optional(std::move(row)));
+}
+void Feed::put(TopicRow row) {
+    TopicKey key{row.name};
+    store(&Feed::topics_, std::move(key), std::optional(std::move(row)));
+}
+void Feed::put(PartitionRow row) {
+    PartitionKey key = row.key;
+    store(&Feed::partitions_, std::move(key), std::optional(std::move(row)));
 }
 void Feed::put(FaultRow row) {
-    change([&] { faults_.insert_or_assign(row.key, std::move(row)); });
+    FaultKey key = row.key;
+    store(&Feed::faults_, std::move(key), std::optional(std::move(row)));
 }
 void Feed::put(ApplicationRow row) {
-    change([&] { applications_.insert_or_assign(ApplicationKey{row.id}, std::move(row)); });
+    ApplicationKey key{row.id};
+    store(&Feed::applications_, std::move(key), std::optional(std::move(row)));
 }
 void Feed::put(GroupRow row) {
-    change([&] { groups_.insert_or_assign(GroupKey{row.id}, std::move(row)); });
+    GroupKey key{row.id};
+    store(&Feed::groups_, std::move(key), std::optional(std::move(row)));
 }
+
 void Feed::remove(BrokerKey key) {
-    change([&] { brokers_.insert_or_assign(key, std::nullopt); });
+    store(&Feed::brokers_, std::move(key), {});
 }
 void Feed::remove(ControllerKey key) {
-    change([&] { controllers_.insert_or_assign(key, std::nullopt); });
+    store(&Feed::controllers_, std::move(key), {});
 }
 void Feed::remove(TopicKey key) {
-    change([&] { topics_.insert_or_assign(key, std::nullopt); });
+    store(&Feed::topics_, std::move(key), {});
 }
 void Feed::remove(PartitionKey key) {
-    change([&] { partitions_.insert_or_assign(key, std::nullopt); });
+    store(&Feed::partitions_, std::move(key), {});
 }
-
 void Feed::remove(FaultKey key) {
-    change([&] { faults_.insert_or_assign(key, std::nullopt); });
+    store(&Feed::faults_, std::move(key), {});
 }
 void Feed::remove(ApplicationKey key) {
-    change([&] { applications_.insert_or_assign(key, std::nullopt); });
+    store(&Feed::applications_, std::move(key), {});
+}
+void Feed::remove(GroupKey key) {
+    store(&Feed::groups_, std::move(key), {});
 }
 
-void Feed::remove(GroupKey key) {
-    change([&] { groups_.insert_or_assign(key, std::nullopt); });
+void Feed::take(Batch batch) {
+    if (batch.full) reset();
+    const auto remove_all = [this](auto&... lists) {
+        (std::ranges::for_each(lists, [this](auto& key) { remove(std::move(key)); }), ...);
+    };
+    const auto put_all = [this](auto&... lists) {
+        (std::ranges::for_each(lists, [this](auto& row) { put(std::move(row)); }), ...);
+    };
+    remove_all(batch.gone_brokers, batch.gone_controllers, batch.gone_topics, batch.gone_partitions,
+               batch.gone_faults, batch.gone_applications, batch.gone_groups);
+    put_all(batch.azs, batch.links, batch.brokers, batch.controllers, batch.topics, batch.partitions,
+            batch.faults, batch.applications, batch.groups);
+    if (batch.cluster) put(std::move(*batch.cluster));
+    for (Fact& one : batch.facts) fact(std::move(one.what), one.time_ms);
+    if (batch.facts_dropped > 0) change([&] { facts_dropped_ += batch.facts_dropped; });
+    for (Answer& one : batch.answers) answer(one.ticket, std::move(one.what));
+}
+
+void Feed::mirror_to(Feed& other) {
+    const std::lock_guard lock(mutex_);
+    mirrors_.push_back(&other);
+    for (const auto& [key, row] : all_applications_) other.put(row);
+}
+
+void Feed::drop_mirror(Feed& other) {
+    const std::lock_guard lock(mutex_);
+    std::erase(mirrors_, &other);
 }
 
 void Feed::fact(FactKind what, std::int64_t time_ms) {
     change([&] {
+        for (Feed* mirror : mirrors_) mirror->fact(what, time_ms);
         if (facts_.size() == max_facts) {
             facts_.pop_front();
             ++facts_dropped_;

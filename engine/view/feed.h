@@ -35,6 +35,12 @@ public:
     void remove(GroupKey key);
     void fact(FactKind what, std::int64_t time_ms);
     void answer(Ticket ticket, AnswerKind what);
+    /// Everything in it, as if it were put one by one.
+    void take(Batch batch);
+    /// From now on rows and facts also go to `other`, until it is dropped. It begins with the applications,
+    /// which nobody else keeps.
+    void mirror_to(Feed& other);
+    void drop_mirror(Feed& other);
     /// The next batch is `full`: everything put before is forgotten.
     void reset();
 
@@ -47,6 +53,8 @@ public:
 private:
     template <class Change>
     void change(Change&& apply);
+    template <class Key, class Row>
+    void store(std::map<Key, std::optional<Row>> Feed::*rows, Key key, std::optional<Row> row);
 
     mutable std::mutex mutex_;
     std::condition_variable wake_idle_;
@@ -69,6 +77,8 @@ private:
     std::deque<Fact> facts_;
     std::uint64_t facts_dropped_ = 0;
     std::vector<Answer> answers_;
+    std::vector<Feed*> mirrors_;
+    std::map<ApplicationKey, ApplicationRow> all_applications_;
 };
 
 } // namespace view

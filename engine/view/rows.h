@@ -26,6 +26,7 @@ struct Capabilities {
     bool produce = false;
     bool consume = false;
     bool move_replicas = false; ///< reassignments and elections
+    bool served = false;        ///< by another process: it outlives the session, and is started there
 };
 
 /// A rolling restart under way.
@@ -35,6 +36,13 @@ struct MaintenanceProgress {
     std::int32_t total = 0;
     bool waiting_for_isr = false;
     std::optional<std::int64_t> down_until_ms; ///< wall time; `broker` is held down until then
+};
+
+struct WatchRow {
+    std::vector<std::string> alarms; ///< the names of those in ALARM
+    bool open_monitoring = false;
+    std::vector<std::string> troubles; ///< what is not kept, served or delivered: sentences with the remedy
+    bool operator==(const WatchRow&) const = default;
 };
 
 struct ClusterRow {
@@ -59,6 +67,7 @@ struct ClusterRow {
     SecurityRow security;
     /// Topic and partition where a transaction is open that no coordinator will end.
     std::vector<std::pair<std::string, std::int32_t>> hanging;
+    WatchRow watch;
 };
 
 struct AzRow {

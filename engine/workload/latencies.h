@@ -1,9 +1,11 @@
 #pragma once
-// Percentiles of the last ten seconds, off by less than 4 %. A value; one thread.
+// Percentiles of the last ten seconds, off by less than 1 %. A value; one thread.
 
 #include <array>
 #include <cstdint>
 #include <optional>
+
+#include "metrics/histogram.h"
 
 namespace workload {
 
@@ -17,13 +19,7 @@ public:
 
 private:
     static constexpr std::size_t seconds = 10;
-    static constexpr int step_bits = 4;
-    static constexpr std::size_t steps = 1 << step_bits; ///< of each doubling
-    static constexpr std::size_t buckets = 40 * steps;
-    static std::size_t bucket_of(std::int64_t microseconds);
-    static std::int64_t middle_of(std::size_t bucket);
-
-    std::array<std::array<std::uint32_t, buckets>, seconds> counts_{};
+    std::array<metrics::Histogram, seconds> each_;
     std::size_t now_ = 0;
 };
 

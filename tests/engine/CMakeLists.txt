@@ -1,3 +1,3 @@
-foreach(folder base raft wire formats records storage view metadata replica groups transactions shares security net client node controller broker workload cluster)
+foreach(folder base raft wire formats records storage view metadata replica groups transactions shares security net client node controller broker workload watch cluster)
     add_subdirectory(${folder})
 endforeach()

@@ -2,7 +2,7 @@
 """Every source compiles by itself, with its own includes and without a warning: alone.py ROOT.
 
 Builds compile the small sources of a folder together, where one file's include hides that another forgot it. This asks
-the compiler for the syntax of each file in the preset `dev`, which has no batches.
+the compiler for the syntax of each file in the preset `dev`, which has no batches, and without its precompiled headers.
 """
 import concurrent.futures
 import json
@@ -16,7 +16,8 @@ import sys
 def configured(root):
     """The compile commands of `dev`. What moc would make is empty: a test's last line includes it, and nothing is linked."""
     build = root / 'build/alone'
-    subprocess.run(['cmake', '--preset', 'dev', '-B', build], cwd=root, check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(['cmake', '--preset', 'dev', '-B', build, '-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON'],
+                   cwd=root, check=True, stdout=subprocess.DEVNULL)
     entries = json.loads((build / 'compile_commands.json').read_text())
     (build / 'empty').mkdir(exist_ok=True)
     for entry in entries:
@@ -28,7 +29,6 @@ def configured(root):
 def complaint(entry):
     """What the compiler says against this file; empty when nothing."""
     command = shlex.split(entry['command'])
-    command = command[1:] if command[0].endswith('ccache') else command
     command[command.index('-o') + 1] = os.devnull
     done = subprocess.run([*command, '-fsyntax-only'], cwd=entry['directory'], capture_output=True, text=True,
                           env={'GLIBC_TUNABLES': 'glibc.malloc.hugetlb=1', **os.environ})

@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 import source
 
 FOLDERS = ('app', 'engine', 'ui', 'tests')
-ASIO_HOMES = ('net', 'client', 'node', 'controller', 'broker', 'cluster')
+ASIO_HOMES = ('net', 'client', 'node', 'controller', 'broker', 'served', 'cluster')
 # Which headers of other libraries may be included, and by whom: pattern, folders, only in .cpp files, why.
 LIBRARIES = [
     (r'boost/asio|boost/beast', ASIO_HOMES, False, 'Asio lives in net, client, the nodes and cluster'),
@@ -129,7 +129,10 @@ def check_pages(root):
 
 def check_translations(root):
     """A translation fills in the same numbers and names as its source; what is not translated shows English."""
+    declared = {name for file in root.glob('ui/**/*.cpp') for name in re.findall(r'TR_FUNCTIONS\(ui::(\w+)', file.read_text())}
     for path in sorted(root.glob('translations/*.ts')):
+        for name in declared & {context.text for context in ElementTree.parse(path).getroot().iter('name')}:
+            yield f'{path.relative_to(root)}: lupdate has filed {name} without ui::, where the program does not look: declare it so'
         for message in ElementTree.parse(path).getroot().iter('message'):
             wanted = set(re.findall(r'%\d', message.findtext('source')))
             said = message.find('translation')

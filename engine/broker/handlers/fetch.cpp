@@ -30,6 +30,7 @@ void FetchHandler::handle(node::Request request) {
     Fetch fetch{std::move(request), {}, {}, 0, base::no_broker, -1, {}};
     if (!fetch.request.read(fetch.body)) return;
     wire::FetchRequest& body = fetch.body;
+    if (auto* client = Clients::known(fetch.request.connection())) client->reading.rack = body.rack_id;
     // What can never be in an answer is not waited for.
     body.max_bytes = std::min(body.max_bytes, most_bytes);
     // As in Kafka, no more than the quota's window holds: the wait after it would outlast the client's
@@ -161,6 +162,13 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         response.error_code = node::to_wire(fetch.context.error);
         return fetch.request.reply(response);
     }
+    for (const replica::FetchRead& part : read.parts) {
+        broker_.meter().count(metrics::Counter::fetched_partitions);
+        broker_.meter().count(metrics::Counter::failed_fetches, part.data.error_code != 0);
+        if (fetch.follower == base::no_broker) broker_.sending(part.item->key, part.data.records.size());
+    }
+    if (fetch.follower != base::no_broker)
+        broker_.meter().count(metrics::Counter::replication_out, read.bytes);
     wire::FetchResponse response = sessions_.reply(fetch.context, std::move(read.parts));
     response.node_endpoints = std::move(read.endpoints);
     if (read.bytes > 0 && fetch.follower == base::no_broker) {

@@ -38,6 +38,8 @@ public:
     /// now.
     void changed(const replica::TopicPartitionId& partition);
     void connection_closed(std::uint64_t connection);
+    std::size_t sessions() const { return sessions_.size(); }
+    std::size_t waiting() const { return fetches_.size(); }
 
 private:
     using Key = replica::TopicPartitionId;

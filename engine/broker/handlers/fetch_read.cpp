@@ -70,6 +70,7 @@ ErrorCode FetchHandler::find(Fetch& fetch, const replica::FetchItem& item, Parti
     const metadata::TopicInfo* topic = broker_.image().topic(item.key.topic);
     if (const ErrorCode right = right_to_read(fetch, item, topic); right != ErrorCode::none) return right;
     if (!topic) return by_id ? ErrorCode::unknown_topic_id : ErrorCode::unknown_topic_or_partition;
+    if (const ErrorCode code = fetch.request.injected(topic->name); code != ErrorCode::none) return code;
     const std::int32_t index = item.asked.partition;
     if (index < 0 || static_cast<std::size_t>(index) >= topic->partitions.size())
         return ErrorCode::unknown_topic_or_partition;

@@ -200,6 +200,7 @@ void handle_offset_commit(Broker& broker, node::Request request) {
     const auto asked = std::make_shared<AskedCommit>(AskedCommit{std::move(request), {}, {}, {}});
     wire::OffsetCommitRequest& body = asked->body;
     if (!asked->request.read(body)) return;
+    Clients::committed(asked->request.connection(), body.group_id, broker.loop().turn_time());
     if (asked->request.version() >= by_topic_id) {
         fill_names(broker, body.topics);
         asked->ids = ids_of(body.topics);

@@ -53,6 +53,8 @@ ProduceHandler::~ProduceHandler() {
 void ProduceHandler::handle(node::Request request) {
     wire::ProduceRequest body;
     if (!request.read(body)) return;
+    if (auto* client = Clients::known(request.connection()); client && body.acks != -1)
+        client->reading.weak_acks = body.acks;
     auto pending = std::make_shared<Pending>(Pending{std::move(request), {}, body.acks});
     for (const auto& topic : body.topic_data) {
         auto& answered = pending->response.responses.emplace_back();
@@ -133,6 +135,8 @@ void ProduceHandler::produce_partition(Pending& pending, const std::shared_ptr<P
         return;
     }
     Partition& partition = **found;
+    if (const ErrorCode code = pending.request.injected(partition.name().topic); code != ErrorCode::none)
+        return refuse(code, "A fault rule of Riparium says so.");
     if (is_internal_topic(partition.name().topic) && pending.request.header().client_id != admin_client_id)
         return refuse(ErrorCode::invalid_topic_exception, {});
 
@@ -176,6 +180,7 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, const
     auto& answer = at.pending->response.responses[at.topic].partition_responses[at.partition];
     answer.log_start_offset = produced.log_start_offset;
     if (produced.code != ErrorCode::none) {
+        broker_.meter().count(metrics::Counter::bytes_rejected, static_cast<std::int64_t>(batch.size()));
         answer.error_code = node::to_wire(produced.code);
         if (!produced.message.empty()) answer.error_message = std::move(produced.message);
         for (auto& error : produced.record_errors) {
@@ -185,13 +190,13 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, const
         }
         return;
     }
-    broker_.received(at.pending->request, produced.bytes, produced.records);
     at.pending->bytes += produced.bytes;
     answer.base_offset = produced.base_offset;
     answer.log_append_time_ms = produced.log_append_time;
     if (!produced.waits) return;
     ++at.pending->undecided;
-    waiting_.emplace(terms.waiter, at);
+    waiting_.emplace(terms.waiter,
+                     Slot{at.pending, at.topic, at.partition, produced.bytes, produced.records});
     stage(partition);
 }
 
@@ -281,6 +286,8 @@ void ProduceHandler::answer_writers() {
         if (one.code != ErrorCode::none) {
             response.error_code = node::to_wire(one.code);
             response.base_offset = -1;
+        } else {
+            broker_.received(slot.pending->request, slot.bytes, slot.records);
         }
         if (--slot.pending->undecided == 0) finish(*slot.pending);
     }
@@ -295,6 +302,11 @@ void ProduceHandler::charge(Pending& pending) {
 
 void ProduceHandler::finish(Pending& pending) {
     charge(pending); // what had waited for its transaction
+    for (const auto& topic : pending.response.responses)
+        for (const auto& partition : topic.partition_responses) {
+            broker_.meter().count(metrics::Counter::produced_batches);
+            broker_.meter().count(metrics::Counter::failed_batches, partition.error_code != 0);
+        }
     if (pending.acks != 0) {
         pending.request.reply(pending.response);
         return;

@@ -43,6 +43,8 @@ public:
     void flush(Partition& partition);
     /// The partition is gone.
     void forget(Partition& partition);
+    /// Batches that are not answered yet.
+    std::size_t waiting() const { return waiting_.size(); }
 
 private:
     /// A request some of whose partitions are not decided yet.
@@ -57,6 +59,7 @@ private:
         std::shared_ptr<Pending> pending;
         std::size_t topic;
         std::size_t partition;
+        std::int64_t bytes = 0, records = 0;
     };
 
     /// NONE when nothing in it belongs to a transaction, or whoever sent it may write in the one it names.

@@ -222,6 +222,7 @@ void ShareFetchHandler::reply(Fetch& fetch) {
         if (response.responses.empty() || response.responses.back().topic_id != key.topic)
             response.responses.emplace_back().topic_id = key.topic;
         row.partition_index = key.partition;
+        broker_.sending({key.topic, key.partition}, row.records.size());
         if (row.records.null) row.records = wire::Records::of(base::Buffers{}); // as Kafka: empty
         const auto code = static_cast<ErrorCode>(row.error_code);
         if (code == ErrorCode::not_leader_or_follower || code == ErrorCode::fenced_leader_epoch)

@@ -361,6 +361,13 @@ private slots:
             QCOMPARE(content(pair.one), content(pair.two));
         }
     }
+    void what_the_disk_refuses_is_not_counted_as_taken_in() {
+        Pair pair;
+        pair.produce(pair.one, 2);
+        pair.one.disk.fail_operation(1);
+        pair.produce(pair.one, 3);
+        QCOMPARE(pair.one.partition->records_in().total(), 2);
+    }
     void a_full_disk_pauses_this_replica_and_loses_nothing() {
         Pair pair;
         pair.produce(pair.one, 2);

@@ -13,15 +13,17 @@ class RateMeterTest : public QObject {
 private slots:
     void the_rate_is_what_came_within_the_last_second() {
         broker::RateMeter meter;
-        for (int i = 0; i < 30; ++i) meter.add(10, start + milliseconds(i * 100));
-        QCOMPARE(meter.rate(start + milliseconds(2900)), 100.0);
+        for (int i = 0; i < 300; ++i) {
+            if (i >= 100) QCOMPARE(meter.rate(start + milliseconds(i * 10)), 100.0);
+            meter.add(1, start + milliseconds(i * 10));
+        }
         QCOMPARE(meter.total(), 300);
     }
     void silence_brings_it_back_to_zero() {
         broker::RateMeter meter;
         meter.add(1000, start);
         QCOMPARE(meter.rate(start + milliseconds(500)), 1000.0);
-        QCOMPARE(meter.rate(start + milliseconds(1000)), 0.0);
+        QCOMPARE(meter.rate(start + milliseconds(1100)), 0.0);
         QCOMPARE(meter.rate(start + std::chrono::hours(5)), 0.0);
         QCOMPARE(meter.total(), 1000);
     }

@@ -1,8 +1,8 @@
 // Whether a cluster's folder is encrypted, and who can open it.
 #ifndef Q_MOC_RUN
 #include "cluster/at_rest.h"
-#include "cluster/private_files.h"
 #include "storage/posix_disk.h"
+#include "storage/private_files.h"
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
@@ -49,7 +49,7 @@ private slots:
         const std::string secret = security::SecretKey::random().text();
         at.at_rest.use({{{}, "shop"}, secret});
         QVERIFY(at.at_rest.open_and_encrypt());
-        QVERIFY(write_private_file(at.master, secret));
+        QVERIFY(storage::write_private_file(at.master, secret));
         QVERIFY(AtRest(at.data, at.master, at.clock).open_and_encrypt());
         QCOMPARE(at.at_rest.row()->master.entry, "shop");
     }
@@ -64,17 +64,17 @@ private slots:
     void without_the_right_key_nothing_opens_and_nothing_changes() {
         LockedFolder at;
         QVERIFY(at.at_rest.open());
-        const auto before = read_private_file(at.at_rest.file());
+        const auto before = storage::read_private_file(at.at_rest.file());
         QVERIFY(refusal_of(AtRest(at.data, {}, at.clock).open()).contains("is encrypted: name the file"));
         QVERIFY(refusal_of(AtRest(at.data, at.data / "gone", at.clock).open()).contains("is missing"));
         QVERIFY(!fs::exists(at.data / "gone"));
-        QVERIFY(write_private_file(at.master, security::SecretKey::random().text()));
+        QVERIFY(storage::write_private_file(at.master, security::SecretKey::random().text()));
         QVERIFY(refusal_of(at.at_rest.open()).contains("another master key"));
-        QVERIFY(write_private_file(at.master, "password\n"));
+        QVERIFY(storage::write_private_file(at.master, "password\n"));
         QVERIFY(refusal_of(at.at_rest.open()).contains("64 hexadecimal digits"));
         fs::permissions(at.master, fs::perms::others_read, fs::perm_options::add);
         QVERIFY(refusal_of(at.at_rest.open()).contains("Others may read"));
-        QCOMPARE(*read_private_file(at.at_rest.file()), *before);
+        QCOMPARE(*storage::read_private_file(at.at_rest.file()), *before);
     }
 
     void a_running_cluster_takes_up_what_another_process_changes() {

@@ -1,8 +1,8 @@
 // The folder with a cluster's authority, certificates and keys.
 #ifndef Q_MOC_RUN
 #include "cluster/client_files.h"
-#include "cluster/private_files.h"
 #include "cluster/secrets.h"
+#include "storage/private_files.h"
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
@@ -34,7 +34,7 @@ struct SecretsCase {
 };
 
 std::string text_in(const fs::path& path) {
-    const auto text = read_private_file(path);
+    const auto text = storage::read_private_file(path);
     return text ? *text : std::string();
 }
 
@@ -100,7 +100,7 @@ private slots:
         SecretsCase at;
         const auto files = at.secrets.node("broker-1", names);
         QVERIFY(files);
-        QVERIFY(write_private_file(files->key, "rubbish"));
+        QVERIFY(storage::write_private_file(files->key, "rubbish"));
         QVERIFY(at.secrets.node("broker-1", names));
         QVERIFY(security::check_identity({text_in(files->certificates), text_in(files->key)},
                                          at.clock.wall_ms()));

@@ -1,4 +1,4 @@
-#include "cluster/private_files.h"
+#include "storage/private_files.h"
 
 #include <cerrno>
 #include <fcntl.h>
@@ -8,7 +8,7 @@
 #include <system_error>
 #include <unistd.h>
 
-namespace cluster {
+namespace storage {
 
 namespace fs = std::filesystem;
 
@@ -116,4 +116,4 @@ FolderTurn::~FolderTurn() {
     if (descriptor_ >= 0) ::close(descriptor_);
 }
 
-} // namespace cluster
+} // namespace storage

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace cluster {
+namespace storage {
 
 /// Makes the folder (not its parents) with mode 0700, or takes others' rights from one that is there.
 base::Result<> make_private_folder(const std::filesystem::path& folder);
@@ -31,4 +31,4 @@ private:
     int descriptor_;
 };
 
-} // namespace cluster
+} // namespace storage

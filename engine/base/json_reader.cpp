@@ -1,0 +1,79 @@
+#include "base/json_reader.h"
+
+#include <algorithm>
+#include <boost/json/parser.hpp>
+#include <cmath>
+#include <fmt/format.h>
+
+namespace base {
+
+namespace json = boost::json;
+
+void JsonReader::fail(const std::string& path, std::string_view what) {
+    if (!error_) error_ = Error(kafka::ErrorCode::invalid_request, fmt::format("{}: {}", path, what));
+}
+
+const json::object& JsonReader::object(const json::value& value, const std::string& path,
+                                       std::initializer_list<std::string_view> known) {
+    static const json::object none;
+    if (!value.is_object()) {
+        fail(path, "an object is expected here.");
+        return none;
+    }
+    for (const auto& [key, member] : value.as_object())
+        if (known.size() > 0 && std::ranges::find(known, std::string_view(key)) == known.end())
+            fail(path == "document" ? std::string(key) : path + "." + std::string(key),
+                 "this key is not known. Is it misspelt?");
+    return value.as_object();
+}
+const json::array& JsonReader::array(const json::object& object, const std::string& key,
+                                     const std::string& path) {
+    static const json::array none;
+    const json::value* found = member(object, key, path);
+    if (found && found->is_array()) return found->as_array();
+    if (found) fail(path, "a list is expected here.");
+    return none;
+}
+std::string JsonReader::text(const json::object& object, const std::string& key, const std::string& path) {
+    const json::value* found = member(object, key, path);
+    if (found && found->is_string()) return std::string(found->as_string());
+    if (found) fail(path, "a text is expected here.");
+    return {};
+}
+std::int64_t JsonReader::number(const json::object& object, const std::string& key, const std::string& path,
+                                std::int64_t least, std::int64_t most) {
+    const json::value* found = member(object, key, path);
+    if (!found) return least;
+    if (!found->is_int64()) {
+        fail(path, "a whole number is expected here.");
+        return least;
+    }
+    const std::int64_t value = found->as_int64();
+    if (value < least || value > most)
+        fail(path, fmt::format("a number from {} to {} is expected here.", least, most));
+    return value;
+}
+
+const json::value* JsonReader::member(const json::object& object, const std::string& key,
+                                      const std::string& path) {
+    const json::value* found = object.if_contains(key);
+    if (!found) fail(path, "this key is missing.");
+    return found;
+}
+
+json::value JsonReader::parse(std::string_view text) {
+    json::parser parser;
+    json::error_code failed;
+    const std::size_t read = parser.write(text, failed);
+    if (!failed) return parser.release();
+    fail(fmt::format("line {}", 1 + std::ranges::count(text.substr(0, read), '\n')),
+         fmt::format("this is no JSON: {}.", failed.message()));
+    return {};
+}
+
+json::value json_number(double number) {
+    if (std::fabs(number) < 1e15 && std::trunc(number) == number) return static_cast<std::int64_t>(number);
+    return number;
+}
+
+} // namespace base

@@ -1,0 +1,38 @@
+#include "cluster/attach.h"
+
+#include "cluster/control_socket.h"
+#include "served/served_cluster.h"
+#include "storage/posix_disk.h"
+#include "watch/monitor.h"
+
+#include <future>
+
+namespace cluster {
+
+namespace {
+
+std::optional<view::AnswerKind> answer_from(const std::filesystem::path& folder,
+                                            const view::Command& command) {
+    const auto* asked = std::get_if<view::WatchCommand>(&command);
+    const auto* logs = std::get_if<view::ReadLogs>(asked);
+    const bool of_the_past = (logs && logs->after < 0) || std::get_if<view::ReadCurves>(asked) ||
+                             std::get_if<view::DescribeWatch>(asked);
+    storage::PosixDisk disk;
+    if (!of_the_past || !disk.exists(folder / watch::store_name)) return {};
+    const base::SystemClock clock;
+    std::promise<view::AnswerKind> told;
+    watch::Monitor monitor(
+        {disk, clock, [] { return metrics::Census(); }, {}, {}, [](const view::WatchRow&) {}}, folder);
+    auto answer = told.get_future();
+    monitor.ask(*asked, [&](view::AnswerKind what) { told.set_value(std::move(what)); });
+    return answer.get();
+}
+
+} // namespace
+
+std::unique_ptr<view::Session> attach_to(const std::filesystem::path& folder, bool with_rows) {
+    return std::make_unique<served::ServedCluster>([folder] { return connect_control_socket(folder); },
+                                                   with_rows, std::bind_front(answer_from, folder));
+}
+
+} // namespace cluster
