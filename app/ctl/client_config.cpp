@@ -7,8 +7,8 @@
 #include "app/ctl/which.h"
 #include "client/users.h"
 #include "cluster/client_files.h"
-#include "cluster/private_files.h"
 #include "cluster/secrets.h"
+#include "storage/private_files.h"
 
 #include <boost/json.hpp>
 #include <filesystem>
@@ -100,7 +100,7 @@ int write_config(const fs::path& folder, view::ClientLanguage language, view::Cl
     if (error) return failed(fmt::format("{} cannot be made: {}", folder.string(), error.message()));
     std::string written;
     if (!access.authority.empty()) {
-        const auto text = cluster::read_private_file(access.authority);
+        const auto text = storage::read_private_file(access.authority);
         if (!text) return failed(text.error().detail);
         access.authority = absolute((folder / "ca.pem").string());
         if (const auto done = cluster::write_trusted_file(folder, *text); !done)
@@ -108,7 +108,7 @@ int write_config(const fs::path& folder, view::ClientLanguage language, view::Cl
         written = access.authority + '\n';
     }
     const view::ClientConfig config = view::client_config(language, access);
-    if (const auto done = cluster::write_private_file(folder / config.file, config.text); !done)
+    if (const auto done = storage::write_private_file(folder / config.file, config.text); !done)
         return failed(done.error().detail);
     return print(written + (folder / config.file).string() + '\n');
 }

@@ -2,9 +2,9 @@
 
 #include "app/ctl/run.h"
 #include "client/users.h"
-#include "cluster/private_files.h"
 #include "cluster/secrets.h"
 #include "cluster/security_json.h"
+#include "storage/private_files.h"
 #include "view/client_config.h"
 
 #include <boost/json.hpp>
@@ -25,14 +25,14 @@ base::Result<> issue_into(const fs::path& folder, const std::string& data_dir) {
     wanted.period = security::days_from(clock.wall_ms(), 365);
     const auto made = secrets.issue(wanted);
     if (!made) return made.error();
-    return cluster::write_private_file(folder / "app.pem", made->key + made->certificates);
+    return storage::write_private_file(folder / "app.pem", made->key + made->certificates);
 }
 
 base::Result<> write_every_language(const fs::path& folder, const view::ClientAccess& access) {
-    if (const auto made = cluster::make_private_folder(folder); !made) return made;
+    if (const auto made = storage::make_private_folder(folder); !made) return made;
     for (const std::string_view word : view::client_languages()) {
         const view::ClientConfig config = view::client_config(*view::client_language(word), access);
-        if (const auto written = cluster::write_private_file(folder / config.file, config.text); !written)
+        if (const auto written = storage::write_private_file(folder / config.file, config.text); !written)
             return written;
     }
     return {};
@@ -44,7 +44,7 @@ base::Result<> write_client_configs(const view::ClusterRow& row, client::Waiting
     const view::ListenerPlan& plan = row.security.plan;
     const fs::path folder = fs::path(row.data_dir) / client_configs_folder;
     const std::string password = client::generated_password();
-    base::Result<> done = cluster::make_private_folder(folder);
+    base::Result<> done = storage::make_private_folder(folder);
     if (done && (plan.scram || plan.sasl_plaintext))
         done = client.wait(
             client::set_password(*client, ready_client, password, security::ScramMechanism::sha512));

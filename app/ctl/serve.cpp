@@ -7,6 +7,7 @@
 #include "app/ctl/which.h"
 #include "app/last_words.h"
 #include "base/log.h"
+#include "base/words.h"
 #include "cluster/document.h"
 #include "cluster/node_list.h"
 
@@ -25,16 +26,6 @@ using base::Error;
 using kafka::ErrorCode;
 
 namespace {
-
-std::optional<base::log::Level> parse_level(std::string_view text) {
-    using base::log::Level;
-    constexpr std::pair<std::string_view, Level> levels[] = {{"trace", Level::trace}, {"debug", Level::debug},
-                                                             {"info", Level::info},   {"warn", Level::warn},
-                                                             {"error", Level::error}, {"off", Level::off}};
-    for (const auto& [name, level] : levels)
-        if (name == text) return level;
-    return std::nullopt;
-}
 
 std::optional<int> parse_loops(std::string_view text) {
     constexpr int most = 64;
@@ -68,6 +59,7 @@ boost::system::result<Arguments, int> parse_serve(const Call& call) {
     if (!words) return usage_error(words.error().detail);
     arguments.words = std::move(*words);
     arguments.options.loops = arguments.words.loops;
+    arguments.options.open_monitoring = call.has("--metrics");
     arguments.options.document = file;
     arguments.options.amend = [&call](view::ClusterLayout& kept_layout) {
         auto amended = hosting_words(call, kept_layout, {});
@@ -110,7 +102,8 @@ int serve_until_stopped(Hosting& hosting, int signals) {
         }
         if (cluster.state == view::ClusterState::failed)
             return failed(cluster.failure + (cluster.addresses_taken ? " That is: --new-addresses." : ""));
-        if (stopping && cluster.state == view::ClusterState::stopped) return 0;
+        // A window may have stopped it.
+        if ((stopping || printed) && cluster.state == view::ClusterState::stopped) return 0;
     }
 }
 
@@ -126,7 +119,8 @@ base::Result<HostingWords> hosting_words(const Call& call, view::ClusterLayout l
         if (!loops) return Error(ErrorCode::invalid_request, "--loops wants a number from 1 to 64.");
         words.loops = *loops;
     }
-    if (const auto text = call.value("--log-level")) words.level = parse_level(*text).value_or(level);
+    if (const auto text = call.value("--log-level"))
+        words.level = base::from_word<base::log::Level>(base::log::level_words, *text).value_or(level);
     for (const std::string& setting : call.values("--config")) {
         const auto equals = setting.find('=');
         if (equals == std::string::npos || equals == 0)

@@ -131,6 +131,8 @@ std::string fault_text(const json::object& fault) {
                            node_fault_text(fault));
     else if (kind == "az_cut")
         what = fmt::format("AZ {}: cut off", text(fault, "az"));
+    else if (kind == "rule")
+        what = "rule: " + text(fault, "rule");
     else if (const json::value* link = fault.if_contains("link"); link && link->is_object())
         what = fmt::format("link {} -> {}: {}", text(fault, "az"), text(fault, "to_az"),
                            link_text(link->as_object()));
@@ -233,6 +235,10 @@ std::string status_text(const json::object& status) {
     out += partitions_text(status);
     out += losses_text(status);
     for (const json::object* problem : list(status, "problems")) out += problem_text(*problem);
+    for (const auto& [key, prefix] : {std::pair("alarms", "In ALARM: "), {"watch_troubles", ""}})
+        if (const json::value* lines = status.at("cluster").as_object().if_contains(key))
+            for (const json::value& line : lines->as_array())
+                out += fmt::format("{}{}\n", prefix, line.as_string().c_str());
     const auto faults = list(status, "faults");
     if (!faults.empty()) out += "Faults you started:\n";
     for (const json::object* fault : faults) out += fault_text(*fault);

@@ -1,6 +1,7 @@
 // The table of commands.
 
 #include "app/ctl/table.h"
+#include "base/log.h"
 
 namespace ctl {
 
@@ -32,6 +33,7 @@ const Option master_key_option{
 constexpr std::string_view clusters = "Clusters";
 constexpr std::string_view data = "Topics, records and settings, of any Kafka cluster";
 constexpr std::string_view nodes = "A cluster that runs here: state, brokers, faults";
+constexpr std::string_view watching = "A cluster that runs here: metrics, alarms, logs, the wire";
 constexpr std::string_view others = "Others";
 
 // A row is read from left to right.
@@ -59,6 +61,7 @@ std::vector<Command> hosting_commands() {
          {{"--preset", "single|dev|ha|ha6", "1 AZ with 1 broker, 1 with 3, 3 with 1 each, 3 with 2 each"},
           {"--data-dir", "DIR", "keeps the cluster as it is left: data, settings, brokers that came and went, addresses; "
                                 "alone it brings back the cluster that DIR holds"},
+          {"--metrics", "", "opens 11001 and 11002 on every broker's address, for Prometheus"},
           {"--new-addresses", "", "other addresses than the cluster had, from now on: when a program has taken one"},
           listeners_option, in_cluster_option, reach_option, master_key_option, broker_config_option, loops_option,
           {"--log-level", levels, "what is said on standard error (default: info)"}},
@@ -340,6 +343,70 @@ std::vector<Command> key_commands() {
     };
 }
 
+std::vector<Command> metric_commands() {
+    const Option lines{"--json", "", "a line of JSON for each"};
+    const Option broker{"--broker", "ID", "of this broker only"}, topic{"--topic", "TOPIC", "of this topic only"}, group{"--group", "GROUP", "of this group only"};
+    const Option by{"--by", "none|broker|topic|group|partition", "each of these by itself (default: as the metric is measured)"};
+    const Option statistic{"--statistic", "Average|Sum|Minimum|Maximum", "of the seconds of a period (default: Average). Beyond the last hour, a curve that adds series up is an estimate"};
+    return {
+        {watching, "top", "", "brokers, topics, groups and clients, live", Asks::host, top, {{"--once", "", "one picture, as without a terminal"}}, {}},
+        {watching, "metrics", "[METRIC...]", "MSK's metrics, of the last second", Asks::host, metrics_now,
+         {{"--level", "DEFAULT|PER_BROKER|PER_TOPIC_PER_BROKER|PER_TOPIC_PER_PARTITION|ALL", "MSK's; ALL has ours too (default: DEFAULT)"},
+          {"--follow", "", "and of every second from now on"}, lines},
+         "Times of requests have a value only in seconds with such a request, and a broker that is down or frozen has none at all."},
+        {watching, "metrics list", "", "all of them, and what each means here", Asks::host, metrics_list, {}, {}},
+        {watching, "metrics history", "METRIC", "what is kept of it", Asks::host, metrics_history,
+         {{"--last", "TIME", "as 2h (default: 1min)"}, {"--period", "TIME", "of a value (default: 1s)"}, statistic, by, broker, topic, group, lines},
+         "Each second is kept for an hour, ten for a day, a minute for 30 days. Beyond the hour, Minimum and Maximum of several series "
+         "together are bounds.\n"
+         "  ripariumctl metrics history BytesInPerSec --by topic --last 1h --period 1min"},
+        {watching, "metrics open|close", "", "ports 11001 and 11002 for Prometheus, from now on", Asks::host, metrics_switch, {}, {}},
+        {watching, "metrics export", "prometheus|grafana", "a scrape file, or a dashboard", Asks::host, metrics_export, {}, {}},
+        {watching, "clients", "", "who is connected, and what each had better change", Asks::host, clients, {as_json_option}, {}},
+        {watching, "alarm", "", "alarms and their states", Asks::host, alarm_list, {lines}, {}},
+        {{}, "alarm list", "", "alarms and their states", Asks::host, alarm_list, {lines}, {}},
+        {watching, "alarm add", "NAME", "a new one", Asks::host, alarm_add,
+         {{"--metric", "METRIC", "which is watched"}, {"--above", "N", "the threshold, in the metric's unit"}, {"--at-least", "N", "or so"},
+          {"--below", "N", "or so"}, {"--at-most", "N", "or so"}, statistic, {"--period", "TIME", "from 1s on (default: 10s)"},
+          {"--periods", "N", "in a row until it is in ALARM (default: 1)"}, by, broker, topic, group,
+          {"--command", "TEXT", "runs by sh when ALARM begins and ends, for at most 5s; RIPARIUM_ALARM holds JSON"},
+          {"--webhook", "URL", "gets the same JSON by POST, again and again until it takes it"}, {"--quiet", "", "no window tells the desktop"},
+          {"--replace", "", "takes the place of one with this name"}},
+         "  ripariumctl alarm add late --metric SumOffsetLag --group billing --above 1000"},
+        {watching, "alarm remove", "NAME", "takes one away", Asks::host, alarm_remove, {}, {}},
+        {watching, "alarm recommended", "", "brings back those that MSK recommends", Asks::host, alarm_recommended, {}, {}},
+    };
+}
+
+std::vector<Command> wire_commands() {
+    const Option lines{"--json", "", "a line of JSON for each"}, broker{"--broker", "ID", "of this broker only"};
+    static const std::string categories = fmt::format("{}", fmt::join(base::log::categories, "|"));
+    return {
+        {watching, "logs", "", "what the nodes have said", Asks::host, logs,
+         {{"--follow", "", "and go on saying"}, {"--tail", "N", "the newest N (default: 100)"}, {"--since", "TIME", "from then on: 10min (ago), 2026-05-04"},
+          broker, {"--category", categories, "of this one only"}, {"--level", "debug|info|warn|error", "and graver"},
+          {"--grep", "TEXT", "with this in it"}, lines}, {}},
+        {watching, "logs level", "[CATEGORY debug|info|warn|error|off]", "what is kept of each category", Asks::host, logs_level, {}, {}},
+        {watching, "logs deliver", "[DIR]", "broker logs as gz files, laid out as in S3", Asks::host, logs_deliver, {{"--stop", "", "no longer"}},
+         "Now, every minute, and when the cluster stops."},
+        {watching, "wire", "", "requests and their answers, decoded", Asks::host, wire_tap,
+         {{"--follow", "", "as they pass; without it what a tap has seen last"}, {"--client", "TEXT", "of clients with this in their id"},
+          {"--api", "NAME", "as Produce"}, {"--topic", "TOPIC", "that name a topic with this in it"}, broker, {"--errors", "", "those that failed"},
+          {"--replicas", "", "what brokers ask of each other too"}, {"--count", "N", "ends after so many"}, {"--brief", "", "one line each"},
+          lines, {"--pcap", "FILE", "writes them for Wireshark instead, at the end or at Ctrl+C"}},
+         "Sees them after TLS and the login. Passwords are never kept, and of long record batches only the beginning."},
+        {watching, "rule add", "", "brokers misbehave on purpose", Asks::host, rule_add,
+         {{"--api", "NAME", "as Produce"}, {"--topic", "TOPIC", "requests that name this topic only"}, {"--client", "NAME", "of this client id only"}, broker,
+          {"--error", "NAME", "is the answer, and nothing is done"}, {"--close", "", "the connection, and nothing is done"},
+          {"--delay", "TIME", "first, as 200ms"}, {"--once", "", "the next request only"}, {"--nth", "N", "that one only"},
+          {"--every", "N", "each Nth (default: all)"}, {"--percent", "N", "so many in a hundred, by chance"}},
+         "Prints the number of the rule. It is a fault: `heal` and a stop end it.\n"
+         "  ripariumctl rule add --api Produce --topic orders --error NOT_ENOUGH_REPLICAS --every 10"},
+        {watching, "rule list", "", "rules, and how often each has struck", Asks::host, rule_list, {as_json_option}, {}},
+        {watching, "rule remove", "RULE-NUMBER", "ends one", Asks::host, rule_remove, {}, {}},
+    };
+}
+
 std::vector<Command> other_commands() {
     return {
         {others, "completion", "bash|zsh|fish", "what makes the shell complete these words", Asks::nobody, completion, {},
@@ -360,7 +427,7 @@ const std::vector<Command>& commands() {
         for (const auto part :
              {hosting_commands, topic_commands, record_commands, group_commands, config_commands,
               client_commands, acl_commands, user_commands, certificate_commands, key_commands, node_commands,
-              fault_commands, other_commands})
+              fault_commands, metric_commands, wire_commands, other_commands})
             for (Command& command : part()) table.push_back(std::move(command));
         return table;
     }();

@@ -56,6 +56,25 @@ int produce(const Call& call);
 int consume(const Call& call);
 int workload(const Call& call);
 
+int metrics_now(const Call& call);
+int metrics_list(const Call& call);
+int metrics_history(const Call& call);
+int metrics_switch(const Call& call);
+int metrics_export(const Call& call);
+int top(const Call& call);
+int clients(const Call& call);
+int alarm_list(const Call& call);
+int alarm_add(const Call& call);
+int alarm_remove(const Call& call);
+int alarm_recommended(const Call& call);
+int logs(const Call& call);
+int logs_level(const Call& call);
+int logs_deliver(const Call& call);
+int wire_tap(const Call& call);
+int rule_add(const Call& call);
+int rule_list(const Call& call);
+int rule_remove(const Call& call);
+
 int completion(const Call& call);
 int man_page(const Call& call);
 /// Candidates for the last of `words`, a line each, for the shells' functions.

@@ -33,6 +33,8 @@ constexpr std::array kinds{
     ValueKind{"LIMIT=VALUE", "a limit, as producer_byte_rate=10MB/s", Offer::nothing},
     ValueKind{"LISTENERS", "listeners with commas between, as tls,mtls,scram", Offer::nothing},
     ValueKind{"RULE", "a range of addresses, as 127.0.0.0/8:9092", Offer::nothing},
+    ValueKind{"METRIC", "the name of a metric, as BytesInPerSec", Offer::nothing},
+    ValueKind{"RULE-NUMBER", "the number of a rule", Offer::nothing},
     ValueKind{"FILE", "a file", Offer::files},
     ValueKind{"DIR", "a folder", Offer::folders},
     ValueKind{"CERTIFICATE", "a file with a certificate", Offer::files},

@@ -12,7 +12,7 @@ foreach(file ${interop_tests})
                          ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin")
 endforeach()
 # What comes from registries: these skip themselves where they are not reached.
-set_tests_properties(interop/node interop/go interop/readme PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)
+set_tests_properties(interop/node interop/go interop/prometheus interop/readme PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)
 foreach(name configs connect dump foreign java java_groups java_share_words java_shares java_transactions streams tools)
     set_tests_properties("interop/${name}" PROPERTIES LABELS apache SKIP_RETURN_CODE 77 TIMEOUT 600)
 endforeach()

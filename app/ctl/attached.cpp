@@ -1,0 +1,61 @@
+#include "app/ctl/attached.h"
+
+#include "app/ctl/quantities.h"
+#include "app/ctl/which.h"
+#include "cluster/attach.h"
+
+#include <thread>
+
+namespace ctl {
+
+Attached::Attached(const Call& call) {
+    const auto folder = data_dir_of(call);
+    if (!folder) {
+        exit_code_ = usage_error(folder.error().detail);
+        return;
+    }
+    session_ = cluster::attach_to(*folder, false);
+    session_->set_wake([this] {
+        const std::lock_guard lock(mutex_);
+        news_ = true;
+        woken_.notify_one();
+    });
+}
+
+view::AnswerKind Attached::wait_for(view::Command command) {
+    if (!session_) return view::Failed{};
+    for (session_->submit(std::move(command));;) {
+        for (view::Answer& answer : session_->drain().answers) {
+            if (const auto* why = std::get_if<view::Failed>(&answer.what)) {
+                exit_code_ =
+                    follows_ && why->code == kafka::ErrorCode::broker_not_available ? 0 : failed(why->detail);
+                session_.reset(); // it is said once
+            }
+            return std::move(answer.what);
+        }
+        std::unique_lock lock(mutex_);
+        woken_.wait(lock, [this] { return std::exchange(news_, false); });
+    }
+}
+
+void Attached::pause() {
+    follows_ = true;
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+}
+
+std::optional<std::int32_t> positive(const Call& call, std::string_view option, std::int32_t otherwise) {
+    const auto text = call.value(option);
+    if (!text) return otherwise;
+    if (const auto value = integer(*text); value && *value >= 1 && *value <= INT32_MAX)
+        return static_cast<std::int32_t>(*value);
+    usage_error(fmt::format("{} wants a whole number from 1 on.", option));
+    return std::nullopt;
+}
+
+std::string printable(std::string text) {
+    std::ranges::replace_if(
+        text, [](unsigned char c) { return c < ' '; }, '?');
+    return text;
+}
+
+} // namespace ctl

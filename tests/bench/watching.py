@@ -1,0 +1,63 @@
+#!/usr/bin/python3
+"""tests/bench/watching.py [BEFORE]: what an open wire tap costs a producer, and how long a scrape of 10,000 partitions takes. BEFORE: a ripariumctl
+without metrics, for what they cost. Three brokers, kcat, acks=all, records of 1 KB in large batches and one by one, by turns. Quiet machine!"""
+import contextlib
+import pathlib
+import statistics
+import subprocess
+import sys
+import time
+
+sys.dont_write_bytecode = True
+from security import Folder, Server, cpu_seconds, owner, until
+from prometheus_test import WEB
+from server import CTL
+
+TURNS = 11
+
+
+def turn(server, records, batch, tapped):
+    """Seconds, and CPU-seconds of the cluster."""
+    folder = server.ready['data_dir']
+    owner(folder, 'topic', 'create', 'bench:6')
+    with contextlib.ExitStack() as stack:
+        if tapped:  # everything is kept, and little is printed
+            tap = stack.enter_context(subprocess.Popen([CTL, '--data-dir', folder, 'wire', '--follow', '--replicas', '--api', 'EndTxn'], stderr=subprocess.PIPE))
+            stack.callback(tap.kill)
+            tap.stderr.readline()
+        begun = time.monotonic(), cpu_seconds([server.pid])
+        subprocess.run(['kcat', '-b', server.bootstrap, '-P', '-t', 'bench', f'-Xbatch.num.messages={batch}', '-l', records], check=True)
+        took = time.monotonic() - begun[0], cpu_seconds([server.pid]) - begun[1]
+    owner(folder, 'topic', 'delete', 'bench')
+    return took
+
+
+def main():
+    with contextlib.ExitStack() as stack:
+        home = pathlib.Path(stack.enter_context(Folder()))
+        servers = {}
+        for name, program in [('before', path) for path in sys.argv[1:]] + [('metrics', CTL), ('open tap', CTL)]:
+            servers[name] = Server('--preset', 'ha', '--data-dir', str(home / name))
+            servers[name].arguments[0] = program
+            stack.enter_context(servers[name])
+        for batch, count in (10_000, 200_000), (1, 50_000):
+            (home / 'records').write_text(('x' * 1000 + '\n') * count)
+            turns = [{name: turn(server, home / 'records', batch, name == 'open tap') for name, server in servers.items()} for _ in range(TURNS)]
+            for name in servers:
+                low, middle, high = statistics.quantiles(count / one[name][0] for one in turns)
+                print(f'batches of {batch}, {name}: {middle:.0f} records/s (quartiles {low:.0f}, {high:.0f}), '
+                      f'{statistics.median(one[name][1] for one in turns) / count * 1e6:.2f} us of CPU each', flush=True)
+        owner(home / 'metrics', 'metrics', 'open')
+        owner(home / 'metrics', 'topic', 'create', *(f'many-{n}:1000' for n in range(10)))
+
+        def scrape():
+            begun = time.monotonic()
+            page = WEB.open(f'http://{servers["metrics"].address()[0]}:11001/metrics').read()
+            return time.monotonic() - begun, page.count(b'\n')
+        until(lambda: scrape()[1] > 80_000, 'all partitions')
+        times = sorted(scrape()[0] for _ in range(TURNS))
+        print(f'a scrape of {scrape()[1]} lines: {1000 * statistics.median(times):.0f} ms, at worst {1000 * times[-1]:.0f}')
+
+
+if __name__ == '__main__':
+    main()

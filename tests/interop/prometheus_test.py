@@ -1,0 +1,79 @@
+#!/usr/bin/env python3
+"""Debian's Prometheus scrapes a served cluster by the exported scrape file, and answers every query of the exported Grafana dashboard."""
+import json
+import os
+import pathlib
+import socket
+import subprocess
+import sys
+import unittest
+import urllib.parse
+import urllib.request
+
+from by_hand import owner, until
+from server import BIN, Folder, die_with_parent, serve
+
+HOME = BIN.parent / 'interop/prometheus'
+WEB = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+def unpacked():
+    """Not installed: that would start a server which listens to the network."""
+    HOME.mkdir(parents=True, exist_ok=True)
+    script = '(apt-get download prometheus || (apt-get update && apt-get download prometheus)) && (apt-get download promtool; for f in *.deb; do dpkg -x $f .; done)'
+    if not (HOME / 'usr/bin/promtool').exists():
+        subprocess.run(script, shell=True, cwd=HOME, check=False)
+    return (HOME / 'usr/bin/promtool').exists()
+
+
+class Prometheus(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        serve(cls, '--preset', 'ha', '--metrics')
+        owner(cls.data_dir, 'topic', 'create', 'orders:6')
+        owner(cls.data_dir, 'produce', 'orders', given='order\n' * 600)
+        owner(cls.data_dir, 'group', 'reset', 'a "quoted\\ group', '--topic', 'orders', '--to-earliest')
+        until(lambda: 'SumOffsetLag' in owner(cls.data_dir, 'metrics'), 'a lag')
+
+    def test_promtool_reads_both_ports_also_after_garbage(self):
+        host = self.server.address()[0]
+        for garbage in b'\0\1\2\r\n\r\n', b'GET /' + b'a' * 20000, b'':
+            self.enterContext(socket.create_connection((host, 11001))).sendall(garbage)
+        for port in 11001, 11002:
+            said = subprocess.run([HOME / 'usr/bin/promtool', 'check', 'metrics'], input=WEB.open(f'http://{host}:{port}/metrics').read(), capture_output=True)
+            # MSK's names are not to its taste; what it cannot parse is an error with code 1.
+            self.assertIn(said.returncode, (0, 3), said.stderr)
+
+    def test_the_server_scrapes_every_broker_that_lives(self):
+        folder = pathlib.Path(self.enterContext(Folder()))
+        config = folder / 'prometheus.yml'
+        config.write_text(owner(self.data_dir, 'metrics', 'export', 'prometheus').replace('5s', '500ms'))
+        subprocess.run([HOME / 'usr/bin/promtool', 'check', 'config', config], check=True)
+        address = f'{self.server.address()[0]}:9090'
+        server = self.enterContext(subprocess.Popen([HOME / 'usr/bin/prometheus', f'--config.file={config}', f'--storage.tsdb.path={folder}/data',
+                                                     f'--web.listen-address={address}', '--log.level=warn'], preexec_fn=die_with_parent))
+        self.addCleanup(server.kill)
+
+        def values(query):
+            try:
+                return [float(it['value'][1]) for it in json.load(WEB.open(f'http://{address}/api/v1/query?query={urllib.parse.quote(query)}'))['data']['result']]
+            except OSError:
+                return []
+
+        until(lambda: values('sum(up)') == [6], 'six targets')
+        self.assertEqual(values('sum(kafka_server_BrokerTopicMetrics_Count{name="MessagesInPerSec",topic="orders"})'), [600])
+        self.assertEqual(values('sum(kafka_log_Log_Value{name="LogEndOffset",topic="orders"})'), [3 * 600])
+        self.assertEqual(values(r'kafka_consumer_group_ConsumerLagMetrics_Value{name="SumOffsetLag",groupId="a \"quoted\\ group"}'), [600])
+        for panel in json.loads(owner(self.data_dir, 'metrics', 'export', 'grafana'))['panels']:
+            until(lambda: values(panel['targets'][0]['expr']), panel['title'])
+        owner(self.data_dir, 'broker', 'kill', 1)
+        until(lambda: values('sum(up)') == [4], 'its exporters are down')
+        until(lambda: values('sum(kafka_cluster_Partition_Value{name="UnderReplicated",topic="orders"})') == [6], 'the others miss it')
+        until(lambda: values('sum(kafka_controller_KafkaController_Value{name="ActiveControllerCount"})') == [1], 'another tells of the controller')
+
+
+if __name__ == '__main__':
+    if not unpacked():
+        print('The package prometheus cannot be had.')
+        sys.exit(1 if os.environ.get('CI') == 'true' else 77)
+    unittest.main()
