@@ -9,14 +9,14 @@ riparium_batches(ripariumctl 32 asio)
 
 # riparium: the window, with clusters in the same process.
 if(RIPARIUM_UI)
-    find_package(Qt6 REQUIRED COMPONENTS Core Gui Widgets Charts Svg)
+    find_package(Qt6 REQUIRED COMPONENTS Core Gui Widgets Charts Svg DBus)
     find_package(Qt6Keychain REQUIRED)
     add_executable(riparium main.cpp event_loop_gap.cpp event_loop_gap.h hidden_window.cpp hidden_window.h keychain.cpp keychain.h
-                   last_words.cpp last_words.h quit_on_signal.cpp quit_on_signal.h sessions.cpp sessions.h)
+                   last_words.cpp last_words.h quit_on_signal.cpp quit_on_signal.h sessions.cpp sessions.h shell.cpp shell.h)
     riparium_moc(riparium)
     target_compile_definitions(riparium PRIVATE RIPARIUM_VERSION="${PROJECT_VERSION}")
     target_include_directories(riparium PRIVATE "${CMAKE_SOURCE_DIR}")
-    target_link_libraries(riparium PRIVATE riparium_ui riparium_cluster qt6keychain)
+    target_link_libraries(riparium PRIVATE riparium_ui riparium_cluster qt6keychain Qt6::DBus)
     riparium_cold(riparium)
     riparium_batches(riparium 10 widgets)
 endif()

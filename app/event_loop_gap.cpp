@@ -26,12 +26,13 @@ EventLoopGap::EventLoopGap(QObject* parent) : QObject(parent) {
 }
 
 void EventLoopGap::beat() {
-    worstMs_ = std::max(worstMs_, sinceBeat_.restart() - static_cast<qint64>(beatInterval.count()));
+    gapsMs_.add(sinceBeat_.restart() - static_cast<qint64>(beatInterval.count()));
 }
 
 void EventLoopGap::tell() {
-    base::log::debug("ui", "worst event-loop gap {} ms", worstMs_);
-    worstMs_ = 0;
+    base::log::debug("ui", "event-loop gap: p99 {} ms, worst {} ms", gapsMs_.percentile(0.99),
+                     gapsMs_.percentile(1));
+    gapsMs_ = {};
 }
 
 } // namespace app

@@ -6,6 +6,8 @@
 #include <QObject>
 #include <QTimer>
 
+#include "metrics/histogram.h"
+
 namespace app {
 
 class EventLoopGap : public QObject {
@@ -20,7 +22,7 @@ private:
     QTimer beat_;
     QTimer tell_;
     QElapsedTimer sinceBeat_;
-    qint64 worstMs_ = 0; ///< since it was last told
+    metrics::Histogram gapsMs_; ///< since it was last told
 };
 
 } // namespace app

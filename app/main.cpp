@@ -6,15 +6,16 @@
 #include "app/last_words.h"
 #include "app/quit_on_signal.h"
 #include "app/sessions.h"
+#include "app/shell.h"
 #include "base/log.h"
 #include "ui/bridge/log_source.h"
-#include "ui/panes/standard_panes.h"
 #include "ui/style/language.h"
 #include "ui/style/theme.h"
 #include "ui/windows/main_window.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
+#include <QDir>
 #include <QElapsedTimer>
 #include <algorithm>
 #include <array>
@@ -41,9 +42,16 @@ Arguments parse(const QCoreApplication& app) {
                                  u"[FILE.riparium]"_s);
     const QCommandLineOption start(u"start"_s,
                                    QCoreApplication::translate("main", "Start the cluster of the file."));
-    parser.addOption(start);
+    const QCommandLineOption folder(
+        u"data-dir"_s,
+        QCoreApplication::translate(
+            "main",
+            "Open the cluster of this folder. One that is served there goes on when the window closes."),
+        u"DIR"_s);
+    parser.addOptions({start, folder});
     parser.process(app);
-    return {parser.positionalArguments().value(0), parser.isSet(start)};
+    return {parser.positionalArguments().value(0, QDir::cleanPath(parser.value(folder))),
+            parser.isSet(start)};
 }
 
 // Help and version are for terminals: they need no display.
@@ -83,20 +91,16 @@ int main(int argc, char** argv) {
     ui::style::startLanguage();
     ui::style::Theme::instance().start(app);
 
-    ui::PaneRegistry registry;
-    ui::addStandardPanes(registry);
     ui::SessionFactory sessions = app::engineSessions();
     sessions.keyring = app::keychain();
-    ui::MainWindow window(std::move(sessions), std::move(registry));
-    window.show();
-    const app::HiddenWindow hidden(window);
-    app::quitOnSignal(&window);
+    app::Shell shell(std::move(sessions));
+    app::quitOnSignal(&shell);
     base::log::debug("ui", "window shown {} ms after main", since.elapsed());
-    if (verbose) new app::EventLoopGap(&window);
+    if (verbose) new app::EventLoopGap(&shell);
     // The document is opened when the window is there: it is seen before anything that could take time.
     if (!arguments.document.isEmpty())
         QMetaObject::invokeMethod(
-            &window, [&window, arguments] { window.openDocument(arguments.document, arguments.start); },
+            &shell, [&shell, arguments] { shell.window().openDocument(arguments.document, arguments.start); },
             Qt::QueuedConnection);
     return QApplication::exec();
 }

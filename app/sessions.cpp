@@ -1,8 +1,14 @@
 #include "app/sessions.h"
 
 #include "cluster/addresses.h"
+#include "cluster/attach.h"
+#include "cluster/control_socket.h"
 #include "cluster/document.h"
 #include "cluster/embedded_cluster.h"
+#include "cluster/node_list.h"
+
+#include <QFileInfo>
+#include <unistd.h>
 
 namespace app {
 namespace {
@@ -11,12 +17,17 @@ std::filesystem::path pathOf(const QString& path) {
     return std::filesystem::path(path.toStdString());
 }
 
-std::unique_ptr<view::Session> embedded(const view::ClusterLayout& layout, const QString& document,
-                                        const QString& dataDir) {
+std::unique_ptr<view::Session> makeSession(const view::ClusterLayout& layout, const QString& document,
+                                           const QString& dataDir) {
+    if (const auto socket =
+            dataDir.isEmpty() ? base::Error() : cluster::connect_control_socket(pathOf(dataDir))) {
+        ::close(*socket);
+        return cluster::attach_to(pathOf(dataDir), true);
+    }
     cluster::EmbeddedOptions options;
     options.niceness = 5;
     if (!dataDir.isEmpty()) options.data_dir = pathOf(dataDir);
-    options.document = pathOf(document);
+    if (document != dataDir) options.document = pathOf(document);
     return std::make_unique<cluster::EmbeddedCluster>(layout, std::move(options));
 }
 
@@ -24,11 +35,14 @@ std::unique_ptr<view::Session> embedded(const view::ClusterLayout& layout, const
 
 ui::SessionFactory engineSessions() {
     ui::SessionFactory factory;
-    factory.load = [](const QString& path) { return cluster::load_document(pathOf(path)); };
+    factory.load = [](const QString& path) {
+        return QFileInfo(path).isDir() ? cluster::layout_kept_in(pathOf(path))
+                                       : cluster::load_document(pathOf(path));
+    };
     factory.save = [](const QString& path, const view::ClusterLayout& layout) {
         return cluster::save_document(pathOf(path), layout);
     };
-    factory.make = embedded;
+    factory.make = makeSession;
     factory.freeRange = [] {
         return cluster::free_range(cluster::AddressBook(cluster::AddressBook::of_user()));
     };

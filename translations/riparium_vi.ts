@@ -2,6 +2,77 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="vi_VN">
 <context>
+    <name>Boards</name>
+    <message>
+        <source>Bytes in</source>
+        <translation>Byte vào</translation>
+    </message>
+    <message>
+        <source>Bytes out</source>
+        <translation>Byte ra</translation>
+    </message>
+    <message>
+        <source>Records in</source>
+        <translation>Bản ghi vào</translation>
+    </message>
+    <message>
+        <source>Produce time, p99</source>
+        <translation>Thời gian ghi, p99</translation>
+    </message>
+    <message>
+        <source>Consumer lag</source>
+        <translation>Độ trễ của consumer</translation>
+    </message>
+    <message>
+        <source>Under-replicated partitions</source>
+        <translation>Partition thiếu bản sao</translation>
+    </message>
+    <message>
+        <source>Offline partitions</source>
+        <translation>Partition ngoại tuyến</translation>
+    </message>
+    <message>
+        <source>Leaders</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Replication in</source>
+        <translation>Sao chép vào</translation>
+    </message>
+    <message>
+        <source>CPU idle</source>
+        <translation>CPU rảnh</translation>
+    </message>
+    <message>
+        <source>Disk used</source>
+        <translation>Đĩa đã dùng</translation>
+    </message>
+    <message>
+        <source>Client connections</source>
+        <translation>Kết nối của client</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
+    </message>
+    <message>
+        <source>Size on disk</source>
+        <translation>Dung lượng trên đĩa</translation>
+    </message>
+    <message>
+        <source>Time to catch up</source>
+        <translation>Thời gian để bắt kịp</translation>
+    </message>
+    <message>
+        <source>Lag of each partition</source>
+        <translation>Độ trễ từng partition</translation>
+    </message>
+    <message>
+        <source>Lag of the worst partition</source>
+        <translation>Độ trễ của partition chậm nhất</translation>
+    </message>
+</context>
+<context>
     <name>ConfigRules</name>
     <message>
         <source>Retention</source>
@@ -181,6 +252,70 @@
     <message>
         <source>wants the partitions shared anew</source>
         <translation>muốn chia lại partition</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>topics have changed</source>
+        <translation>topic đã thay đổi</translation>
+    </message>
+    <message>
+        <source>1 more change</source>
+        <translation>thêm 1 thay đổi</translation>
+    </message>
+    <message>
+        <source>%1 more changes</source>
+        <translation>thêm %1 thay đổi</translation>
+    </message>
+    <message>
+        <source>Group %1 has no members any more</source>
+        <translation>Group %1 không còn thành viên</translation>
+    </message>
+    <message>
+        <source>Group %1 goes on undisturbed</source>
+        <translation>Group %1 tiếp tục bình thường</translation>
+    </message>
+    <message>
+        <source>Group %1 begins to read</source>
+        <translation>Group %1 bắt đầu đọc</translation>
+    </message>
+    <message>
+        <source>Group %1 shared its partitions anew in %2</source>
+        <translation>Group %1 chia lại partition trong %2</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the coordinator of group %2 now</source>
+        <translation>Broker %1 giờ là coordinator của group %2</translation>
+    </message>
+    <message>
+        <source>it has no coordinator: members can neither join nor commit</source>
+        <translation>nó không có coordinator: thành viên không thể tham gia hay commit</translation>
+    </message>
+    <message>
+        <source>%1 of %2 partitions cannot be read</source>
+        <translation>%1 trong %2 partition không đọc được</translation>
+    </message>
+    <message>
+        <source>%1 dies too</source>
+        <translation>%1 cũng chết</translation>
+    </message>
+    <message>
+        <source>%1 of its members die too</source>
+        <translation>%1 thành viên của nó cũng chết</translation>
+    </message>
+    <message>
+        <source>broker %1 is its coordinator</source>
+        <translation>broker %1 là coordinator của nó</translation>
+    </message>
+    <message>
+        <source>1 partition has another leader</source>
+        <translation>1 partition có leader khác</translation>
+    </message>
+    <message>
+        <source>%1 partitions have other leaders</source>
+        <translation>%1 partition có leader khác</translation>
     </message>
 </context>
 <context>
@@ -699,6 +834,14 @@
         <source>unclean election: no replica was known to be complete (Problems names any loss)</source>
         <translation>bầu không sạch: không bản sao nào chắc chắn đầy đủ (mục Vấn đề nêu mọi mất mát)</translation>
     </message>
+    <message>
+        <source>Rule ended: %1</source>
+        <translation>Quy tắc đã kết thúc: %1</translation>
+    </message>
+    <message>
+        <source>End the rule</source>
+        <translation>Kết thúc quy tắc</translation>
+    </message>
 </context>
 <context>
     <name>TopicPanes</name>
@@ -787,6 +930,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Keyboard shortcuts</source>
         <translation>Phím tắt</translation>
+    </message>
+    <message>
+        <source>Built with</source>
+        <translation>Được dựng bằng</translation>
     </message>
 </context>
 <context>
@@ -1034,6 +1181,164 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Whoever gets in may change these rules, and passwords, until there is a rule for the cluster: allow somebody to administer it.</source>
         <translation>Ai vào được đều có thể đổi các quy tắc này và mật khẩu, cho đến khi có quy tắc cho cụm: hãy cho phép ai đó quản trị cụm.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AlarmDialog</name>
+    <message>
+        <source>Add an alarm</source>
+        <translation>Thêm cảnh báo</translation>
+    </message>
+    <message>
+        <source>Edit the alarm</source>
+        <translation>Sửa cảnh báo</translation>
+    </message>
+    <message>
+        <source>Its actions run when ALARM begins and when it ends.</source>
+        <translation>Các hành động chạy khi ALARM bắt đầu và khi kết thúc.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Comparison</source>
+        <translation>Phép so sánh</translation>
+    </message>
+    <message>
+        <source>above</source>
+        <translation>lớn hơn</translation>
+    </message>
+    <message>
+        <source>at least</source>
+        <translation>ít nhất</translation>
+    </message>
+    <message>
+        <source>below</source>
+        <translation>nhỏ hơn</translation>
+    </message>
+    <message>
+        <source>at most</source>
+        <translation>nhiều nhất</translation>
+    </message>
+    <message>
+        <source>Threshold</source>
+        <translation>Ngưỡng</translation>
+    </message>
+    <message>
+        <source>Periods</source>
+        <translation>Số chu kỳ</translation>
+    </message>
+    <message>
+        <source>Length of a period</source>
+        <translation>Độ dài một chu kỳ</translation>
+    </message>
+    <message>
+        <source>in a row, each of</source>
+        <translation>liên tiếp, mỗi chu kỳ</translation>
+    </message>
+    <message>
+        <source>Notify on the desktop</source>
+        <translation>Thông báo trên màn hình</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Lệnh</translation>
+    </message>
+    <message>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AlarmsPage</name>
+    <message>
+        <source>Add MSK&apos;s</source>
+        <translation>Thêm của MSK</translation>
+    </message>
+    <message>
+        <source>Brings back the alarms that MSK recommends</source>
+        <translation>Khôi phục các cảnh báo mà MSK khuyên dùng</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Sửa…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>Add alarm…</source>
+        <translation>Thêm cảnh báo…</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>Cảnh báo</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Alarm</source>
+        <translation>Cảnh báo</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Khi</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Hiện tại</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Từ</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Hành động</translation>
+    </message>
+    <message>
+        <source>desktop</source>
+        <translation>màn hình</translation>
+    </message>
+    <message>
+        <source>command</source>
+        <translation>lệnh</translation>
+    </message>
+    <message>
+        <source>webhook</source>
+        <translation>webhook</translation>
+    </message>
+    <message>
+        <source>No alarms</source>
+        <translation>Không có cảnh báo</translation>
+    </message>
+    <message>
+        <source>An alarm watches a metric, and tells you when it crosses a threshold.</source>
+        <translation>Cảnh báo theo dõi một chỉ số và báo cho bạn khi nó vượt ngưỡng.</translation>
+    </message>
+    <message>
+        <source>The alarms cannot be read</source>
+        <translation>Không đọc được các cảnh báo</translation>
+    </message>
+    <message>
+        <source>Select an alarm first.</source>
+        <translation>Hãy chọn một cảnh báo trước.</translation>
+    </message>
+    <message>
+        <source>Alarm %1 is removed.</source>
+        <translation>Đã gỡ cảnh báo %1.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
     </message>
 </context>
 <context>
@@ -1870,6 +2175,25 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::ChartSet</name>
+    <message>
+        <source>CloudWatch has no such metric.</source>
+        <translation>CloudWatch không có chỉ số này.</translation>
+    </message>
+    <message>
+        <source>MSK has it from the level %1 on.</source>
+        <translation>MSK có chỉ số này từ mức %1 trở lên.</translation>
+    </message>
+    <message>
+        <source>Nothing was measured in this time.</source>
+        <translation>Không có số đo nào trong khoảng này.</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tất cả</translation>
+    </message>
+</context>
+<context>
     <name>ui::ClientList</name>
     <message>
         <source>Clients of AZ %1</source>
@@ -1945,6 +2269,133 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>TLS with a certificate or a password, on this machine only</source>
         <translation>TLS với chứng chỉ hoặc mật khẩu, chỉ trên máy này</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ClientsPage</name>
+    <message>
+        <source>It writes with acks=%1: what the leader alone has is lost with it. Set acks=all.</source>
+        <translation>Nó ghi với acks=%1: những gì chỉ leader có sẽ mất theo leader. Hãy đặt acks=all.</translation>
+    </message>
+    <message>
+        <source>It began %1 times in a row at broker %2. If that is its only bootstrap address, it cannot start while that broker is down: name one in each AZ.</source>
+        <translation>Nó bắt đầu %1 lần liên tiếp tại broker %2. Nếu đó là địa chỉ bootstrap duy nhất, nó không khởi động được khi broker ấy ngừng: hãy khai một địa chỉ ở mỗi AZ.</translation>
+    </message>
+    <message>
+        <source>It speaks %1 in version %2, from before Kafka 2.1. Update its library.</source>
+        <translation>Nó dùng %1 phiên bản %2, có từ trước Kafka 2.1. Hãy cập nhật thư viện.</translation>
+    </message>
+    <message>
+        <source>It sends many batches of only %1. Raise linger.ms: fewer requests, better compression.</source>
+        <translation>Nó gửi nhiều lô chỉ %1. Hãy tăng linger.ms: ít yêu cầu hơn, nén tốt hơn.</translation>
+    </message>
+    <message>
+        <source>Its group %1 rebalanced %2 times in a minute. Groups tells why; see max.poll.interval.ms and group.instance.id.</source>
+        <translation>Group %1 của nó đã cân bằng lại %2 lần trong một phút. Trang Group cho biết lý do; xem max.poll.interval.ms và group.instance.id.</translation>
+    </message>
+    <message>
+        <source>(no client.id)</source>
+        <translation>(không có client.id)</translation>
+    </message>
+    <message>
+        <source>Filter (Ctrl+F)</source>
+        <translation>Lọc (Ctrl+F)</translation>
+    </message>
+    <message>
+        <source>Filter clients</source>
+        <translation>Lọc client</translation>
+    </message>
+    <message>
+        <source>Inspect its requests</source>
+        <translation>Xem yêu cầu của nó</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Máy khách</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Phát hiện</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>Thư viện</translation>
+    </message>
+    <message>
+        <source>Requests/s</source>
+        <translation>Yêu cầu/s</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>Ghi</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>Đọc</translation>
+    </message>
+    <message>
+        <source>Throttled</source>
+        <translation>Bị hãm</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>AZ</source>
+        <translation>AZ</translation>
+    </message>
+    <message>
+        <source>Listener</source>
+        <translation>Listener</translation>
+    </message>
+    <message>
+        <source>Principal</source>
+        <translation>Principal</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>đã rời</translation>
+    </message>
+    <message>
+        <source>Connections: %1</source>
+        <translation>Số kết nối: %1</translation>
+    </message>
+    <message>
+        <source>No client matches</source>
+        <translation>Không có client nào khớp</translation>
+    </message>
+    <message>
+        <source>No clients</source>
+        <translation>Không có client</translation>
+    </message>
+    <message>
+        <source>Whoever connects is listed here, and for five minutes after it has gone.</source>
+        <translation>Ai kết nối sẽ được liệt kê ở đây, và thêm năm phút sau khi rời đi.</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Kết nối…</translation>
+    </message>
+    <message>
+        <source>Select a client first.</source>
+        <translation>Hãy chọn một client trước.</translation>
+    </message>
+    <message>
+        <source>select a client to see the others</source>
+        <translation>chọn một client để xem phần còn lại</translation>
+    </message>
+    <message>
+        <source>Nothing to change.</source>
+        <translation>Không có gì cần đổi.</translation>
+    </message>
+    <message>
+        <source>It commits every 5 s while group %1 is %2 records behind. If that is enable.auto.commit, a crash has work done twice or never: commit what has been processed.</source>
+        <translation>Nó commit mỗi 5 s trong khi nhóm %1 còn chậm %2 bản ghi. Nếu đó là enable.auto.commit, một sự cố sẽ khiến công việc bị làm hai lần hoặc bị bỏ sót: hãy commit những gì đã xử lý.</translation>
     </message>
 </context>
 <context>
@@ -2731,6 +3182,245 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::DashboardsPage</name>
+    <message>
+        <source>Board</source>
+        <translation>Bảng</translation>
+    </message>
+    <message>
+        <source>Of which</source>
+        <translation>Của đối tượng nào</translation>
+    </message>
+    <message>
+        <source>Dashboards</source>
+        <translation>Bảng theo dõi</translation>
+    </message>
+    <message>
+        <source>Board…</source>
+        <translation>Bảng…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Last %1</source>
+        <translation>%1 qua</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Khoảng thời gian</translation>
+    </message>
+    <message>
+        <source>As AWS shows it</source>
+        <translation>Như trên AWS</translation>
+    </message>
+    <message>
+        <source>One value a minute, and only what MSK sends to CloudWatch at the chosen level</source>
+        <translation>Mỗi phút một giá trị, và chỉ những gì MSK gửi tới CloudWatch ở mức đã chọn</translation>
+    </message>
+    <message>
+        <source>Level of monitoring</source>
+        <translation>Mức giám sát</translation>
+    </message>
+    <message>
+        <source>Back to now</source>
+        <translation>Về hiện tại</translation>
+    </message>
+    <message>
+        <source>Add chart…</source>
+        <translation>Thêm biểu đồ…</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Tạm dừng</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cụm</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
+    <message>
+        <source>There is none to show</source>
+        <translation>Không có gì để hiển thị</translation>
+    </message>
+    <message>
+        <source>Topics and groups are listed while the cluster runs.</source>
+        <translation>Topic và group được liệt kê khi cụm đang chạy.</translation>
+    </message>
+    <message>
+        <source>This board is empty</source>
+        <translation>Bảng này còn trống</translation>
+    </message>
+    <message>
+        <source>Pick any of MSK&apos;s metrics for it.</source>
+        <translation>Hãy chọn cho nó bất kỳ chỉ số nào của MSK.</translation>
+    </message>
+    <message>
+        <source>My board %1</source>
+        <translation>Bảng của tôi %1</translation>
+    </message>
+    <message>
+        <source>Your change is kept as “%1”.</source>
+        <translation>Thay đổi của bạn được lưu thành “%1”.</translation>
+    </message>
+    <message>
+        <source>Name the board</source>
+        <translation>Đặt tên bảng</translation>
+    </message>
+    <message>
+        <source>Your boards are there for every cluster.</source>
+        <translation>Các bảng của bạn dùng được cho mọi cụm.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Orders at a glance</source>
+        <translation>Tổng quan đơn hàng</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>It needs a name that no other board has.</source>
+        <translation>Cần một tên mà chưa bảng nào có.</translation>
+    </message>
+    <message>
+        <source>This board is full: make another one.</source>
+        <translation>Bảng này đã đầy: hãy tạo bảng khác.</translation>
+    </message>
+    <message>
+        <source>Add a chart</source>
+        <translation>Thêm biểu đồ</translation>
+    </message>
+    <message>
+        <source>Edit the chart</source>
+        <translation>Sửa biểu đồ</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Tiêu đề</translation>
+    </message>
+    <message>
+        <source>the name of the metric</source>
+        <translation>tên của chỉ số</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Sửa…</translation>
+    </message>
+    <message>
+        <source>Add an alarm…</source>
+        <translation>Thêm cảnh báo…</translation>
+    </message>
+    <message>
+        <source>Move to the front</source>
+        <translation>Đưa lên đầu</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>The chart is removed from “%1”.</source>
+        <translation>Đã gỡ biểu đồ khỏi “%1”.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+    <message>
+        <source>%1 was not read: %2</source>
+        <translation>Không đọc được %1: %2</translation>
+    </message>
+    <message>
+        <source>New board…</source>
+        <translation>Bảng mới…</translation>
+    </message>
+    <message>
+        <source>Save a copy as…</source>
+        <translation>Lưu một bản thành…</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Đổi tên…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Xóa</translation>
+    </message>
+    <message>
+        <source>“%1” is deleted.</source>
+        <translation>Đã xóa “%1”.</translation>
+    </message>
+    <message>
+        <source>This board comes with the program.</source>
+        <translation>Bảng này đi kèm chương trình.</translation>
+    </message>
+    <message>
+        <source>Write to a file…</source>
+        <translation>Ghi ra tệp…</translation>
+    </message>
+    <message>
+        <source>Read from a file…</source>
+        <translation>Đọc từ tệp…</translation>
+    </message>
+    <message>
+        <source>Read a board</source>
+        <translation>Đọc một bảng</translation>
+    </message>
+    <message>
+        <source>Picture (PNG)…</source>
+        <translation>Ảnh (PNG)…</translation>
+    </message>
+    <message>
+        <source>Drawing (SVG)…</source>
+        <translation>Hình vẽ (SVG)…</translation>
+    </message>
+    <message>
+        <source>Values (CSV)…</source>
+        <translation>Giá trị (CSV)…</translation>
+    </message>
+    <message>
+        <source>While it runs, every broker has /metrics on the ports 11001 and 11002 of its address.</source>
+        <translation>Khi đang chạy, mỗi broker có /metrics ở cổng 11001 và 11002 trên địa chỉ của nó.</translation>
+    </message>
+    <message>
+        <source>Open monitoring for Prometheus</source>
+        <translation>Giám sát mở cho Prometheus</translation>
+    </message>
+    <message>
+        <source>Prometheus scrape file…</source>
+        <translation>Tệp scrape của Prometheus…</translation>
+    </message>
+    <message>
+        <source>Prometheus finds nothing while open monitoring is off.</source>
+        <translation>Prometheus không thấy gì khi giám sát mở đang tắt.</translation>
+    </message>
+    <message>
+        <source>Switch it on</source>
+        <translation>Bật lên</translation>
+    </message>
+    <message>
+        <source>Grafana dashboard…</source>
+        <translation>Bảng Grafana…</translation>
+    </message>
+</context>
+<context>
     <name>ui::DeleteRecordsDialog</name>
     <message>
         <source>Partition</source>
@@ -2892,6 +3582,45 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>AZ %1 would be left without a broker</source>
         <translation>AZ %1 sẽ không còn broker nào</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ExchangeDetail</name>
+    <message>
+        <source>Request</source>
+        <translation>Yêu cầu</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>Phản hồi</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>Các trường</translation>
+    </message>
+    <message>
+        <source>Select a field, or click a byte.</source>
+        <translation>Chọn một trường, hoặc nhấp vào một byte.</translation>
+    </message>
+    <message>
+        <source>Of long record batches only the beginning is kept; their lengths say so.</source>
+        <translation>Với lô bản ghi dài, chỉ phần đầu được giữ; độ dài được ghi theo đó.</translation>
+    </message>
+    <message>
+        <source>Only the beginning is kept.</source>
+        <translation>Chỉ phần đầu được giữ.</translation>
+    </message>
+    <message>
+        <source>Its body may hold a password, and is not kept.</source>
+        <translation>Phần thân có thể chứa mật khẩu nên không được giữ.</translation>
+    </message>
+    <message>
+        <source>The connection ended before there was an answer.</source>
+        <translation>Kết nối kết thúc trước khi có phản hồi.</translation>
+    </message>
+    <message>
+        <source>With acks=0 there is no answer.</source>
+        <translation>Với acks=0 không có phản hồi.</translation>
     </message>
 </context>
 <context>
@@ -3446,73 +4175,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
-    <name>ui::GroupText</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>topics have changed</source>
-        <translation>topic đã thay đổi</translation>
-    </message>
-    <message>
-        <source>1 more change</source>
-        <translation>thêm 1 thay đổi</translation>
-    </message>
-    <message>
-        <source>%1 more changes</source>
-        <translation>thêm %1 thay đổi</translation>
-    </message>
-    <message>
-        <source>Group %1 has no members any more</source>
-        <translation>Group %1 không còn thành viên</translation>
-    </message>
-    <message>
-        <source>Group %1 goes on undisturbed</source>
-        <translation>Group %1 tiếp tục bình thường</translation>
-    </message>
-    <message>
-        <source>Group %1 begins to read</source>
-        <translation>Group %1 bắt đầu đọc</translation>
-    </message>
-    <message>
-        <source>Group %1 shared its partitions anew in %2</source>
-        <translation>Group %1 chia lại partition trong %2</translation>
-    </message>
-    <message>
-        <source>Broker %1 is the coordinator of group %2 now</source>
-        <translation>Broker %1 giờ là coordinator của group %2</translation>
-    </message>
-    <message>
-        <source>it has no coordinator: members can neither join nor commit</source>
-        <translation>nó không có coordinator: thành viên không thể tham gia hay commit</translation>
-    </message>
-    <message>
-        <source>%1 of %2 partitions cannot be read</source>
-        <translation>%1 trong %2 partition không đọc được</translation>
-    </message>
-    <message>
-        <source>%1 dies too</source>
-        <translation>%1 cũng chết</translation>
-    </message>
-    <message>
-        <source>%1 of its members die too</source>
-        <translation>%1 thành viên của nó cũng chết</translation>
-    </message>
-    <message>
-        <source>broker %1 is its coordinator</source>
-        <translation>broker %1 là coordinator của nó</translation>
-    </message>
-    <message>
-        <source>1 partition has another leader</source>
-        <translation>1 partition có leader khác</translation>
-    </message>
-    <message>
-        <source>%1 partitions have other leaders</source>
-        <translation>%1 partition có leader khác</translation>
-    </message>
-</context>
-<context>
     <name>ui::GroupWords</name>
     <message>
         <source>Stable</source>
@@ -3716,18 +4378,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Lưu trữ</translation>
     </message>
     <message>
-        <source>Throughput</source>
-        <translation>Lưu lượng</translation>
-    </message>
-    <message>
-        <source>last five minutes</source>
-        <translation>năm phút gần nhất</translation>
-    </message>
-    <message>
-        <source>Bytes in and out per AZ over the last five minutes</source>
-        <translation>Byte vào và ra của mỗi AZ trong năm phút gần nhất</translation>
-    </message>
-    <message>
         <source>Start</source>
         <translation>Khởi động</translation>
     </message>
@@ -3752,18 +4402,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>%1 bản ghi: high watermark trừ log start offset, cộng qua các partition. Là cận trên với topic được nén.</translation>
     </message>
     <message>
-        <source>%1 used</source>
-        <translation>đã dùng %1</translation>
-    </message>
-    <message>
-        <source>AZ %1 in</source>
-        <translation>AZ %1 vào</translation>
-    </message>
-    <message>
-        <source>AZ %1 out</source>
-        <translation>AZ %1 ra</translation>
-    </message>
-    <message>
         <source>%1 is starting</source>
         <translation>%1 đang khởi động</translation>
     </message>
@@ -3786,14 +4424,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Try again</source>
         <translation>Thử lại</translation>
-    </message>
-    <message>
-        <source>in</source>
-        <translation>vào</translation>
-    </message>
-    <message>
-        <source>out</source>
-        <translation>ra</translation>
     </message>
     <message>
         <source>Health</source>
@@ -3834,6 +4464,46 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>The cluster keeps its own state in internal topics.</source>
         <translation>Cụm giữ trạng thái của chính nó trong các topic nội bộ.</translation>
+    </message>
+    <message>
+        <source>Bytes in</source>
+        <translation>Byte vào</translation>
+    </message>
+    <message>
+        <source>Produce time, p99</source>
+        <translation>Thời gian ghi, p99</translation>
+    </message>
+    <message>
+        <source>Consumer lag</source>
+        <translation>Độ trễ của consumer</translation>
+    </message>
+    <message>
+        <source>Disk used</source>
+        <translation>Đĩa đã dùng</translation>
+    </message>
+    <message>
+        <source>a disk is full</source>
+        <translation>có đĩa đã đầy</translation>
+    </message>
+    <message>
+        <source>full in %1</source>
+        <translation>đầy sau %1</translation>
+    </message>
+    <message>
+        <source>not filling up</source>
+        <translation>không đầy thêm</translation>
+    </message>
+    <message>
+        <source>Show its dashboard</source>
+        <translation>Xem bảng theo dõi của nó</translation>
+    </message>
+    <message>
+        <source>%1 of %2 used. When the first disk is full goes by the last minute, whatever retention will delete.</source>
+        <translation>Đã dùng %1 trên %2. Thời điểm đĩa đầu tiên đầy được tính theo phút vừa qua, chưa kể phần sẽ bị xóa khi hết hạn lưu giữ.</translation>
+    </message>
+    <message>
+        <source>%1, without retention</source>
+        <translation>%1, chưa tính thời hạn lưu giữ</translation>
     </message>
 </context>
 <context>
@@ -4107,6 +4777,53 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>A key is disabled: enable or delete it first.</source>
         <translation>Có một khóa đang bị tắt: hãy bật hoặc xóa nó trước.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::LatencyBar</name>
+    <message>
+        <source>Where the time went</source>
+        <translation>Thời gian đã đi đâu</translation>
+    </message>
+    <message>
+        <source>queue</source>
+        <translation>hàng đợi</translation>
+    </message>
+    <message>
+        <source>read, and not yet looked at</source>
+        <translation>đã đọc, chưa được xem tới</translation>
+    </message>
+    <message>
+        <source>handling</source>
+        <translation>xử lý</translation>
+    </message>
+    <message>
+        <source>the broker works on it</source>
+        <translation>broker đang xử lý</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>chờ</translation>
+    </message>
+    <message>
+        <source>for the log, replicas, records or other members</source>
+        <translation>log, bản sao, bản ghi hoặc thành viên khác</translation>
+    </message>
+    <message>
+        <source>in line</source>
+        <translation>đợi lượt</translation>
+    </message>
+    <message>
+        <source>behind earlier answers of its connection</source>
+        <translation>sau các phản hồi trước đó của cùng kết nối</translation>
+    </message>
+    <message>
+        <source>sending</source>
+        <translation>gửi</translation>
+    </message>
+    <message>
+        <source>until the system has taken the answer</source>
+        <translation>cho tới khi hệ thống nhận hết phản hồi</translation>
     </message>
 </context>
 <context>
@@ -4625,6 +5342,109 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::LogsPage</name>
+    <message>
+        <source>Follow</source>
+        <translation>Theo dõi</translation>
+    </message>
+    <message>
+        <source>Show in the timeline</source>
+        <translation>Xem trên dòng thời gian</translation>
+    </message>
+    <message>
+        <source>The timeline does not reach back so far.</source>
+        <translation>Dòng thời gian không lùi xa đến vậy.</translation>
+    </message>
+    <message>
+        <source>Levels…</source>
+        <translation>Mức…</translation>
+    </message>
+    <message>
+        <source>What is kept of each category, from now on</source>
+        <translation>Những gì được giữ của từng loại, kể từ bây giờ</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Delivery…</source>
+        <translation>Chuyển phát…</translation>
+    </message>
+    <message>
+        <source>All categories</source>
+        <translation>Mọi loại</translation>
+    </message>
+    <message>
+        <source>Search (Ctrl+F)</source>
+        <translation>Tìm (Ctrl+F)</translation>
+    </message>
+    <message>
+        <source>Search the logs</source>
+        <translation>Tìm trong log</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nút</translation>
+    </message>
+    <message>
+        <source>Category</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>Mức</translation>
+    </message>
+    <message>
+        <source>All levels</source>
+        <translation>Mọi mức</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Thời gian</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Văn bản</translation>
+    </message>
+    <message>
+        <source>No such lines</source>
+        <translation>Không có dòng nào như vậy</translation>
+    </message>
+    <message>
+        <source>Brokers say little while all is well. Levels… makes them say more.</source>
+        <translation>Broker ít lên tiếng khi mọi thứ ổn. Nút Mức… khiến chúng nói nhiều hơn.</translation>
+    </message>
+    <message>
+        <source>Select a line first.</source>
+        <translation>Hãy chọn một dòng trước.</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Mọi nút</translation>
+    </message>
+    <message>
+        <source>These are the newest %1 lines. The filters search all.</source>
+        <translation>Đây là %1 dòng mới nhất. Bộ lọc tìm trong tất cả.</translation>
+    </message>
+    <message>
+        <source>Deliver broker logs</source>
+        <translation>Chuyển phát log của broker</translation>
+    </message>
+    <message>
+        <source>Every minute as gz files, under the keys that MSK gives them in S3. Without a folder nothing is delivered.</source>
+        <translation>Mỗi phút, dưới dạng tệp gz, theo các khóa mà MSK đặt trong S3. Không có thư mục thì không chuyển gì.</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Thư mục</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+</context>
+<context>
     <name>ui::MainWindow</name>
     <message>
         <source>Place</source>
@@ -4647,18 +5467,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>%1 - Riparium</translation>
     </message>
     <message>
-        <source>%1 did not start: %2</source>
-        <translation>%1 không khởi động được: %2</translation>
-    </message>
-    <message>
-        <source>Start at new addresses</source>
-        <translation>Khởi động ở địa chỉ mới</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
         <source>%1 is running.</source>
         <translation>%1 đang chạy.</translation>
     </message>
@@ -4679,8 +5487,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dừng cụm</translation>
     </message>
     <message>
-        <source>Show its keys</source>
-        <translation>Xem các khóa</translation>
+        <source>Stop %1, and the process that serves it? It has to be started again there.</source>
+        <translation>Dừng %1 và tiến trình đang phục vụ nó? Sau đó phải khởi động lại ở đó.</translation>
     </message>
 </context>
 <context>
@@ -4771,6 +5579,156 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>&amp;Stop them</source>
         <translation>&amp;Dừng chúng</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MetricFields</name>
+    <message>
+        <source>Metric</source>
+        <translation>Chỉ số</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>All brokers</source>
+        <translation>Mọi broker</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
+    <message>
+        <source>All groups</source>
+        <translation>Mọi group</translation>
+    </message>
+    <message>
+        <source>Statistic</source>
+        <translation>Thống kê</translation>
+    </message>
+    <message>
+        <source>Split</source>
+        <translation>Tách theo</translation>
+    </message>
+    <message>
+        <source>Of</source>
+        <translation>Của</translation>
+    </message>
+    <message>
+        <source>Type a part of a name, and choose from the list.</source>
+        <translation>Gõ một phần tên rồi chọn trong danh sách.</translation>
+    </message>
+    <message>
+        <source>not on MSK</source>
+        <translation>không có trên MSK</translation>
+    </message>
+    <message>
+        <source>No local meaning.</source>
+        <translation>Không có ý nghĩa trên máy này.</translation>
+    </message>
+    <message>
+        <source>all together</source>
+        <translation>gộp tất cả</translation>
+    </message>
+    <message>
+        <source>for each broker</source>
+        <translation>cho từng broker</translation>
+    </message>
+    <message>
+        <source>for each topic</source>
+        <translation>cho từng topic</translation>
+    </message>
+    <message>
+        <source>for each group</source>
+        <translation>cho từng group</translation>
+    </message>
+    <message>
+        <source>for each partition</source>
+        <translation>cho từng partition</translation>
+    </message>
+    <message>
+        <source>This metric does not tell them apart.</source>
+        <translation>Chỉ số này không phân biệt chúng.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MetricText</name>
+    <message>
+        <source>Average</source>
+        <translation>Trung bình</translation>
+    </message>
+    <message>
+        <source>Sum</source>
+        <translation>Tổng</translation>
+    </message>
+    <message>
+        <source>Minimum</source>
+        <translation>Nhỏ nhất</translation>
+    </message>
+    <message>
+        <source>Maximum</source>
+        <translation>Lớn nhất</translation>
+    </message>
+    <message>
+        <source>%1 %2 %3 for %4</source>
+        <translation>%1 %2 %3 trong %4</translation>
+    </message>
+    <message>
+        <source>Alarm %1 has no data any more</source>
+        <translation>Cảnh báo %1 không còn dữ liệu</translation>
+    </message>
+    <message>
+        <source>Alarm %1: %2 is %3</source>
+        <translation>Cảnh báo %1: %2 là %3</translation>
+    </message>
+    <message>
+        <source>Alarm %1 is over: %2 is %3</source>
+        <translation>Cảnh báo %1 đã hết: %2 là %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 của %2</translation>
+    </message>
+    <message>
+        <source>%1 by %2</source>
+        <translation>%1 từ %2</translation>
+    </message>
+    <message>
+        <source>%1 at broker %2</source>
+        <translation>%1 tại broker %2</translation>
+    </message>
+    <message>
+        <source>%1 late</source>
+        <translation>trễ %1</translation>
+    </message>
+    <message>
+        <source>connection closed</source>
+        <translation>kết nối bị đóng</translation>
+    </message>
+    <message>
+        <source>always</source>
+        <translation>luôn luôn</translation>
+    </message>
+    <message>
+        <source>once</source>
+        <translation>một lần</translation>
+    </message>
+    <message>
+        <source>one in %1</source>
+        <translation>một trong mỗi %1</translation>
+    </message>
+    <message>
+        <source>number %1 only</source>
+        <translation>chỉ lần thứ %1</translation>
     </message>
 </context>
 <context>
@@ -5001,6 +5959,25 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::Notices</name>
+    <message>
+        <source>%1 did not start: %2</source>
+        <translation>%1 không khởi động được: %2</translation>
+    </message>
+    <message>
+        <source>Show its keys</source>
+        <translation>Xem các khóa</translation>
+    </message>
+    <message>
+        <source>Start at new addresses</source>
+        <translation>Khởi động ở địa chỉ mới</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
     <name>ui::Operations</name>
     <message>
         <source>Every partition is led by its preferred replica.</source>
@@ -5146,6 +6123,17 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Afterwards</source>
         <translation>Sau đó</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PageParts</name>
+    <message>
+        <source>Export</source>
+        <translation>Xuất</translation>
+    </message>
+    <message>
+        <source>%1 was not written: %2</source>
+        <translation>Không ghi được %1: %2</translation>
     </message>
 </context>
 <context>
@@ -8103,6 +9091,93 @@ phút vừa qua</translation>
     </message>
 </context>
 <context>
+    <name>ui::RuleDialog</name>
+    <message>
+        <source>Add a fault rule</source>
+        <translation>Thêm quy tắc gây lỗi</translation>
+    </message>
+    <message>
+        <source>Brokers misbehave towards these requests until you undo it, as every fault.</source>
+        <translation>Broker sẽ cố ý xử lý sai các yêu cầu này cho tới khi bạn hoàn tác, như mọi sự cố khác.</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>Yêu cầu</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>all, or one client.id</source>
+        <translation>tất cả, hoặc một client.id</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>All brokers</source>
+        <translation>Mọi broker</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>Trì hoãn</translation>
+    </message>
+    <message>
+        <source>Then</source>
+        <translation>Sau đó</translation>
+    </message>
+    <message>
+        <source>Answer as usual</source>
+        <translation>Trả lời như thường</translation>
+    </message>
+    <message>
+        <source>Close the connection</source>
+        <translation>Đóng kết nối</translation>
+    </message>
+    <message>
+        <source>How often</source>
+        <translation>Tần suất</translation>
+    </message>
+    <message>
+        <source>Always</source>
+        <translation>Luôn luôn</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <translation>Một lần</translation>
+    </message>
+    <message>
+        <source>One request in</source>
+        <translation>Một yêu cầu trong mỗi</translation>
+    </message>
+    <message>
+        <source>Only request number</source>
+        <translation>Chỉ yêu cầu thứ</translation>
+    </message>
+    <message>
+        <source>By chance, of a hundred</source>
+        <translation>Ngẫu nhiên, trên một trăm</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>Số</translation>
+    </message>
+    <message>
+        <source>Add rule</source>
+        <translation>Thêm quy tắc</translation>
+    </message>
+</context>
+<context>
     <name>ui::Sample</name>
     <message>
         <source>There is a topic “orders” already. Start a producer for it instead.</source>
@@ -9072,10 +10147,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>%1 giờ địa phương</translation>
     </message>
     <message>
-        <source>engine and window %1, %2 core</source>
-        <translation>máy và cửa sổ %1, %2 nhân</translation>
-    </message>
-    <message>
         <source>%1 of %2 brokers online</source>
         <translation>%1 trên %2 broker trực tuyến</translation>
     </message>
@@ -9096,6 +10167,26 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>%1 of %2 controllers</source>
         <translation>%1 trên %2 controller</translation>
+    </message>
+    <message>
+        <source>Served by another process</source>
+        <translation>Do tiến trình khác phục vụ</translation>
+    </message>
+    <message>
+        <source>this process %1, %2 core</source>
+        <translation>tiến trình này %1, %2 lõi</translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>monitoring is disturbed</source>
+        <translation>việc giám sát bị gián đoạn</translation>
+    </message>
+    <message>
+        <source>A fault is in force</source>
+        <translation>Có sự cố đang hiệu lực</translation>
     </message>
 </context>
 <context>
@@ -9162,14 +10253,14 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     </message>
 </context>
 <context>
-    <name>ui::ThroughputChart</name>
+    <name>ui::TimeChart</name>
     <message>
-        <source>%1 min</source>
-        <translation>%1 phút</translation>
+        <source>%1 more</source>
+        <translation>%1 nữa</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>bây giờ</translation>
+        <source>Click a name to see its curve alone (Space). Drag over the curves to zoom.</source>
+        <translation>Nhấp vào một tên để xem riêng đường của nó (Space). Kéo trên các đường để phóng to.</translation>
     </message>
 </context>
 <context>
@@ -9630,6 +10721,14 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <source>at most %1</source>
         <translation>nhiều nhất %1</translation>
     </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Chỉ số</translation>
+    </message>
+    <message>
+        <source>X-ray</source>
+        <translation>X-quang</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicsModel</name>
@@ -9827,6 +10926,85 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>Load sample</source>
         <translation>Nạp ví dụ</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Tour</name>
+    <message>
+        <source>Make a cluster</source>
+        <translation>Tạo một cụm</translation>
+    </message>
+    <message>
+        <source>Three availability zones with a broker each are a good start. It runs in this program, and is there in a second.</source>
+        <translation>Ba vùng sẵn sàng, mỗi vùng một broker là khởi đầu tốt. Cụm chạy ngay trong chương trình này và sẵn sàng sau một giây.</translation>
+    </message>
+    <message>
+        <source>New cluster…</source>
+        <translation>Cụm mới…</translation>
+    </message>
+    <message>
+        <source>Put it to work</source>
+        <translation>Cho nó làm việc</translation>
+    </message>
+    <message>
+        <source>The sample is a topic with a real producer and a group of consumers.</source>
+        <translation>Mẫu là một topic với một producer thật và một group consumer.</translation>
+    </message>
+    <message>
+        <source>Load sample</source>
+        <translation>Nạp ví dụ</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>Làm nó hỏng</translation>
+    </message>
+    <message>
+        <source>Right-click an AZ or a broker on Home: cut it off or kill it, and see leaders move. Problems tells what it means, and undoes it.</source>
+        <translation>Nhấp chuột phải vào một AZ hoặc broker ở trang chính: cô lập hoặc giết nó, rồi xem leader di chuyển. Khung Vấn đề giải thích và hoàn tác được.</translation>
+    </message>
+    <message>
+        <source>Show Home</source>
+        <translation>Xem trang chính</translation>
+    </message>
+    <message>
+        <source>Watch it</source>
+        <translation>Quan sát nó</translation>
+    </message>
+    <message>
+        <source>MSK&apos;s metrics, every second, with what happened marked on the curves.</source>
+        <translation>Các chỉ số của MSK, từng giây, với các sự kiện được đánh dấu trên đồ thị.</translation>
+    </message>
+    <message>
+        <source>Show dashboards</source>
+        <translation>Xem bảng theo dõi</translation>
+    </message>
+    <message>
+        <source>Bring your application</source>
+        <translation>Đưa ứng dụng của bạn vào</translation>
+    </message>
+    <message>
+        <source>Every Kafka client on this machine can connect. Ctrl+K finds every page and action, and Help has this tour.</source>
+        <translation>Mọi client Kafka trên máy này đều kết nối được. Ctrl+K tìm mọi trang và thao tác, còn hướng dẫn này nằm trong Trợ giúp.</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Kết nối…</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Lùi</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Tiếp</translation>
+    </message>
+    <message>
+        <source>End the tour</source>
+        <translation>Kết thúc hướng dẫn</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 trên %2</translation>
     </message>
 </context>
 <context>
@@ -10295,6 +11473,37 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     </message>
 </context>
 <context>
+    <name>ui::WatchPanes</name>
+    <message>
+        <source>Dashboards</source>
+        <translation>Bảng theo dõi</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>Cảnh báo</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Máy khách</translation>
+    </message>
+    <message>
+        <source>Wire inspector</source>
+        <translation>Soi giao thức</translation>
+    </message>
+    <message>
+        <source>Log X-ray</source>
+        <translation>X-quang log</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Add a fault rule…</source>
+        <translation>Thêm quy tắc gây lỗi…</translation>
+    </message>
+</context>
+<context>
     <name>ui::WelcomePage</name>
     <message>
         <source>%1, %2</source>
@@ -10575,10 +11784,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>&amp;Ngôn ngữ (Language)</translation>
     </message>
     <message>
-        <source>Language: %1, from the next start of Riparium.</source>
-        <translation>Ngôn ngữ: %1, kể từ lần khởi động Riparium kế tiếp.</translation>
-    </message>
-    <message>
         <source>Language: %1</source>
         <translation>Ngôn ngữ: %1</translation>
     </message>
@@ -10589,6 +11794,221 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>Compatibility with Kafka</source>
         <translation>Tương thích với Kafka</translation>
+    </message>
+    <message>
+        <source>This page shows no table.</source>
+        <translation>Trang này không có bảng nào.</translation>
+    </message>
+    <message>
+        <source>Another process served this cluster: start it there, and the window finds it again. To host it here, close it and open it anew.</source>
+        <translation>Một tiến trình khác đã phục vụ cụm này: hãy khởi động nó ở đó, cửa sổ sẽ tự tìm lại. Để chạy tại đây, hãy đóng rồi mở lại cụm.</translation>
+    </message>
+    <message>
+        <source>Export the table as CSV…</source>
+        <translation>Xuất bảng ra CSV…</translation>
+    </message>
+    <message>
+        <source>Take the tour</source>
+        <translation>Xem hướng dẫn</translation>
+    </message>
+</context>
+<context>
+    <name>ui::WirePage</name>
+    <message>
+        <source>Fault rule…</source>
+        <translation>Quy tắc lỗi…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Xuất…</translation>
+    </message>
+    <message>
+        <source>Wire inspector</source>
+        <translation>Soi giao thức</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Filter by client</source>
+        <translation>Lọc theo client</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Filter by topic</source>
+        <translation>Lọc theo topic</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>Yêu cầu</translation>
+    </message>
+    <message>
+        <source>All requests</source>
+        <translation>Mọi yêu cầu</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Lỗi</translation>
+    </message>
+    <message>
+        <source>Only those that failed</source>
+        <translation>Chỉ những yêu cầu thất bại</translation>
+    </message>
+    <message>
+        <source>Followers</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
+        <source>Also what brokers ask of each other</source>
+        <translation>Cả những gì các broker hỏi nhau</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Yêu cầu</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>In</source>
+        <translation>Vào</translation>
+    </message>
+    <message>
+        <source>Out</source>
+        <translation>Ra</translation>
+    </message>
+    <message>
+        <source>Took</source>
+        <translation>Thời lượng</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Kết cục</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>Theo dõi</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>Về trực tiếp</translation>
+    </message>
+    <message>
+        <source>The list stands still while a request is selected (Esc)</source>
+        <translation>Danh sách đứng yên khi một yêu cầu đang được chọn (Esc)</translation>
+    </message>
+    <message>
+        <source>All brokers</source>
+        <translation>Mọi broker</translation>
+    </message>
+    <message>
+        <source>Close the tap</source>
+        <translation>Ngừng bắt gói</translation>
+    </message>
+    <message>
+        <source>Open the tap</source>
+        <translation>Bắt gói</translation>
+    </message>
+    <message>
+        <source>Brokers keep their newest requests and answers in memory while it is open</source>
+        <translation>Khi đang bắt gói, broker giữ các yêu cầu và phản hồi mới nhất trong bộ nhớ</translation>
+    </message>
+    <message>
+        <source>Delay, refuse or cut off requests on purpose</source>
+        <translation>Cố ý trì hoãn, từ chối hoặc ngắt yêu cầu</translation>
+    </message>
+    <message>
+        <source>There is nothing in the list.</source>
+        <translation>Danh sách đang trống.</translation>
+    </message>
+    <message>
+        <source>No such request so far</source>
+        <translation>Chưa có yêu cầu nào như vậy</translation>
+    </message>
+    <message>
+        <source>The tap is open.</source>
+        <translation>Đang bắt gói.</translation>
+    </message>
+    <message>
+        <source>The tap is closed.</source>
+        <translation>Đã ngừng bắt gói.</translation>
+    </message>
+    <message>
+        <source>See what clients really ask</source>
+        <translation>Xem client thực sự hỏi gì</translation>
+    </message>
+    <message>
+        <source>Every request and its answer, after TLS and the login, field by field.</source>
+        <translation>Mọi yêu cầu và phản hồi, sau TLS và đăng nhập, từng trường một.</translation>
+    </message>
+    <message>
+        <source>connection closed</source>
+        <translation>kết nối bị đóng</translation>
+    </message>
+    <message>
+        <source>throttled for %1</source>
+        <translation>bị hãm %1</translation>
+    </message>
+    <message>
+        <source>by a rule</source>
+        <translation>do quy tắc</translation>
+    </message>
+    <message>
+        <source>the leader answers the producer</source>
+        <translation>leader trả lời producer</translation>
+    </message>
+    <message>
+        <source>the follower says that it has them</source>
+        <translation>follower báo đã có chúng</translation>
+    </message>
+    <message>
+        <source>a follower gets the records</source>
+        <translation>một follower nhận các bản ghi</translation>
+    </message>
+    <message>
+        <source>a consumer gets the records</source>
+        <translation>một consumer nhận các bản ghi</translation>
+    </message>
+    <message>
+        <source>Only a Produce that was acknowledged leads on.</source>
+        <translation>Chỉ theo được một Produce đã được xác nhận.</translation>
+    </message>
+    <message>
+        <source>Its records from the leader to followers and consumers (Enter)</source>
+        <translation>Các bản ghi của nó từ leader tới follower và consumer (Enter)</translation>
+    </message>
+    <message>
+        <source>Newer requests have taken its place in memory. Close the tap to keep what there is.</source>
+        <translation>Các yêu cầu mới hơn đã chiếm chỗ của nó trong bộ nhớ. Hãy ngừng bắt gói để giữ những gì đang có.</translation>
+    </message>
+    <message>
+        <source>The way of its first batch, from when the leader read it.</source>
+        <translation>Đường đi của lô đầu tiên, tính từ lúc leader đọc nó.</translation>
+    </message>
+    <message>
+        <source>Nobody has fetched these records while the tap was open.</source>
+        <translation>Chưa ai lấy các bản ghi này trong lúc bắt gói.</translation>
+    </message>
+    <message>
+        <source>The list as JSON lines…</source>
+        <translation>Danh sách dạng dòng JSON…</translation>
+    </message>
+    <message>
+        <source>The list for Wireshark (pcap)…</source>
+        <translation>Danh sách cho Wireshark (pcap)…</translation>
+    </message>
+    <message>
+        <source>Answered</source>
+        <translation>Trả lời lúc</translation>
     </message>
 </context>
 <context>
@@ -10660,6 +12080,193 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>killed</source>
         <translation>bị giết</translation>
+    </message>
+</context>
+<context>
+    <name>ui::XrayPage</name>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Bản sao</translation>
+    </message>
+    <message>
+        <source>Log X-ray</source>
+        <translation>X-quang log</translation>
+    </message>
+    <message>
+        <source>Segments</source>
+        <translation>Các segment</translation>
+    </message>
+    <message>
+        <source>Segment</source>
+        <translation>Segment</translation>
+    </message>
+    <message>
+        <source>First offset</source>
+        <translation>Offset đầu</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>Ghi lúc</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Earlier</source>
+        <translation>Trước</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>Sau</translation>
+    </message>
+    <message>
+        <source>Record batches</source>
+        <translation>Các lô bản ghi</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>Vị trí</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Codec</source>
+        <translation>Nén</translation>
+    </message>
+    <message>
+        <source>Newest</source>
+        <translation>Mới nhất</translation>
+    </message>
+    <message>
+        <source>Leader epoch</source>
+        <translation>Leader epoch</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Sequence</source>
+        <translation>Số thứ tự</translation>
+    </message>
+    <message>
+        <source>Indexed by</source>
+        <translation>Chỉ mục theo</translation>
+    </message>
+    <message>
+        <source>Broker %1, leader</source>
+        <translation>Broker %1, leader</translation>
+    </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>active</source>
+        <translation>đang ghi</translation>
+    </message>
+    <message>
+        <source>closed</source>
+        <translation>đóng</translation>
+    </message>
+    <message>
+        <source>Compaction at %1 left %2 of %3 records, %4 of %5.</source>
+        <translation>Lần compact lúc %1 giữ lại %2 trên %3 bản ghi, %4 trên %5.</translation>
+    </message>
+    <message>
+        <source>The active segment has its indexes in memory, and is never compacted.</source>
+        <translation>Segment đang ghi giữ chỉ mục trong bộ nhớ và không bao giờ bị compact.</translation>
+    </message>
+    <message>
+        <source>From position %1 on there is no whole batch.</source>
+        <translation>Từ vị trí %1 trở đi không có lô nào nguyên vẹn.</translation>
+    </message>
+    <message>
+        <source>%1 marker</source>
+        <translation>dấu %1</translation>
+    </message>
+    <message>
+        <source>in a transaction</source>
+        <translation>trong giao dịch</translation>
+    </message>
+    <message>
+        <source>data</source>
+        <translation>dữ liệu</translation>
+    </message>
+    <message>
+        <source>%1 compacted away</source>
+        <translation>%1 đã bị compact</translation>
+    </message>
+    <message>
+        <source>wrong CRC</source>
+        <translation>sai CRC</translation>
+    </message>
+    <message>
+        <source>offset</source>
+        <translation>offset</translation>
+    </message>
+    <message>
+        <source>time</source>
+        <translation>thời gian</translation>
+    </message>
+    <message>
+        <source>Enter shows its records</source>
+        <translation>Enter hiển thị các bản ghi của nó</translation>
+    </message>
+    <message>
+        <source>These are the first batches of the segment.</source>
+        <translation>Đây là các lô đầu tiên của segment.</translation>
+    </message>
+    <message>
+        <source>These are the last batches of the segment.</source>
+        <translation>Đây là các lô cuối cùng của segment.</translation>
+    </message>
+    <message>
+        <source>No batches to show</source>
+        <translation>Không có lô nào để hiển thị</translation>
+    </message>
+    <message>
+        <source>A partition has files from its first record on.</source>
+        <translation>Partition có tệp kể từ bản ghi đầu tiên.</translation>
+    </message>
+    <message>
+        <source>committed data</source>
+        <translation>dữ liệu đã commit</translation>
+    </message>
+    <message>
+        <source>aborted data</source>
+        <translation>dữ liệu đã hủy</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Go to offset</source>
+        <translation>Đến offset</translation>
     </message>
 </context>
 </TS>

@@ -16,7 +16,14 @@ set_target_properties(riparium_ui PROPERTIES AUTORCC ON)
 riparium_batches(riparium_ui 24 widgets)
 riparium_cold(riparium_ui)
 target_include_directories(riparium_ui PUBLIC "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/engine")
-target_link_libraries(riparium_ui PUBLIC riparium_view riparium_formats riparium_widgets PRIVATE Qt6::Charts Qt6::Svg)
+target_link_libraries(riparium_ui PUBLIC riparium_metrics riparium_tap riparium_formats riparium_widgets PRIVATE Qt6::Charts Qt6::Svg)
+
+# Name, version and licence of each library, for the About dialog.
+find_package(Qt6Keychain REQUIRED)
+list(JOIN RIPARIUM_ENGINE_LIBRARIES "|" libraries)
+file(CONFIGURE OUTPUT generated/libraries.h CONTENT "#define RIPARIUM_LIBRARIES \"Qt|${Qt6_VERSION}|LGPL-3.0|Qt Charts|${Qt6_VERSION}|GPL-3.0|\
+QtKeychain|${Qt6Keychain_VERSION}|BSD-3-Clause|${libraries}\"\n")
+target_include_directories(riparium_ui PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/generated")
 
 # English holds the plural forms. `lupdate -I . ui -ts translations/riparium_vi.ts` brings new strings into a language.
 qt_add_lrelease(riparium_ui TS_FILES "${CMAKE_SOURCE_DIR}/translations/riparium_en.ts"

@@ -167,8 +167,9 @@ void Hands::actOnce() {
 }
 
 void Hands::actIn(QWidget& window) {
-    for (QWidget* reach : window.findChildren<QWidget*>(QStringLiteral("reach")))
-        reach->hide(); // tests stay on loopback
+    // Tests stay on loopback and in their own folder, and give no shell what was typed by chance.
+    for (const QString& name : {u"reach"_s, u"logFolder"_s, u"shellCommand"_s})
+        for (QWidget* risky : window.findChildren<QWidget*>(name)) risky->hide();
     const bool popup = window.windowType() == Qt::Popup;
     const int what = upTo(100);
     if (what < 45)

@@ -401,6 +401,35 @@ std::vector<Scene> securityScenes() {
     };
 }
 
+void visit(Fixture& f, const QString& page, const char* button, int row = -1) {
+    busy(f).go(page);
+    if (button)
+        press(f,
+              [button](const QAbstractButton& it) { return it.objectName() == QLatin1StringView(button); });
+    settle(f);
+    if (row >= 0) selectRow(f, row);
+}
+
+std::vector<Scene> watchScenes() {
+    return {
+        {"dashboards", [](Fixture& f) { cut(f).go(u"dashboards"_s); }},
+        {"dashboards-topic",
+         [](Fixture& f) {
+             busy(f).go(u"dashboards"_s, {u"topic"_s, u"orders"_s});
+         }},
+        {"alarms", [](Fixture& f) { visit(f, u"alarms"_s, nullptr, 0); }},
+        {"clients", [](Fixture& f) { visit(f, u"clients"_s, nullptr); }},
+        {"logs", [](Fixture& f) { visit(f, u"logs"_s, nullptr); }},
+        {"wire", [](Fixture& f) { visit(f, u"wire"_s, "tap", 3); }},
+        {"wire-closed", [](Fixture& f) { cut(f).go(u"wire"_s); }},
+        {"xray", [](Fixture& f) { visit(f, u"xray"_s, nullptr); }},
+        {"tour", [](Fixture& f) { run(f, empty(f), u"help.tour"_s); }},
+        {"dialog-chart", [](Fixture& f) { visit(f, u"dashboards"_s, "addChart"); }},
+        {"dialog-alarm", [](Fixture& f) { visit(f, u"alarms"_s, "addAlarm"); }},
+        {"dialog-rule", [](Fixture& f) { visit(f, u"wire"_s, "addRule"); }},
+    };
+}
+
 std::vector<Scene> dialogScenes() {
     return {
         {"dock-produce", [](Fixture& f) { showDock(f, busy(f), "produce.show"); }},
@@ -460,7 +489,7 @@ const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
         for (const auto& family :
-             {homeScenes(), topicScenes(), pageScenes(), securityScenes(), dialogScenes()})
+             {homeScenes(), topicScenes(), pageScenes(), securityScenes(), watchScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

@@ -61,8 +61,12 @@ ScriptedSession::ScriptedSession(view::ClusterLayout layout, std::string data_di
 }
 
 view::Ticket ScriptedSession::submit(view::Command command) {
-    commands_.push_back(command);
     const view::Ticket ticket = ++last_ticket_;
+    if (const auto* watching = std::get_if<view::WatchCommand>(&command)) {
+        feed_.answer(ticket, watch(*watching));
+        return ticket;
+    }
+    commands_.push_back(command);
     if (failure_) {
         feed_.answer(ticket,
                      view::Failed{kafka::ErrorCode::invalid_request, *std::exchange(failure_, std::nullopt)});
@@ -113,6 +117,8 @@ void ScriptedSession::run(view::Ticket ticket, const view::Command& command) {
     } else if (const auto* groups = std::get_if<view::DescribeGroups>(&command)) {
         feed_.answer(ticket, groups_of(groups->id));
         return;
+    } else if (const auto* rule = std::get_if<view::AddRule>(&command)) {
+        add_fault({.kind = view::FaultKind::rule, .rule = rule->rule});
     } else if (const auto* hires = std::get_if<view::StartApplications>(&command)) {
         start_applications(*hires);
     } else if (const auto* deed = std::get_if<view::SteerApplication>(&command)) {

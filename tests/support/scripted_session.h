@@ -2,6 +2,7 @@
 // A view::Session without an engine: canned rows, rates that move when told, plausible answers to every
 // command. For tests of windows and for screenshots of them. The test's thread; deterministic.
 
+#include "metrics/alarms.h"
 #include "view/feed.h"
 #include "view/layout.h"
 #include "view/session.h"
@@ -71,6 +72,8 @@ public:
         for (const view::Command& c : commands_) n += std::holds_alternative<T>(c) ? 1 : 0;
         return n;
     }
+    /// These are not among commands(): pages ask them all the time.
+    std::vector<view::WatchCommand> watched;
     view::Feed& feed() { return feed_; }
     view::ClusterState state() const { return cluster_.state; }
 
@@ -112,6 +115,7 @@ private:
     bool run_security(view::Ticket ticket, const view::Command& command);
     void alter_security(const view::Command& command);
     view::CertificatesAnswer certificates() const;
+    view::AnswerKind watch(const view::WatchCommand& command);
     void put_security();
     view::TimesAnswer times_of(const view::CountByTime& question) const;
     void scan(view::Ticket ticket, const view::ScanRecords& scan);
@@ -129,6 +133,8 @@ private:
     std::map<std::string, std::map<std::string, std::string>> overrides_;
     std::map<std::string, std::map<std::string, std::string>> broker_overrides_; ///< by id; of all: ""
     std::vector<view::Quota> quotas_;
+    std::vector<view::Alarm> alarms_ = metrics::recommended_alarms();
+    bool tapped_ = false;
     std::vector<view::User> users_;
     std::vector<view::Acl> acls_;
     std::set<std::string> revoked_; ///< serials

@@ -39,6 +39,13 @@ public:
     }
 
     ui::MainWindow& window() { return *window_; }
+    /// As after a choice of language.
+    void renewWindow() {
+        ui::PaneRegistry registry;
+        ui::addStandardPanes(registry);
+        window_ = std::make_unique<ui::MainWindow>(*window_, std::move(registry));
+        window_->show();
+    }
     /// The session made last, of those that still live.
     ScriptedSession& session() { return *sessions_.back(); }
     const std::vector<ScriptedSession*>& sessions() const { return sessions_; }

@@ -7,6 +7,7 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_faults.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_security.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_watch.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.h")
 target_include_directories(riparium_ui_test_support PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_ui_test_support PUBLIC riparium_ui Qt6::Test)

@@ -13,6 +13,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
+#include <QSignalSpy>
 #include <QTreeWidget>
 #include <algorithm>
 
@@ -146,19 +147,24 @@ private slots:
         auto* problems = f.find<QDockWidget>("dock.problems");
         QTRY_COMPARE(problems->visibleRegion().isEmpty(), tabs);
     }
-    void a_language_is_chosen_in_the_view_menu_and_spoken_from_the_next_start() {
+    void a_language_is_chosen_in_the_view_menu_and_spoken_while_clusters_run_on() {
         support::WindowFixture f;
+        f.openRunning().go(u"topics"_s);
+        const QSignalSpy chosen(&f.window(), &ui::MainWindow::languageChosen);
         auto* menu = f.find<QMenu>("menu.view");
         QAction* vietnamese = menu->findChild<QAction*>(u"language.vi"_s);
         QVERIFY(vietnamese);
         QCOMPARE(vietnamese->text(), u"Tiếng Việt"_s);
         vietnamese->trigger();
-        const auto said = f.window().findChildren<QLabel*>();
-        QVERIFY(std::any_of(said.begin(), said.end(), [](const QLabel* label) {
-            return label->isVisible() && label->text().contains(u"Tiếng Việt, from the next start"_s);
-        }));
+        QCOMPARE(chosen.size(), 1);
         ui::style::startLanguage();
-        QCOMPARE(QCoreApplication::translate("ui::TopBar", "Connect…"), u"Kết nối…"_s);
+        f.renewWindow();
+        QCOMPARE(f.find<QAction>("cluster.new")->text(), u"Cụm mới…"_s);
+        QVERIFY(f.window().currentCluster()->isRunning());
+        QCOMPARE(f.window().navigator().current().page, u"topics"_s);
+        f.window().navigator().back();
+        f.session().tick();
+        f.window().currentCluster()->bridge().drainNow();
         ui::style::chooseLanguage(u"en"_s);
         ui::style::startLanguage();
         QCOMPARE(QCoreApplication::translate("ui::TopBar", "Connect…"), u"Connect…"_s);

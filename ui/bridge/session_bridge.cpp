@@ -52,13 +52,6 @@ view::GroupKey groupKey(const view::GroupRow& row) {
     return {row.id};
 }
 
-bool isLast(const view::AnswerKind& what) {
-    if (const auto* produced = std::get_if<view::ProduceAnswer>(&what))
-        return produced->failure.has_value() || produced->done >= produced->repeat;
-    if (const auto* records = std::get_if<view::RecordsAnswer>(&what)) return records->finished;
-    return true;
-}
-
 } // namespace
 
 SessionBridge::SessionBridge(std::unique_ptr<view::Session> session, QObject* parent)
@@ -147,7 +140,7 @@ void SessionBridge::deliver(const view::Answer& answer) {
     if (found == waiting_.end()) return;
     // The callback may submit again and so move the map: work on a copy.
     const Waiting waiting = found->second;
-    if (isLast(answer.what) || !waiting.context) waiting_.erase(found);
+    if (view::is_last(answer.what) || !waiting.context) waiting_.erase(found);
     if (waiting.context) waiting.onAnswer(answer.what);
 }
 

@@ -105,9 +105,10 @@ void BrokerCard::describe() {
 }
 
 void BrokerCard::advance(const view::BrokerRow& now) {
+    const bool moved = !in_.isAtRest() || !out_.isAtRest();
     in_.add(now.bytes_in_rate);
     out_.add(now.bytes_out_rate);
-    update();
+    if (moved || !in_.isAtRest() || !out_.isAtRest()) update();
 }
 
 qreal BrokerCard::lineHeight() const {

@@ -11,6 +11,10 @@ void Sparkline::add(double value) {
     if (values_.size() > capacity) values_.pop_front();
 }
 
+bool Sparkline::isAtRest() const {
+    return std::ranges::all_of(values_, [](double value) { return value <= 0; });
+}
+
 void Sparkline::paint(QPainter& painter, const QRectF& rect, const QColor& color) const {
     if (values_.size() < 2) return;
     const double largest = *std::ranges::max_element(values_);

@@ -16,6 +16,8 @@ public:
     static constexpr std::size_t capacity = 120;
 
     void add(double value);
+    /// Nothing but zeros: there is nothing new to paint.
+    bool isAtRest() const;
     void clear() { values_.clear(); }
     bool empty() const { return values_.empty(); }
     std::size_t size() const { return values_.size(); }

@@ -3,10 +3,10 @@
 #include "ui/applications/application_actions.h"
 #include "ui/bridge/health.h"
 #include "ui/canvas/az_canvas.h"
+#include "ui/dashboards/chart_set.h"
 #include "ui/faults/operations.h"
 #include "ui/faults/what_if_dialog.h"
 #include "ui/home/stat_strip.h"
-#include "ui/home/throughput_chart.h"
 #include "ui/home/top_topics.h"
 #include "ui/models/problem_text.h"
 #include "ui/panes/dialogs.h"
@@ -19,6 +19,7 @@
 #include "ui/widgets/empty_state.h"
 
 #include <QDateTime>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
@@ -138,7 +139,13 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
     connect(&bridge, &SessionBridge::controllersChanged, this, soon);
     connect(&bridge, &SessionBridge::brokersChanged, this, soon);
     connect(&bridge, &SessionBridge::partitionsChanged, this, soon);
-    connect(&bridge, &SessionBridge::linksChanged, this, soon);
+    // Where nothing else changes links carry heartbeats, which are no reason to paint every second.
+    auto* later = new QTimer(this);
+    later->setSingleShot(true);
+    connect(later, &QTimer::timeout, this, soon);
+    connect(&bridge, &SessionBridge::linksChanged, this, [later] {
+        if (!later->isActive()) later->start(5s);
+    });
     connect(&bridge, &SessionBridge::faultsChanged, this, soon);
     connect(&bridge, &SessionBridge::applicationsChanged, this, soon);
     connect(&Health::of(bridge), &Health::changed, this, soon);
@@ -146,7 +153,7 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
         refreshTotals();
         refreshNextStep();
     });
-    connect(&style::Theme::instance(), &style::Theme::changed, this, &HomePage::labelChart);
+
     second_.setInterval(1s);
     connect(&second_, &QTimer::timeout, this, &HomePage::tick);
     second_.start();
@@ -200,17 +207,6 @@ void HomePage::build() {
 
 QWidget* HomePage::buildTraffic() {
     auto* row = new QWidget(this);
-    trafficCard_ = new Card(tr("Throughput"), row);
-    trafficCard_->setSubtitle(tr("last five minutes"));
-    auto* legend = new WholeLabel(trafficCard_);
-    legend->setObjectName(u"legend"_s);
-    legend->setTextFormat(Qt::RichText);
-    legend->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    trafficCard_->header()->addWidget(legend, 100);
-    chart_ = new ThroughputChart(300, trafficCard_);
-    chart_->setAccessibleName(tr("Bytes in and out per AZ over the last five minutes"));
-    trafficCard_->body()->addWidget(chart_, 1);
-
     next_ = new QStackedWidget(row);
     stopped_ = new EmptyState(next_);
     noTopics_ = new EmptyState(next_);
@@ -232,14 +228,35 @@ QWidget* HomePage::buildTraffic() {
     connect(noTopics_, &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
     connect(noTopics_, &EmptyState::secondTriggered, this, [this] { cluster_.run(u"application.sample"_s); });
 
-    // The canvas above decides how narrow the page may be, not what is below it.
-    chart_->setMinimumWidth(160);
-    trafficCard_->setMinimumWidth(240);
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(10);
-    line->addWidget(trafficCard_, 2);
-    line->addWidget(next_, 1);
+    auto* grid = new QGridLayout(row);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setSpacing(10);
+    auto* charts = new ChartSet(cluster_, *this, 3s);
+    const auto chart = [&](const QString& title, const char* metric,
+                           view::Dimension by = view::Dimension::broker) {
+        return charts->add({title.toStdString(), {metric, by}}, row);
+    };
+    grid->addWidget(chart(tr("Bytes in"), "BytesInPerSec"), 0, 0, 1, 2);
+    grid->addWidget(next_, 0, 2);
+    grid->addWidget(chart(tr("Produce time, p99"), "ProduceTotalTimeMsP99"), 1, 0);
+    grid->addWidget(chart(tr("Consumer lag"), "SumOffsetLag", view::Dimension::group), 1, 1);
+    TimeChart* disk = chart(tr("Disk used"), "KafkaDataLogsDiskUsed");
+    grid->addWidget(disk, 1, 2);
+    for (int column = 0; column < 3; ++column) grid->setColumnStretch(column, 1);
+    connect(charts, &ChartSet::spanChosen, this, [this] { cluster_.go(u"dashboards"_s, {u"cluster"_s}); });
+    connect(charts, &ChartSet::shown, this, [this, disk](const TimeChart* shown) {
+        if (shown != disk) return;
+        constexpr double year = 365 * 86'400;
+        const double left = timeToFull(disk->content()).value_or(year);
+        const QString forecast = left >= year ? QString()
+                                 : left == 0
+                                     ? tr("a disk is full")
+                                     : tr("full in %1").arg(format::durationMs(qRound64(left) * 1000));
+        disk->setNote(forecast.isEmpty() && !disk->content().curves.empty() ? tr("not filling up")
+                      : left > 0 && left < year ? tr("%1, without retention").arg(forecast)
+                                                : forecast);
+        if (std::exchange(forecast_, forecast) != forecast) refreshTotals();
+    });
     return row;
 }
 
@@ -248,6 +265,9 @@ void HomePage::showNodeMenu(const view::NodeRef& node, const QPoint& at) {
     if (node.kind == view::NodeKind::broker) {
         menu->addAction(tr("Show its partitions"), this, [this, id = node.id] {
             cluster_.go(u"partitions"_s, {u"broker"_s, QString::number(id)});
+        });
+        menu->addAction(tr("Show its dashboard"), this, [this, id = node.id] {
+            cluster_.go(u"dashboards"_s, {u"broker"_s, QString::number(id)});
         });
         menu->addAction(tr("Show its configuration"), this,
                         [this, id = node.id] { cluster_.go(u"configuration"_s, {QString::number(id)}); });
@@ -317,26 +337,19 @@ void HomePage::refreshTotals() {
     strip_->set(consume, out.number, out.unit);
     showHeld(*strip_, t);
     strip_->set(storage, t.known ? format::percent(full) : QString(format::none),
-                tr("of %1").arg(format::bytes(t.size)),
+                forecast_.isEmpty() ? tr("of %1").arg(format::bytes(t.size)) : forecast_,
                 full > 0.95   ? style::Tone::bad
                 : full > 0.85 ? style::Tone::warning
                               : style::Tone::normal,
-                tr("%1 used").arg(format::bytes(t.used)));
+                tr("%1 of %2 used. When the first disk is full goes by the last minute, whatever retention "
+                   "will delete.")
+                    .arg(format::bytes(t.used), format::bytes(t.size)));
 }
 
 void HomePage::refreshCanvas() {
     const SessionBridge& bridge = cluster_.bridge();
     canvas_->setRows(bridge.rows(), QDateTime::currentMSecsSinceEpoch());
     canvas_->setWhyNotAdd(whyNotBreak(cluster_));
-    for (const auto& [name, az] : bridge.azs()) {
-        if (series_.contains(name)) continue;
-        const QString shown = QString::fromStdString(name);
-        const int index = style::azIndex(name);
-        const AzSeries made{chart_->addSeries(tr("AZ %1 in").arg(shown), index, false),
-                            chart_->addSeries(tr("AZ %1 out").arg(shown), index, true)};
-        series_.emplace(name, made);
-        labelChart();
-    }
 }
 
 void HomePage::refreshNextStep() {
@@ -367,28 +380,9 @@ void HomePage::refreshNextStep() {
 }
 
 void HomePage::tick() {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
     canvas_->advance(cluster_.bridge().rows());
     // How long an AZ has been cut off.
     if (isVisible() && !cluster_.bridge().faults().empty()) refreshCanvas();
-    for (const auto& [name, az] : cluster_.bridge().azs()) {
-        const auto found = series_.find(name);
-        if (found == series_.end()) continue;
-        chart_->add(found->second.in, now, az.bytes_in_rate);
-        chart_->add(found->second.out, now, az.bytes_out_rate);
-    }
-    if (isVisible()) chart_->show(now);
-}
-
-void HomePage::labelChart() {
-    auto* legend = trafficCard_->findChild<QLabel*>(u"legend"_s);
-    QString text;
-    for (const auto& [name, index] : series_)
-        text += u"<span style='color:%1'>\u25a0</span> AZ %2 &nbsp; "_s.arg(
-            style::azColors(style::azIndex(name)).line.name(), QString::fromStdString(name).toHtmlEscaped());
-    const QString muted = style::colors().textMuted.name();
-    text += u"<span style='color:%1'>\u2014 %2 &nbsp; - - %3</span>"_s.arg(muted, tr("in"), tr("out"));
-    legend->setText(text);
 }
 
 } // namespace ui

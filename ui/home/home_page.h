@@ -1,6 +1,6 @@
 #pragma once
-// The cluster's home: totals, the AZ canvas, the last five minutes of traffic, and the next step when there
-// is one. UI thread.
+// The cluster's home: totals, the AZ canvas, four curves of the last five minutes, and the next step when
+// there is one. UI thread.
 
 #include "ui/faults/fault_actions.h"
 
@@ -13,10 +13,8 @@ class QStackedWidget;
 namespace ui {
 
 class AzCanvas;
-class Card;
 class EmptyState;
 class StatStrip;
-class ThroughputChart;
 class TopTopics;
 
 class HomePage : public Page {
@@ -40,26 +38,19 @@ private:
     void refreshTotals();
     void refreshCanvas();
     void refreshNextStep();
-    /// Once a second: sparklines and chart move on, also while another page is shown.
+    /// Once a second: sparklines move on, also while another page is shown.
     void tick();
-    void labelChart();
 
     ClusterContext& cluster_;
     StatStrip* strip_ = nullptr;
     AzCanvas* canvas_ = nullptr;
-    Card* trafficCard_ = nullptr;
-    ThroughputChart* chart_ = nullptr;
     QStackedWidget* next_ = nullptr;
     EmptyState* stopped_ = nullptr;
     EmptyState* noTopics_ = nullptr;
     TopTopics* topTopics_ = nullptr;
     QTimer second_;
     QTimer soon_;
-    struct AzSeries {
-        int in;
-        int out;
-    };
-    std::map<std::string, AzSeries> series_;
+    QString forecast_; ///< "full in 3 d"; empty: no disk is filling
 };
 
 } // namespace ui

@@ -11,7 +11,7 @@ namespace {
 using view::GroupCause;
 
 struct GroupText {
-    Q_DECLARE_TR_FUNCTIONS(ui::GroupText)
+    Q_DECLARE_TR_FUNCTIONS(GroupText)
 };
 
 /// Enough of a member's id to tell it from others of its client.

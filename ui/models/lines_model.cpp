@@ -12,9 +12,11 @@ void LinesModel::removeGone(const std::vector<Line>& lines) {
     QSet<QString> keys;
     for (const Line& line : lines) keys.insert(line.key);
     for (int row = rowCount() - 1; row >= 0; --row) {
-        if (keys.contains(lines_[static_cast<std::size_t>(row)].key)) continue;
-        beginRemoveRows({}, row, row);
-        lines_.erase(lines_.begin() + row);
+        const int last = row;
+        while (row >= 0 && !keys.contains(lines_[static_cast<std::size_t>(row)].key)) --row;
+        if (row == last) continue;
+        beginRemoveRows({}, row + 1, last);
+        lines_.erase(lines_.begin() + (row + 1), lines_.begin() + (last + 1));
         endRemoveRows();
     }
 }
@@ -30,7 +32,12 @@ void LinesModel::set(std::vector<Line> lines) {
     removeGone(lines);
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const int row = static_cast<int>(i);
-        if (i >= lines_.size() || lines_[i].key != lines[i].key) {
+        if (i == lines_.size()) {
+            beginInsertRows({}, row, static_cast<int>(lines.size()) - 1);
+            std::move(lines.begin() + row, lines.end(), std::back_inserter(lines_));
+            return endInsertRows();
+        }
+        if (lines_[i].key != lines[i].key) {
             beginInsertRows({}, row, row);
             lines_.insert(lines_.begin() + row, std::move(lines[i]));
             endInsertRows();

@@ -1,6 +1,7 @@
 #include "ui/models/sentences.h"
 
 #include "ui/models/group_text.h"
+#include "ui/models/metric_text.h"
 #include "ui/models/partition_text.h"
 #include "ui/models/security_text.h"
 #include "ui/style/format.h"
@@ -197,6 +198,7 @@ struct Speaker {
     }
     QString operator()(const view::GroupRebalanced& it) const { return rebalanceSentence(it); }
     QString operator()(const view::GroupTakenOver& it) const { return takenOverSentence(it); }
+    QString operator()(const view::AlarmChanged& it) const { return alarmSentence(it); }
     QString operator()(const view::AccessRefused& it) const { return refusalSentence(it); }
 
 private:
@@ -260,6 +262,11 @@ struct Judge {
         return fell ? Meaning::warning : Meaning::news;
     }
     Meaning operator()(const view::GroupTakenOver&) const { return Meaning::news; }
+    Meaning operator()(const view::AlarmChanged& it) const {
+        return it.state == view::AlarmState::alarm ? Meaning::bad
+               : it.value                          ? Meaning::good
+                                                   : Meaning::warning;
+    }
     Meaning operator()(const view::AccessRefused&) const { return Meaning::warning; }
     template <class Other>
     Meaning operator()(const Other&) const {
@@ -284,6 +291,8 @@ QString liftedSentence(const view::FaultRow& fault) {
         return Sentences::tr("Disk of %1 is fast again").arg(node);
     case view::FaultKind::disk_full:
         return Sentences::tr("Disk of %1 has room again").arg(node);
+    case view::FaultKind::rule:
+        return Sentences::tr("Rule ended: %1").arg(ruleText(fault.rule));
     }
     return {};
 }
@@ -398,6 +407,8 @@ QString faultSentence(const view::FaultRow& fault) {
         return Sentences::tr("Disk of %1 is full").arg(node);
     case view::FaultKind::power_lost:
         return Sentences::tr("%1 lost power").arg(node);
+    case view::FaultKind::rule:
+        return ruleText(fault.rule);
     }
     return {};
 }
@@ -420,6 +431,8 @@ QString liftFaultText(const view::FaultRow& fault) {
         return Sentences::tr("Make the disk of %1 fast again").arg(node);
     case view::FaultKind::disk_full:
         return Sentences::tr("Free the disk of %1").arg(node);
+    case view::FaultKind::rule:
+        return Sentences::tr("End the rule");
     }
     return {};
 }

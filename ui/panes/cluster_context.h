@@ -41,8 +41,11 @@ public:
     /// The document's shape until the session has said its own, then the session's word.
     view::ClusterState state() const;
     bool isRunning() const { return state() == view::ClusterState::running; }
-    /// Running, or on the way to or from it: something would be stopped by closing.
+    /// Running, or on the way to or from it.
     bool isActive() const;
+    /// By another process, in which it goes on when the window closes.
+    bool isServed() const { return bridge_->cluster().capabilities.served; }
+    bool endsWithWindow() const { return isActive() && !isServed(); }
 
     const DesktopKeyring& keyring() const { return keyring_; }
     void setKeyring(DesktopKeyring keyring) { keyring_ = std::move(keyring); }

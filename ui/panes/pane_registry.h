@@ -31,7 +31,7 @@ struct PaneInfo {
     bool perApplication = false; ///< one pane for all clusters; `create` gets no cluster (the log)
     bool visibleAtFirst = true;  ///< docks
     int minimumChars = 44;       ///< width of a right dock
-    QString coveredBy;           ///< page that shows the same: the dock steps aside meanwhile
+    QStringList coveredBy;       ///< pages that show the same, or need the room: the dock steps aside
     int roomyLines = 0;          ///< height a right dock is given when it is shown among others; 0: any
     QKeySequence shortcut;       ///< goes to the page, or shows the dock
     /// `cluster` is null only when `perApplication`.

@@ -53,7 +53,7 @@ void RepeatedQuestion::take(const view::AnswerKind& answer) {
 
 void RepeatedQuestion::sayStale() {
     auto* column = qobject_cast<QVBoxLayout*>(page_.layout());
-    if (!answered_ || !column) return;
+    if (!answered_ || !column || always_) return; // what is asked always is not asked of brokers
     if (!stale_) column->insertWidget(0, stale_ = new Banner(&page_));
     stale_->say(
         Banner::Kind::warning,

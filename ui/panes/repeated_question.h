@@ -26,6 +26,8 @@ public:
     void restart();
     /// Also while the cluster does not run.
     void askAlways() { always_ = true; }
+    /// Instead of two seconds.
+    void setPace(std::chrono::milliseconds pace) { clock_.setInterval(pace); }
     /// The cluster has answered since it runs.
     bool hasAnswer() const { return answered_; }
     /// Why it could not answer the last question; empty: it could.

@@ -2,6 +2,7 @@
 
 #include "ui/applications/application_panes.h"
 #include "ui/configuration/configuration_panes.h"
+#include "ui/dashboards/watch_panes.h"
 #include "ui/faults/fault_panes.h"
 #include "ui/groups/group_panes.h"
 #include "ui/home/home_panes.h"
@@ -28,6 +29,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addSecurityPanes(registry);
     addQuotaPanes(registry);
     addConfigurationPanes(registry);
+    addWatchPanes(registry);
     addTimelinePanes(registry);
 }
 

@@ -215,7 +215,9 @@ qint64 HexView::byteAt(const QPoint& point) const {
 
 void HexView::mousePressEvent(QMouseEvent* event) {
     const qint64 at = byteAt(event->pos());
-    if (event->button() == Qt::LeftButton && at >= 0) moveCursor(at, event->modifiers() & Qt::ShiftModifier);
+    if (event->button() != Qt::LeftButton || at < 0) return;
+    moveCursor(at, event->modifiers() & Qt::ShiftModifier);
+    if (event->modifiers() == Qt::NoModifier) emit byteClicked(at);
 }
 
 void HexView::mouseMoveEvent(QMouseEvent* event) {

@@ -37,6 +37,9 @@ public slots:
     /// Edit > Copy with the focus here.
     void copy();
 
+signals:
+    void byteClicked(qint64 at);
+
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;

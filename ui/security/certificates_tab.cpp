@@ -1,9 +1,9 @@
 #include "ui/security/certificates_tab.h"
 
 #include "ui/panes/dialogs.h"
+#include "ui/panes/form_dialog.h"
 #include "ui/panes/reasons.h"
 #include "ui/security/certificate_dialog.h"
-#include "ui/security/form_dialog.h"
 #include "ui/security/security_list.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"

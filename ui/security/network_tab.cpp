@@ -1,6 +1,6 @@
 #include "ui/security/network_tab.h"
 
-#include "ui/security/form_dialog.h"
+#include "ui/panes/form_dialog.h"
 #include "ui/security/security_list.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"

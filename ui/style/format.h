@@ -9,8 +9,8 @@
 namespace ui {
 
 /// The engine speaks UTF-8.
-inline QString qt(const std::string& text) {
-    return QString::fromStdString(text);
+inline QString qt(std::string_view text) {
+    return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
 }
 
 } // namespace ui

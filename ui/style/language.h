@@ -17,7 +17,7 @@ struct Language {
 std::vector<Language> languages();
 /// A code, or empty: the system's.
 QString chosenLanguage();
-/// Holds from the next start: what is on the screen keeps its words.
+/// Holds from the next startLanguage(): what is on the screen keeps its words.
 void chooseLanguage(const QString& code);
 /// The chosen one differs from what is on the screen.
 bool languageWaits();

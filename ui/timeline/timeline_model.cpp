@@ -188,6 +188,7 @@ TimelineKind kindOf(const view::Fact& fact) {
                           },
                           [](const view::GroupRebalanced&) { return TimelineKind::groups; },
                           [](const view::GroupTakenOver&) { return TimelineKind::groups; },
+                          [](const view::AlarmChanged&) { return TimelineKind::faults; },
                           [](const view::AccessRefused&) { return TimelineKind::access; },
                           [](const auto&) { return TimelineKind::settings; },
                       },

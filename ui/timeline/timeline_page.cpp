@@ -82,6 +82,8 @@ void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
         [&](const auto& it) {
             if constexpr (requires { it.listener; }) {
                 cluster.go(u"security"_s, {u"refusals"_s});
+            } else if constexpr (requires { it.notify; }) {
+                cluster.go(u"alarms"_s);
             } else if constexpr (requires { it.fault.key; }) {
                 cluster.go(u"home"_s);
             } else if constexpr (requires { it.group; }) {
@@ -244,6 +246,19 @@ QWidget* TimelinePage::buildPast() {
     past_->body()->addWidget(scroll, 1);
     past_->hide();
     return past_;
+}
+
+void TimelinePage::open(const QStringList& path) {
+    if (path.isEmpty() || model_.rowCount() == 0) return;
+    emit empty_->triggered(); // no filter hides it
+    const auto distance = [&, time = path[0].toLongLong()](int row) {
+        return std::max<qint64>({0, model_.group(row).timeMs - time, time - model_.group(row).lastMs});
+    };
+    int nearest = 0;
+    for (int row = 1; row < model_.rowCount(); ++row)
+        if (distance(row) < distance(nearest)) nearest = row;
+    table_->setProperty("following", false);
+    QTimer::singleShot(0, this, [this, nearest] { emit axis_->chosen(nearest); });
 }
 
 bool TimelinePage::find() {

@@ -36,6 +36,8 @@ class TimelinePage : public Page {
 public:
     explicit TimelinePage(ClusterContext& cluster, QWidget* parent = nullptr);
     QStringList crumbs(const QStringList&) const override { return {}; }
+    /// {MILLISECONDS}: chooses what happened nearest to then.
+    void open(const QStringList& path) override;
     bool find() override;
     /// The moment whose picture is shown; 0: none.
     qint64 pastMs() const { return pastMs_; }

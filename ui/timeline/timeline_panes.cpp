@@ -25,13 +25,14 @@ void addTimelinePanes(PaneRegistry& registry) {
                           .icon = u"log"_s,
                           .shortcut = QKeySequence(u"Ctrl+9"_s),
                           .create = makePage<TimelinePage>});
-    registry.add(PaneInfo{.id = u"timeline_dock"_s,
-                          .title = TimelinePanes::tr("Timeline"),
-                          .area = PaneArea::bottom,
-                          .order = 10,
-                          .icon = u"log"_s,
-                          .coveredBy = u"timeline"_s,
-                          .create = makePage<TimelineDock>});
+    registry.add(
+        PaneInfo{.id = u"timeline_dock"_s,
+                 .title = TimelinePanes::tr("Timeline"),
+                 .area = PaneArea::bottom,
+                 .order = 10,
+                 .icon = u"log"_s,
+                 .coveredBy = {u"timeline"_s, u"dashboards"_s, u"alarms"_s, u"wire"_s, u"xray"_s, u"logs"_s},
+                 .create = makePage<TimelineDock>});
     registry.add(PaneInfo{.id = u"log"_s,
                           .title = TimelinePanes::tr("Log"),
                           .area = PaneArea::bottom,

@@ -40,6 +40,14 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
     head->addWidget(name_);
     head->addSpacing(6);
     head->addWidget(facts_, 1, Qt::AlignBottom);
+    for (const auto& [text, page] : {std::pair(tr("Metrics"), u"dashboards"_s), {tr("X-ray"), u"xray"_s}}) {
+        auto* link = new QPushButton(text, this);
+        style::setKind(link, "link"_L1);
+        connect(link, &QPushButton::clicked, this, [this, to = page] {
+            cluster_.go(to, {u"topic"_s, topic_});
+        });
+        head->addWidget(link);
+    }
     head->addWidget(produce_);
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);

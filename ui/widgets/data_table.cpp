@@ -1,10 +1,13 @@
 #include "ui/widgets/data_table.h"
 
+#include "ui/models/record_text.h"
+#include "ui/style/format.h"
 #include "ui/style/theme.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMetaMethod>
+#include <QRegularExpression>
 #include <QScopedValueRollback>
 #include <QSettings>
 #include <algorithm>
@@ -228,6 +231,26 @@ void DataTable::growWithCells(int column, int characters) {
     };
     connect(model(), &QAbstractItemModel::rowsInserted, this, widen);
     widen({}, 0, model()->rowCount() - 1);
+}
+
+QByteArray DataTable::csv() const {
+    static const QRegularExpression grouping(u"(?<=\\d)%1(?=\\d)"_s.arg(format::thinSpace));
+    QByteArray all;
+    for (int row = -1; row < model()->rowCount(); ++row) {
+        QByteArrayList cells;
+        for (int place = 0; place < model()->columnCount(); ++place) {
+            const int column = horizontalHeader()->logicalIndex(place);
+            const QModelIndex cell = model()->index(row, column);
+            QString text = (row < 0 ? model()->headerData(column, Qt::Horizontal) : cell.data()).toString();
+            if (text.isEmpty()) text = cell.data(Qt::AccessibleTextRole).toString(); // of what is painted
+            // Clients choose their own names, and a spreadsheet would run this one.
+            if (!text.isEmpty() && u"=+-@"_s.contains(text[0]) && text.toDouble() == 0) text.prepend(u'\'');
+            if (!isColumnHidden(column))
+                cells << csvField(text.remove(grouping).replace(format::thinSpace, u' '));
+        }
+        all += cells.join(',') + "\r\n";
+    }
+    return all;
 }
 
 void DataTable::keyPressEvent(QKeyEvent* event) {

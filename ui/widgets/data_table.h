@@ -31,6 +31,8 @@ public:
     /// After present(): while texts of the column that takes what is left are cut, the others give it what
     /// their own texts do not need; and they take what they need where there is more than enough.
     void fitTexts();
+    /// As it is sorted and filtered, with its headings. RFC 4180.
+    QByteArray csv() const;
     /// The current row of the model, -1 when none.
     int currentRow() const { return currentIndex().isValid() ? currentIndex().row() : -1; }
 

@@ -1,5 +1,6 @@
 #include "ui/windows/about.h"
 
+#include "libraries.h"
 #include "ui/panes/pane_registry.h"
 #include "ui/style/icons.h"
 #include "ui/style/theme.h"
@@ -61,6 +62,18 @@ void showAbout(QWidget* over) {
     column->addWidget(icon);
     column->addWidget(title);
     column->addWidget(text);
+    auto* parts = new QGridLayout;
+    parts->setVerticalSpacing(2);
+    for (int place = 0; const QString& cell : QStringLiteral(RIPARIUM_LIBRARIES).split(u'|')) {
+        auto* label = new QLabel(cell, dialog);
+        style::dress(label, style::Text::caption, place % 3 == 0 ? style::Tone::normal : style::Tone::muted);
+        parts->addWidget(label, place / 3, place % 3);
+        ++place;
+    }
+    auto* built = new QLabel(About::tr("Built with"), dialog);
+    style::dress(built, style::Text::strong);
+    column->addWidget(built);
+    column->addLayout(parts);
     column->addStretch(1);
     finish(dialog, column);
 }

@@ -1,9 +1,11 @@
 #include "ui/windows/background.h"
 
+#include "ui/models/metric_text.h"
 #include "ui/style/icons.h"
 #include "ui/style/words.h"
 
 #include <QApplication>
+#include <QDateTime>
 #include <chrono>
 
 namespace ui {
@@ -26,6 +28,10 @@ Background::Background(QWidget& window, ClusterShelf& shelf)
         if (reason != QSystemTrayIcon::Context) leave();
     });
     connect(&menu_, &QMenu::aboutToShow, this, &Background::fill);
+    connect(&icon_, &QSystemTrayIcon::messageClicked, this, [this] {
+        leave();
+        if (ClusterContext* open = shelf_.find(alarmed_)) open->go(u"alarms"_s);
+    });
     watch_.setInterval(5s);
     connect(&watch_, &QTimer::timeout, this, &Background::watch);
 }
@@ -69,6 +75,24 @@ void Background::leave() {
     window_.show();
     window_.raise();
     window_.activateWindow();
+}
+
+void Background::follow(ClusterContext& cluster) {
+    connect(
+        &cluster.bridge(), &SessionBridge::factsArrived, this,
+        [this, &cluster, since = QDateTime::currentMSecsSinceEpoch()](const std::vector<view::Fact>& facts) {
+            QStringList sentences;
+            for (const view::Fact& fact : facts)
+                if (const auto* alarm = std::get_if<view::AlarmChanged>(&fact.what);
+                    alarm && alarm->notify && fact.time_ms >= since)
+                    sentences << alarmSentence(*alarm);
+            if (sentences.isEmpty()) return;
+            QApplication::alert(&window_);
+            if (!hasTray()) return emit untold(cluster.name(), sentences.join(u'\n'));
+            alarmed_ = cluster.key();
+            icon_.show();
+            icon_.showMessage(cluster.name(), sentences.join(u'\n'), QSystemTrayIcon::Warning);
+        });
 }
 
 void Background::fill() {

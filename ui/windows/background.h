@@ -31,12 +31,16 @@ public:
     void leave();
     /// The window is hidden.
     bool isHidden() const { return hidden_; }
+    /// Its alarms are told on the desktop from now on.
+    void follow(ClusterContext& cluster);
     QSystemTrayIcon& icon() { return icon_; }
 
 signals:
     void hiddenChanged(bool hidden);
     /// Chosen in the icon's menu; the window is back by then.
     void quitChosen();
+    /// An alarm that no tray could tell.
+    void untold(const QString& title, const QString& sentence);
 
 private:
     void fill();
@@ -49,6 +53,7 @@ private:
     QSystemTrayIcon icon_;
     QMenu menu_;
     QTimer watch_;
+    QString alarmed_; ///< the cluster that was told of last
     bool hidden_ = false;
 };
 

@@ -95,7 +95,7 @@ QMessageBox* Closing::makeBox(const QString& question, const QString& meaning,
 void Closing::stopThen(std::vector<ClusterContext*> clusters, const QString& question, const QString& yes,
                        std::function<void()> then, std::optional<KeepRunning> other) {
     if (underWay()) return;
-    std::erase_if(clusters, [](const ClusterContext* cluster) { return !cluster->isActive(); });
+    std::erase_if(clusters, [](const ClusterContext* cluster) { return !cluster->endsWithWindow(); });
     if (clusters.empty()) {
         then();
         return;
@@ -112,7 +112,7 @@ void Closing::stopThen(std::vector<ClusterContext*> clusters, const QString& que
 void Closing::stopNow(const std::vector<ClusterContext*>& clusters, std::function<void()> then) {
     if (underWay()) return;
     for (ClusterContext* cluster : clusters)
-        if (cluster->isActive()) waiting_.emplace_back(cluster);
+        if (cluster->endsWithWindow()) waiting_.emplace_back(cluster);
     then_ = std::move(then);
     stop();
 }

@@ -84,18 +84,19 @@ ClusterContext* ClusterShelf::find(const QString& key) const {
 }
 
 bool ClusterShelf::anyActive() const {
-    return std::ranges::any_of(clusters_, [](const auto& c) { return c->isActive(); });
+    return std::ranges::any_of(clusters_, [](const auto& c) { return c->endsWithWindow(); });
 }
 
 QString ClusterShelf::activeNames() const {
     QStringList names;
     for (const auto& cluster : clusters_)
-        if (cluster->isActive()) names << cluster->name();
+        if (cluster->endsWithWindow()) names << cluster->name();
     return names.join(u", "_s);
 }
 
 QString ClusterShelf::defaultDataDir(const QString& document) {
     const QFileInfo file(document);
+    if (file.isDir()) return document;
     return file.absoluteDir().filePath(file.completeBaseName() + u".data"_s);
 }
 

@@ -17,7 +17,8 @@ public:
     ClusterShelf(SessionFactory factory, Navigator& navigator, QObject* parent = nullptr);
     ~ClusterShelf() override;
 
-    /// Opens the document, or gives the cluster when it is open already. Null: `refused` said why.
+    /// Opens the document or the data folder, or gives the cluster when it is open already. Null: `refused`
+    /// said why.
     ClusterContext* open(const QString& document);
     /// Writes a new document and opens it. Null: `refused` said why; nothing was made.
     ClusterContext* create(const view::ClusterLayout& layout, const QString& document,
@@ -33,7 +34,7 @@ public:
     const std::vector<std::unique_ptr<ClusterContext>>& clusters() const { return clusters_; }
     ClusterContext* find(const QString& key) const;
     RecentClusters& recent() { return recent_; }
-    /// Something runs, or is on its way.
+    /// Something runs in this process, or is on its way.
     bool anyActive() const;
     /// "orders-lab, payments"
     QString activeNames() const;

@@ -80,7 +80,7 @@ void DockArea::setPlace(ClusterContext* cluster, const QString& page) {
 
 bool DockArea::isSilent(const Dock& dock) const {
     if (!cluster_ && !dock.pane->perApplication) return true;
-    if (!dock.pane->coveredBy.isEmpty() && dock.pane->coveredBy == page_) return true;
+    if (dock.pane->coveredBy.contains(page_)) return true;
     const auto* shown = qobject_cast<const Page*>(dock.stack->currentWidget());
     return shown && shown->isQuiet() && !dock.asked;
 }

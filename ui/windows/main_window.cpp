@@ -1,6 +1,5 @@
 #include "ui/windows/main_window.h"
 
-#include "ui/models/sentences.h"
 #include "ui/panes/dialogs.h"
 #include "ui/style/icons.h"
 #include "ui/windows/background.h"
@@ -37,8 +36,23 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 MainWindow::MainWindow(SessionFactory factory, PaneRegistry registry, QWidget* parent)
-    : QMainWindow(parent), registry_(std::move(registry)) {
-    shelf_ = new ClusterShelf(std::move(factory), navigator_, this);
+    : QMainWindow(parent), navigator_(*new Navigator), registry_(std::move(registry)),
+      shelf_(new ClusterShelf(std::move(factory), navigator_, this)) {
+    navigator_.setParent(shelf_);
+    setUp();
+    navigator_.go({QString(), u"welcome"_s, {}});
+}
+
+MainWindow::MainWindow(MainWindow& former, PaneRegistry registry)
+    : navigator_(former.navigator_), registry_(std::move(registry)), shelf_(former.shelf_) {
+    shelf_->setParent(this);
+    former.saveLook();
+    setUp();
+    for (const auto& cluster : shelf_->clusters()) adopt(cluster.get());
+    moved(navigator_.current());
+}
+
+void MainWindow::setUp() {
     setWindowTitle(u"Riparium"_s);
     setWindowIcon(style::applicationIcon());
     setAcceptDrops(true);
@@ -47,7 +61,6 @@ MainWindow::MainWindow(SessionFactory factory, PaneRegistry registry, QWidget* p
     build();
     connectParts();
     restoreLook();
-    navigator_.go({QString(), u"welcome"_s, {}});
     // The keyboard begins in the tree, not on a button that a stray Space would press.
     tree_->setFocus();
 }
@@ -186,11 +199,12 @@ void MainWindow::newCluster() {
 }
 
 void MainWindow::stopCluster(ClusterContext& cluster) {
-    closing_->ask({&cluster}, tr("%1 is running. Stop it?").arg(cluster.name()), tr("Stop cluster"),
-                  [this, key = cluster.key()] {
-                      if (ClusterContext* open = shelf_->find(key))
-                          open->bridge().submit(view::StopCluster{});
-                  });
+    const QString question =
+        cluster.isServed() ? tr("Stop %1, and the process that serves it? It has to be started again there.")
+                           : tr("%1 is running. Stop it?");
+    closing_->ask({&cluster}, question.arg(cluster.name()), tr("Stop cluster"), [this, key = cluster.key()] {
+        if (ClusterContext* open = shelf_->find(key)) open->bridge().submit(view::StopCluster{});
+    });
 }
 
 void MainWindow::closeCluster(ClusterContext& cluster) {
@@ -208,15 +222,8 @@ void MainWindow::adopt(ClusterContext* cluster) {
     tree_->add(cluster);
     connect(cluster, &ClusterContext::actionRequested, this,
             [this, cluster](const QString& id) { runAction(id, cluster); });
-    connect(&cluster->bridge(), &SessionBridge::clusterChanged, this,
-            [this, cluster] { watchState(cluster); });
-    connect(cluster, &ClusterContext::staysLocked, this, [this, cluster](const QString& failure) {
-        notices_->say(cluster->key(), Banner::Kind::bad,
-                      tr("%1 did not start: %2").arg(cluster->name(), failure), tr("Show its keys"),
-                      [it = QPointer(cluster)] {
-                          if (it) it->go(u"security"_s, {u"keys"_s});
-                      });
-    });
+    notices_->follow(cluster);
+    background_->follow(*cluster);
     pace();
 }
 
@@ -249,42 +256,6 @@ void MainWindow::runAction(const QString& id, ClusterContext* cluster) {
     }
     notices_->ran(cluster ? cluster->key() : QString());
     action->run(cluster, this);
-}
-
-void MainWindow::watchState(ClusterContext* cluster) {
-    const view::ClusterRow& row = cluster->bridge().cluster();
-    const QString failure =
-        row.state == view::ClusterState::failed ? QString::fromStdString(row.failure) : QString();
-    const QString now = QString::number(static_cast<int>(row.state)) + failure;
-    if (now != cluster->property("stateTold").toString()) {
-        cluster->setProperty("stateTold", now);
-        if (failure.isEmpty())
-            notices_->settle(cluster->key());
-        else
-            sayFailure(*cluster, failure);
-    }
-    if (row.state == view::ClusterState::running) sayFindings(*cluster);
-}
-
-void MainWindow::sayFailure(ClusterContext& cluster, const QString& failure) {
-    const QString sentence = tr("%1 did not start: %2").arg(cluster.name(), failure);
-    if (!cluster.bridge().cluster().addresses_taken)
-        return notices_->say(cluster.key(), Banner::Kind::bad, sentence);
-    notices_->say(cluster.key(), Banner::Kind::bad, sentence, tr("Start at new addresses"),
-                  [it = QPointer(&cluster)] {
-                      if (it) it->start({.new_addresses = true});
-                  });
-}
-
-void MainWindow::sayFindings(ClusterContext& cluster) {
-    QStringList sentences;
-    for (const view::Finding& finding : cluster.bridge().cluster().findings)
-        sentences << findingSentence(finding);
-    if (cluster.property("findingsShown").toStringList() == sentences) return;
-    cluster.setProperty("findingsShown", sentences);
-    if (!sentences.isEmpty())
-        notices_->say(cluster.key(), Banner::Kind::warning,
-                      tr("%1: %2").arg(cluster.name(), sentences.join(u' ')));
 }
 
 void MainWindow::showPalette() {
@@ -328,10 +299,7 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
 void MainWindow::closeEvent(QCloseEvent* event) {
     // When the session ends there is nobody to ask: the clusters are stopped with the window.
     if (mayClose_ || !shelf_->anyActive() || qApp->isSavingSession()) {
-        docks_->uncover();
-        QSettings settings;
-        settings.setValue("window/geometry"_L1, saveGeometry());
-        settings.setValue("window/state"_L1, saveState());
+        saveLook();
         event->accept();
         return;
     }
@@ -363,6 +331,13 @@ void MainWindow::closeOverRunning() {
 void MainWindow::quit() {
     closing_->stopThen(allClusters(), tr("%1 is running. Stop it and quit?").arg(shelf_->activeNames()),
                        tr("Stop and quit"), [this] { closeForGood(); });
+}
+
+void MainWindow::saveLook() {
+    docks_->uncover();
+    QSettings settings;
+    settings.setValue("window/geometry"_L1, saveGeometry());
+    settings.setValue("window/state"_L1, saveState());
 }
 
 void MainWindow::restoreLook() {

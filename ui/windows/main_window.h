@@ -25,6 +25,9 @@ class MainWindow : public QMainWindow {
 public:
     /// `registry` holds the panes; the window adds its own actions to it.
     MainWindow(SessionFactory factory, PaneRegistry registry, QWidget* parent = nullptr);
+    /// In the language that is spoken now. Takes over clusters, place and looks of `former`, which is to be
+    /// deleted at once.
+    MainWindow(MainWindow& former, PaneRegistry registry);
     ~MainWindow() override;
 
     /// Shows the document's cluster, and starts it when asked. Null when it could not be opened; the banner
@@ -51,6 +54,10 @@ public:
     /// The cluster the window shows; null on the welcome page.
     ClusterContext* currentCluster() const;
 
+signals:
+    /// Another than this window's: who owns it makes a new one.
+    void languageChosen();
+
 protected:
     void closeEvent(QCloseEvent* event) override;
     void changeEvent(QEvent* event) override;
@@ -59,14 +66,13 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
+    void setUp();
+    void saveLook();
     void build();
     void connectParts();
     void adopt(ClusterContext* cluster);
     void moved(const Location& to);
     void runAction(const QString& id, ClusterContext* cluster);
-    void watchState(ClusterContext* cluster);
-    void sayFailure(ClusterContext& cluster, const QString& failure);
-    void sayFindings(ClusterContext& cluster);
     std::vector<ClusterContext*> allClusters() const;
     void closeOverRunning();
     void closeForGood();
@@ -74,7 +80,7 @@ private:
     void restoreLook();
     void resetLayout();
 
-    Navigator navigator_;
+    Navigator& navigator_; ///< a child of the shelf: they go from window to window together
     PaneRegistry registry_;
     ClusterShelf* shelf_ = nullptr;
     TopBar* topBar_ = nullptr;

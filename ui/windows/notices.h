@@ -3,6 +3,7 @@
 // cluster; it goes when it is put away, when another takes its place, or when something there succeeds. UI
 // thread.
 
+#include "ui/panes/cluster_context.h"
 #include "ui/widgets/banner.h"
 
 #include <QObject>
@@ -28,6 +29,8 @@ public:
     void ran(const QString& about);
     /// What was said last about it; empty: nothing, or it is over.
     QString sentence(const QString& about) const;
+    /// Says from now on why it did not start, and what a start found.
+    void follow(ClusterContext* cluster);
     /// The window shows this cluster now; empty: none.
     void setPlace(const QString& cluster);
 
@@ -38,6 +41,9 @@ private:
         QString action;
         std::function<void()> run;
     };
+    void watchState(ClusterContext* cluster);
+    void sayFailure(ClusterContext& cluster, const QString& failure);
+    void sayFindings(ClusterContext& cluster);
     void show();
 
     Banner& banner_;

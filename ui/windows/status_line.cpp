@@ -27,7 +27,9 @@ QString shape(const ClusterContext& cluster) {
     const int brokers = std::max(now.brokers, static_cast<std::int32_t>(cluster.layout().broker_count()));
     const int controllers = static_cast<int>(cluster.bridge().controllers().size());
     QStringList parts;
-    parts << (row.capabilities.hosted ? StatusLine::tr("Hosted here") : StatusLine::tr("Attached"));
+    parts << (cluster.isServed()        ? StatusLine::tr("Served by another process")
+              : row.capabilities.hosted ? StatusLine::tr("Hosted here")
+                                        : StatusLine::tr("Attached"));
     parts << u"KRaft"_s;
     QString nodes = cluster.isRunning() && now.brokers_online < now.brokers
                         ? StatusLine::tr("%1 of %2 brokers online").arg(now.brokers_online).arg(now.brokers)
@@ -51,7 +53,12 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     health_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     health_->setToolTip(tr("Shows the problems and the faults you started"));
     health_->hide();
-    connect(health_, &QToolButton::clicked, this, &StatusLine::problemsAsked);
+    connect(health_, &QToolButton::clicked, this, [this] {
+        if (cluster_ && Health::of(cluster_->bridge()).problems().empty() &&
+            !cluster_->bridge().cluster().watch.alarms.empty())
+            return cluster_->go(u"alarms"_s);
+        emit problemsAsked();
+    });
     connect(&style::Theme::instance(), &style::Theme::changed, this, &StatusLine::updateHealth);
     bar.addWidget(health_);
     left_ = new QLabel(&bar);
@@ -86,14 +93,21 @@ void StatusLine::updateHealth() {
     if (health_->isHidden()) return;
     const auto& problems = Health::of(cluster_->bridge()).problems();
     const style::Colors& c = style::colors();
-    const bool bad = !problems.empty() && problems.front().severity == view::Severity::bad;
-    const style::StateColors& colors = problems.empty() ? c.ok : bad ? c.bad : c.warning;
-    health_->setIcon(style::icon(problems.empty() ? u"check"_s : u"warning"_s, colors.text));
-    health_->setText(problems.empty() ? tr("Nothing is wrong")
-                                      : tr("%n problem(s)", nullptr, static_cast<int>(problems.size())));
-    style::setTone(health_, problems.empty() ? style::Tone::ok
-                            : bad            ? style::Tone::bad
-                                             : style::Tone::warning);
+    const view::WatchRow& watch = cluster_->bridge().cluster().watch;
+    QStringList said;
+    if (!problems.empty()) said << tr("%n problem(s)", nullptr, static_cast<int>(problems.size()));
+    if (!watch.alarms.empty()) said << tr("%1 in ALARM").arg(watch.alarms.size());
+    if (!watch.troubles.empty()) said << tr("monitoring is disturbed");
+    if (said.isEmpty() && !cluster_->bridge().faults().empty()) said << tr("A fault is in force");
+    const bool fine = said.isEmpty(),
+               bad = !watch.alarms.empty() ||
+                     (!problems.empty() && problems.front().severity == view::Severity::bad);
+    health_->setIcon(style::icon(fine ? u"check"_s : u"warning"_s, (fine  ? c.ok
+                                                                    : bad ? c.bad
+                                                                          : c.warning)
+                                                                       .text));
+    health_->setText(fine ? tr("Nothing is wrong") : said.join(u", "_s));
+    style::setTone(health_, fine ? style::Tone::ok : bad ? style::Tone::bad : style::Tone::warning);
 }
 
 void StatusLine::update() {
@@ -116,7 +130,7 @@ void StatusLine::tick() {
         const qint64 ms = now.toMSecsSinceEpoch();
         if (lastMs_ > 0 && ms > lastMs_) {
             const double cores = (used->cpuSeconds - lastCpu_) * 1000 / static_cast<double>(ms - lastMs_);
-            cost_ = tr("engine and window %1, %2 core")
+            cost_ = tr("this process %1, %2 core")
                         .arg(format::bytes(used->residentBytes),
                              QString::number(cores, 'f', cores < 0.1 ? 2 : 1));
         }

@@ -1,11 +1,14 @@
 #include "ui/windows/window_actions.h"
 
+#include "ui/panes/page_parts.h"
 #include "ui/style/language.h"
 #include "ui/style/theme.h"
 #include "ui/style/words.h"
+#include "ui/widgets/data_table.h"
 #include "ui/windows/about.h"
 #include "ui/windows/fidelity_page.h"
 #include "ui/windows/main_window.h"
+#include "ui/windows/tour.h"
 #include "ui/windows/welcome_page.h"
 
 #include <QApplication>
@@ -62,6 +65,16 @@ void copyFromFocus() {
         QMetaObject::invokeMethod(focus, "copy", Qt::DirectConnection);
 }
 
+/// The one with the focus, or else the page's first.
+void exportTable(MainWindow& window) {
+    auto tables = window.centralWidget()->findChildren<DataTable*>();
+    tables.prepend(qobject_cast<DataTable*>(window.focusWidget()));
+    for (const DataTable* table : std::as_const(tables))
+        if (table && table->isVisible())
+            return saveAs(&window, table->accessibleName() + u".csv"_s, table->csv());
+    window.say(WindowActions::tr("This page shows no table."));
+}
+
 void addDocuments(PaneRegistry& registry, MainWindow& window) {
     registry.add(ActionInfo{.id = u"cluster.new"_s,
                             .title = WindowActions::tr("New cluster…"),
@@ -87,6 +100,9 @@ void addDocuments(PaneRegistry& registry, MainWindow& window) {
 QString whyNotStart(const ClusterContext* cluster) {
     if (!cluster->bridge().cluster().capabilities.hosted)
         return WindowActions::tr("This cluster runs elsewhere.");
+    if (cluster->isServed() && !cluster->isActive())
+        return WindowActions::tr("Another process served this cluster: start it there, and the window finds "
+                                 "it again. To host it here, close it and open it anew.");
     return cluster->isActive() ? WindowActions::tr("It runs already.") : QString();
 }
 
@@ -149,6 +165,12 @@ void addMoving(PaneRegistry& registry, MainWindow& window) {
                             .shortcut = QKeySequence::Find,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.find(); }});
+    registry.add(ActionInfo{.id = u"edit.export"_s,
+                            .title = WindowActions::tr("Export the table as CSV…"),
+                            .menu = u"edit"_s,
+                            .shortcut = QKeySequence(u"Ctrl+Shift+E"_s),
+                            .needsCluster = false,
+                            .run = [&window](ClusterContext*, QWidget*) { exportTable(window); }});
     registry.add(ActionInfo{.id = u"go.to"_s,
                             .title = WindowActions::tr("Go to…"),
                             .menu = u"view"_s,
@@ -212,13 +234,9 @@ void addLanguages(PaneRegistry& registry, MainWindow& window) {
         registry.add(choice(
             id, title, WindowActions::tr("La&nguage"), name,
             [code] { return style::chosenLanguage() == code; },
-            [code, name, &window] {
+            [code, &window] {
                 style::chooseLanguage(code);
-                // What is on the screen keeps its words: clusters that run here are not torn down for a new
-                // window.
-                if (style::languageWaits())
-                    window.say(WindowActions::tr("Language: %1, from the next start of Riparium.")
-                                   .arg(QString(name).remove(u'&')));
+                if (style::languageWaits()) emit window.languageChosen();
             }));
     };
     for (const style::Language& it : style::languages())
@@ -254,6 +272,11 @@ void addHelp(PaneRegistry& registry, MainWindow& window) {
         .title = WindowActions::tr("Compatibility with Kafka"),
         .perApplication = true,
         .create = [](ClusterContext*, QWidget* parent) -> Page* { return new FidelityPage(parent); }});
+    registry.add(ActionInfo{.id = u"help.tour"_s,
+                            .title = WindowActions::tr("Take the tour"),
+                            .menu = u"help"_s,
+                            .needsCluster = false,
+                            .run = [&window](ClusterContext*, QWidget*) { Tour::begin(window); }});
     registry.add(ActionInfo{.id = u"help.fidelity"_s,
                             .title = WindowActions::tr("Compatibility with Kafka"),
                             .menu = u"help"_s,

@@ -1,4 +1,4 @@
-#include "ui/security/form_dialog.h"
+#include "ui/panes/form_dialog.h"
 
 #include "ui/models/sentences.h"
 #include "ui/panes/dialogs.h"
@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSpinBox>
 #include <QVBoxLayout>
 
 namespace ui {
@@ -42,6 +43,14 @@ QLineEdit* FormDialog::addLine(const QString& name, const QString& text, const Q
     return edit;
 }
 
+QSpinBox* FormDialog::makeNumber(const QString& name, int least, int most, int value) {
+    auto* box = new QSpinBox(this);
+    box->setAccessibleName(name);
+    box->setRange(least, most);
+    box->setValue(value);
+    return box;
+}
+
 QLineEdit* FormDialog::addFile(const QString& name) {
     QLineEdit* edit = makeLine(name);
     connect(edit, &QLineEdit::textEdited, this, [edit](const QString& text) {
@@ -65,14 +74,24 @@ void FormDialog::ask(const QString& deed, QLatin1StringView kind, std::function<
         deed_->setEnabled(false);
         cluster_.bridge().submit(command(), this, [this](const view::AnswerKind& answer) {
             const auto* failed = std::get_if<view::Failed>(&answer);
-            if (!failed) return accept();
-            deed_->setEnabled(true);
-            note_->setText(failureSentence(*failed));
-            note_->show();
-            resize(width(), heightForWidth(width()));
+            conclude(failed ? failureSentence(*failed) : QString());
         });
     });
     openDialog(cluster_, this);
+}
+
+void FormDialog::askHere(const QString& deed, std::function<QString()> act) {
+    deed_ = endDialog(this, deed, QLatin1StringView("primary"),
+                      [this, act = std::move(act)] { conclude(act()); });
+    openDialog(cluster_, this);
+}
+
+void FormDialog::conclude(const QString& problem) {
+    if (problem.isEmpty()) return accept();
+    deed_->setEnabled(true);
+    note_->setText(problem);
+    note_->show();
+    resize(width(), heightForWidth(width()));
 }
 
 } // namespace ui

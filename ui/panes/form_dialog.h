@@ -9,6 +9,7 @@
 class QFormLayout;
 class QLabel;
 class QLineEdit;
+class QSpinBox;
 
 namespace ui {
 
@@ -20,10 +21,16 @@ public:
     QLineEdit* addLine(const QString& name, const QString& text, const QString& example);
     /// With a button that chooses one.
     QLineEdit* addFile(const QString& name);
+    /// For rows of the caller's own.
+    QFormLayout& form() { return *form_; }
+    QSpinBox* makeNumber(const QString& name, int least, int most, int value);
     /// Adds the buttons and opens it. It is accepted when the cluster has done what `command` gives.
     void ask(const QString& deed, QLatin1StringView kind, std::function<view::Command()> command);
+    /// The same for what the window does itself: `act` gives why it cannot, or nothing.
+    void askHere(const QString& deed, std::function<QString()> act);
 
 private:
+    void conclude(const QString& problem);
     QLineEdit* makeLine(const QString& name);
 
     ClusterContext& cluster_;

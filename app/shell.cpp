@@ -1,0 +1,54 @@
+#include "app/shell.h"
+
+#include "ui/panes/standard_panes.h"
+#include "ui/style/language.h"
+#include "ui/windows/background.h"
+#include "ui/windows/tour.h"
+
+#include <QDBusConnection>
+#include <QDBusMessage>
+
+namespace app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+ui::PaneRegistry standardPanes() {
+    ui::PaneRegistry registry;
+    ui::addStandardPanes(registry);
+    return registry;
+}
+
+/// Source: freedesktop.org's Desktop Notifications.
+void notifyDesktop(const QString& title, const QString& sentence) {
+    if (qEnvironmentVariableIsEmpty("DBUS_SESSION_BUS_ADDRESS")) return; // asking would start a bus
+    const QString service = u"org.freedesktop.Notifications"_s;
+    QDBusMessage message =
+        QDBusMessage::createMethodCall(service, u"/org/freedesktop/Notifications"_s, service, u"Notify"_s);
+    QDBusConnection::sessionBus().send(message << u"Riparium"_s << 0U << u"riparium"_s << title
+                                               << sentence.toHtmlEscaped() << QStringList() << QVariantMap()
+                                               << -1);
+}
+
+} // namespace
+
+Shell::Shell(ui::SessionFactory sessions) {
+    show(std::make_unique<ui::MainWindow>(std::move(sessions), standardPanes()));
+}
+
+void Shell::show(std::unique_ptr<ui::MainWindow> window) {
+    ui::Tour::beginAtFirstRun(*window);
+    window->show(); // first: the program ends with its last window
+    hidden_.reset();
+    window_ = std::move(window);
+    hidden_.emplace(*window_);
+    connect(&window_->background(), &ui::Background::untold, this, notifyDesktop);
+    const auto translate = [this] {
+        ui::style::startLanguage();
+        show(std::make_unique<ui::MainWindow>(*window_, standardPanes()));
+    };
+    connect(window_.get(), &ui::MainWindow::languageChosen, this, translate, Qt::QueuedConnection);
+}
+
+} // namespace app

@@ -1,0 +1,144 @@
+// What a scripted session knows of metrics, alarms, logs, clients, the wire and its files.
+#include "metrics/alarms.h"
+#include "metrics/catalogue.h"
+#include "support/scripted_session.h"
+#include "tap/frames.h"
+#include "wire/codec.h"
+#include "wire/messages/produce.h"
+
+#include <cmath>
+
+namespace support {
+
+namespace {
+
+view::CurvesAnswer waves(const view::ReadCurves& question, std::int64_t now_s) {
+    constexpr double heights[] = {12, 1200, 4e8, 1.4e7, 30, 0.7, 1.3, 8}; // by metrics::Unit
+    const metrics::Metric& metric = *metrics::find_metric(question.what.metric);
+    view::CurvesAnswer told{(question.until_s > 0 ? question.until_s : now_s) - question.span_s,
+                            question.step_s};
+    const char* const topics[] = {"audit", "clicks", "orders"};
+    for (int n = 0; n < (question.what.by == view::Dimension::none ? 1 : 3); ++n) {
+        view::Curve& curve = told.curves.emplace_back(view::Curve{{question.what.metric}});
+        if (question.what.by == view::Dimension::broker) curve.series.broker = n + 1;
+        if (question.what.by > view::Dimension::broker) curve.series.topic = topics[n];
+        for (int i = 0; i <= question.span_s / question.step_s; ++i) {
+            const double value = heights[static_cast<int>(metric.unit)] *
+                                 (0.6 + n * 0.2 + 0.1 * std::sin(i / 19.0 + n) + 0.03 * std::sin(i / 1.7));
+            curve.values.push_back(n == 1 && i / 20 == 9                 ? std::nan("")
+                                   : metric.unit == metrics::Unit::count ? std::round(value)
+                                                                         : value);
+        }
+    }
+    return told;
+}
+
+view::Exchange produced(std::uint64_t number, std::int64_t now_ms) {
+    view::Exchange it{number,
+                      (now_ms + 37 * static_cast<std::int64_t>(number)) * 1000,
+                      static_cast<std::int32_t>(1 + number % 3),
+                      {"orders-producer", "librdkafka", "2.0.2", "PLAINTEXT", "User:ANONYMOUS"},
+                      false,
+                      "127.0.0.1:50712",
+                      "127.10.1.1:9092",
+                      0,
+                      7,
+                      {9'000, 31'000, 212'000, 0, 44'000}};
+    wire::ProduceRequest request;
+    request.acks = -1;
+    request.topic_data.emplace_back().name = "orders";
+    request.topic_data[0].partition_data.emplace_back().records =
+        wire::Records::of(base::Buffer::copy_of(base::as_bytes(R"({"order":"A-90412","total":18.73})")));
+    wire::ProduceResponse response;
+    response.responses.emplace_back().name = "orders";
+    response.responses[0].partition_responses.emplace_back().error_code = number % 5 == 0 ? 19 : 0;
+    it.request = tap::keep_response(it, wire::encode_request(41, it.client.id, request, it.version), nullptr);
+    it.response = tap::keep_response(it, wire::encode_response(41, response, it.version), nullptr);
+    tap::digest(it, {});
+    return it;
+}
+
+view::LogFilesAnswer compacted_files(std::int64_t now_ms) {
+    view::LogFilesAnswer told{
+        "/tmp/riparium/data/broker-1/orders-0", {{0, 48'200, now_ms}, {1400, 912'000, now_ms}}, 0};
+    for (int n = 0; n < 14; ++n)
+        told.batches.push_back({n * 3400, 3400, n * 100, n * 100 + 99, n < 4 ? 12 : 100, now_ms, 2, 1000,
+                                n * 100, "lz4", n == 8 ? "COMMIT" : "", n > 5 && n < 9});
+    told.offset_index = {{299, 6800}};
+    told.compacted = view::Compacted{now_ms, 1400, 1048, 71'000, 48'200};
+    return told;
+}
+
+} // namespace
+
+view::AnswerKind ScriptedSession::watch(const view::WatchCommand& command) {
+    watched.push_back(command);
+    if (const auto* curves = std::get_if<view::ReadCurves>(&command))
+        return topics_.empty() ? view::CurvesAnswer() : waves(*curves, now_ms() / 1000);
+    if (const auto* set = std::get_if<view::SetAlarm>(&command)) {
+        if (const std::string problem = metrics::problem_of(set->alarm); !problem.empty())
+            return view::Failed{kafka::ErrorCode::invalid_request, problem};
+        std::erase_if(alarms_, [&](const view::Alarm& it) {
+            return it.name == set->replaces || it.name == set->alarm.name;
+        });
+        alarms_.push_back(set->alarm);
+    }
+    if (const auto* gone = std::get_if<view::RemoveAlarm>(&command))
+        std::erase_if(alarms_, [&](const view::Alarm& it) { return it.name == gone->name; });
+    if (std::holds_alternative<view::DescribeWatch>(command)) {
+        view::WatchAnswer told{{.alarms = alarms_}};
+        for (const view::Alarm& it : alarms_)
+            told.alarms.push_back(
+                {it.name == "under-min-isr" ? view::AlarmState::alarm : view::AlarmState::ok,
+                 now_ms(),
+                 {it.what.metric, 2},
+                 it.threshold});
+        return told;
+    }
+    if (const auto* logs = std::get_if<view::ReadLogs>(&command)) {
+        view::LogsAnswer told{{}, 12};
+        if (logs->category == "fault")
+            told.events.push_back(
+                {0, {now_ms() - 200'000, base::log::Level::warn, "fault", {}, "of an earlier run"}});
+        if (logs->category == "fault" || logs->category == "alarm") return told;
+        for (int n = 1; n <= 12 && logs->after < 0; ++n)
+            told.events.push_back(
+                {n,
+                 {now_ms() + n, n % 4 == 0 ? base::log::Level::warn : base::log::Level::info, "state-change",
+                  "broker-1", fmt::format("isr changed: topic=orders partition={}", n)}});
+        return told;
+    }
+    if (const auto* open = std::get_if<view::OpenTap>(&command)) tapped_ = tapped_ || open->for_ms > 0;
+    if (const auto* wire = std::get_if<view::ReadWire>(&command)) {
+        view::WireAnswer told{{}, tapped_ ? 12U : 0U};
+        for (std::uint64_t n = wire->after + 1; n <= told.last; ++n)
+            told.exchanges.push_back(produced(n, now_ms()));
+        return told;
+    }
+    if (const auto* follow = std::get_if<view::FollowExchange>(&command))
+        return view::WireAnswer{{produced(follow->number, now_ms())}};
+    if (topics_.empty()) return view::Done{};
+    if (std::holds_alternative<view::ReadLogFiles>(command)) return compacted_files(now_ms());
+    if (!std::holds_alternative<view::DescribeClients>(command)) return view::Done{};
+    using enum view::ClientFinding::Kind;
+    return view::ClientsAnswer{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},
+                                 "b",
+                                 {1, 2, 3},
+                                 6,
+                                 now_ms(),
+                                 48,
+                                 0,
+                                 2.7e7},
+                                {produced(1, 0).client,
+                                 {},
+                                 {1, 2, 3},
+                                 3,
+                                 now_ms(),
+                                 1204,
+                                 4e5,
+                                 0,
+                                 390,
+                                 {{no_acks_all, {}, 1}, {tiny_batches, {}, 332}}}}};
+}
+
+} // namespace support

@@ -1,0 +1,184 @@
+// Dashboards, alarms, logs, clients, the wire inspector and the X-ray, over a scripted session.
+#include "support/scenes.h"
+#include "support/test_program.h"
+#include "support/window_fixture.h"
+#include "ui/dashboards/boards.h"
+#include "ui/dashboards/dashboards_page.h"
+#include "ui/records/hex_view.h"
+#include "ui/timeline/timeline_page.h"
+#include "ui/widgets/lines_card.h"
+#include "ui/windows/background.h"
+#include "ui/windows/tour.h"
+
+#include <QCheckBox>
+#include <QDialog>
+#include <QLineEdit>
+#include <QSignalSpy>
+#include <QTreeWidget>
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Watching : support::WindowFixture {
+    explicit Watching(const QString& page) {
+        session().add_topic("orders", 3, 900);
+        support::settle(*this);
+        cluster.go(page);
+        support::settle(*this);
+    }
+    void press(const char* button) {
+        find<QAbstractButton>(button)->click();
+        support::settle(*this);
+    }
+    ui::LinesCard& select(const char* list, int row) {
+        find<ui::LinesCard>(list)->table().selectRow(row);
+        support::settle(*this);
+        return *find<ui::LinesCard>(list);
+    }
+    template <class Command>
+    Command last() {
+        Command found;
+        for (const view::WatchCommand& one : session().watched)
+            if (const auto* it = std::get_if<Command>(&one)) found = *it;
+        return found;
+    }
+    ui::DashboardsPage& boards() { return *window().findChild<ui::DashboardsPage*>(); }
+    std::vector<ui::TimeChart*> charts() { return boards().findChild<ui::ChartSet*>()->charts(); }
+
+    ui::ClusterContext& cluster = openRunning();
+};
+
+} // namespace
+
+class WatchPagesTest : public QObject {
+    Q_OBJECT
+private slots:
+    void charts_share_their_crosshair_mark_events_and_isolate_a_curve() {
+        Watching f(u"dashboards"_s);
+        const auto charts = f.charts();
+        QCOMPARE(charts.size(), 12U);
+        QTRY_COMPARE(std::ranges::count(charts[0]->content().marks, u"of an earlier run"_s,
+                                        &ui::TimeChart::Mark::sentence),
+                     1);
+        QVERIFY(charts[0]->content().marks.size() > 1);
+        QTest::keyClick(charts[0], Qt::Key_Left);
+        QCOMPARE(charts[11]->crosshair().value_or(0), charts[0]->content().from + 299);
+        for (const QString& alone : {u"Broker 2"_s, QString()}) {
+            QTest::mouseClick(charts[0], Qt::LeftButton, {}, charts[0]->legendOf(1).center());
+            QCOMPARE(charts[0]->isolated(), alone);
+        }
+        QCOMPARE(ui::boardCsv({charts[0]}).count('\n'), 1 + 3 * 301 - 20);
+        QVERIFY(ui::boardSvg(charts).contains("Broker 2") &&
+                !QImage::fromData(ui::boardPng({charts[0]})).isNull());
+    }
+
+    void as_aws_shows_it_has_minutes_and_only_what_the_level_has() {
+        Watching f(u"dashboards"_s);
+        f.boards().findChild<QCheckBox*>()->click();
+        f.press("pause");
+        QTRY_COMPARE(f.last<view::ReadCurves>().step_s, 60);
+        QVERIFY(f.last<view::ReadCurves>().until_s > 0);
+        QVERIFY(f.charts()[2]->content().whyEmpty.contains(u"PER_TOPIC_PER_BROKER"));
+    }
+
+    void a_changed_board_is_kept_as_ones_own_and_a_malformed_file_is_refused() {
+        Watching f(u"dashboards"_s);
+        f.press("addChart");
+        QTest::keyClick(support::dialogOver(f.window()), Qt::Key_Return);
+        QCOMPARE(ui::ownBoards().at(0).charts.size(), 13U);
+        QFile file(f.dir().filePath(u"board.json"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+        file.write(R"({"name":"b","charts":[{"metric":7}]})");
+        f.boards().importBoard(file.fileName());
+        QVERIFY(f.boards().findChildren<ui::Banner*>().last()->sentence().contains(u"charts[0].metric"));
+        QCOMPARE(f.charts().size(), 13U);
+    }
+
+    void the_disk_forecast_is_that_of_the_broker_that_is_full_first() {
+        QCOMPARE(
+            ui::timeToFull({0, 10, {{{}, 0, {10, 11, 12}}, {{}, 0, {std::nan(""), 48, 50}}}}).value_or(-1),
+            250);
+        QVERIFY(!ui::timeToFull({0, 10, {{{}, 0, {12, 13, 12}}}}));
+    }
+
+    void an_alarm_that_rings_stands_first_is_told_and_comes_back_with_undo() {
+        Watching f(u"alarms"_s);
+        const QSignalSpy told(&f.window().background(), &ui::Background::untold);
+        f.session().feed().fact(
+            view::AlarmChanged{"lag", view::AlarmState::alarm, {"SumOffsetLag", 0, "", "billing"}, 12, true},
+            QDateTime::currentMSecsSinceEpoch());
+        QCOMPARE(f.select("alarms", 0).key(), u"under-min-isr"_s);
+        QCOMPARE(told.value(0).value(1).toString(), u"Alarm lag: SumOffsetLag (billing) is 12"_s);
+        f.press("removeAlarm");
+        QCOMPARE(f.find<ui::LinesCard>("alarms")->table().csv().count('\n'), 8);
+        f.find<ui::LinesCard>("alarms")
+            ->parent()
+            ->findChild<ui::Banner*>()
+            ->findChild<QPushButton*>()
+            ->click();
+        QCOMPARE(f.last<view::SetAlarm>().alarm.name, "under-min-isr");
+    }
+
+    void a_client_leads_to_its_requests_and_a_byte_to_its_field() {
+        Watching f(u"clients"_s);
+        f.select("clients", 1);
+        f.press("inspectClient");
+        QCOMPARE(f.last<view::OpenTap>().scope.client, "orders-producer");
+        QVERIFY(f.select("wire", 4).table().csv().contains("NOT_ENOUGH_REPLICAS"));
+        auto* hex = f.window().findChild<ui::HexView*>();
+        QVERIFY(hex->find(base::as_bytes("A-90412")));
+        emit hex->byteClicked(hex->selection().first);
+        QCOMPARE(hex->parent()->findChild<QTreeWidget*>()->currentItem()->text(0), u"records"_s);
+        QVERIFY(hex->selectedText().endsWith(u"18.73}"));
+        f.press("addRule");
+        QTest::keyClick(support::dialogOver(f.window()), Qt::Key_Return);
+        QCOMPARE(std::get<view::AddRule>(f.session().commands().back()).rule.topic, "orders");
+        f.press("tap");
+        QCOMPARE(f.last<view::OpenTap>().for_ms, 0);
+    }
+
+    void a_line_of_the_logs_leads_to_its_moment() {
+        Watching f(u"logs"_s);
+        f.select("logs", 3);
+        f.press("showInTimeline");
+        QTRY_VERIFY(f.window().findChild<ui::TimelinePage*>()->pastMs() > 0);
+    }
+
+    void the_xray_tells_what_compaction_took_and_reads_the_chosen_segment() {
+        Watching f(u"xray"_s);
+        const QByteArray batches = f.find<ui::LinesCard>("batches")->table().csv();
+        QVERIFY(batches.contains("88 compacted away") && batches.contains("COMMIT marker"));
+        f.select("segments", 1);
+        QCOMPARE(f.last<view::ReadLogFiles>().segment, 1400);
+        QTest::keyClicks(f.find<QLineEdit>("offset"), u"1399\r"_s);
+        QTRY_COMPARE(f.last<view::ReadLogFiles>().segment, 0);
+    }
+
+    void a_served_cluster_is_not_stopped_with_the_window() {
+        Watching f(u"home"_s);
+        view::ClusterRow row = f.cluster.bridge().cluster();
+        row.capabilities.served = true;
+        f.session().feed().put(row);
+        support::settle(f);
+        QVERIFY(f.window().close());
+        QCOMPARE(f.session().count<view::StopCluster>(), 0);
+    }
+
+    void the_tour_has_five_steps_and_comes_by_itself_once() {
+        Watching f(u"home"_s);
+        ui::Tour::beginAtFirstRun(f.window());
+        for (const char* button : {"tourNext", "tourNext", "tourNext", "tourDeed", "tourNext"})
+            f.press(button);
+        QCOMPARE(f.window().navigator().current().page, u"dashboards"_s);
+        QVERIFY(f.find<QWidget>("tourNext")->isHidden());
+        f.press("tourEnd");
+        ui::Tour::beginAtFirstRun(f.window());
+        QVERIFY(f.window().findChild<ui::Tour*>()->isHidden());
+    }
+};
+
+RIPARIUM_TEST(WatchPagesTest)
+#include "watch_pages_test.moc"

@@ -1,0 +1,223 @@
+#include "ui/dashboards/chart_set.h"
+
+#include "base/words.h"
+#include "ui/bridge/history.h"
+#include "ui/models/metric_text.h"
+#include "ui/models/sentences.h"
+#include "ui/style/format.h"
+
+#include <QEvent>
+
+#include <cmath>
+#include <numeric>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+using namespace std::chrono_literals;
+
+ChartSet::ChartSet(ClusterContext& cluster, QWidget& page, std::chrono::milliseconds pace)
+    : QObject(&page), cluster_(cluster), page_(page), pace_(pace) {
+    again_.setSingleShot(true);
+    connect(&again_, &QTimer::timeout, this, &ChartSet::ask);
+    next_.setSingleShot(true);
+    connect(&next_, &QTimer::timeout, this, &ChartSet::showNext);
+    page.installEventFilter(this);
+}
+
+TimeChart* ChartSet::add(const metrics::Chart& chart, QWidget* parent) {
+    using enum metrics::Unit;
+    const metrics::Metric& metric = *metrics::find_metric(chart.what.metric);
+    // The sum of a rate's seconds is an amount.
+    const bool summed = chart.statistic == view::Statistic::sum;
+    const metrics::Unit unit = summed && metric.unit == per_second         ? count
+                               : summed && metric.unit == bytes_per_second ? bytes
+                                                                           : metric.unit;
+    const double least = unit == bytes                             ? 2048
+                         : unit == bytes_per_second                ? 1000
+                         : unit == milliseconds || unit == seconds ? 0.1
+                         : unit == share                           ? 1
+                                                                   : 2;
+    auto* widget = new TimeChart(
+        qt(chart.title.empty() ? chart.what.metric : chart.title),
+        {[unit](double value) { return metricText(unit, value); }, least, unit == bytes}, parent);
+
+    widget->setToolTip(u"%1, %2\n%3"_s.arg(
+        qt(metric.name), statisticWords().value(static_cast<int>(chart.statistic)), qt(metric.about)));
+    connect(widget, &TimeChart::spanChosen, this, &ChartSet::spanChosen);
+    connect(widget, &TimeChart::pointedAt, this, [this](std::optional<qint64> time) {
+        for (const Entry& entry : entries_) entry.widget->setCrosshair(time);
+    });
+    entries_.push_back({chart, widget});
+    again_.start(0ms);
+    return widget;
+}
+
+void ChartSet::clear() {
+    ++round_;
+    answered_.clear();
+    for (const Entry& entry : std::exchange(entries_, {})) {
+        entry.widget->hide();
+        entry.widget->deleteLater();
+    }
+}
+
+std::vector<TimeChart*> ChartSet::charts() const {
+    std::vector<TimeChart*> all;
+    for (const Entry& entry : entries_) all.push_back(entry.widget);
+    return all;
+}
+
+void ChartSet::setRange(const Range& range) {
+    range_ = range;
+    again_.start(0ms);
+}
+
+bool ChartSet::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Show) again_.start(0ms);
+    return QObject::eventFilter(watched, event);
+}
+
+QString ChartSet::whyNotOnAws(const view::Selection& what) const {
+    const auto level = metrics::find_metric(what.metric)
+                           ->level_with(what.by == view::Dimension::topic || !what.topic.empty());
+    if (!range_.asAws || level <= *range_.asAws) return {};
+    if (level == view::MetricLevel::riparium) return tr("CloudWatch has no such metric.");
+    return tr("MSK has it from the level %1 on.").arg(qt(base::word_of(metrics::level_words, level)));
+}
+
+void ChartSet::ask() {
+    if (!page_.isVisible() || page_.window()->isMinimized()) return;
+    int step = 10'800;
+    for (const int round : {3600, 1800, 300, 60, 30, 10, 3, 1})
+        if (range_.span / round <= 360 && (round >= 60 || !range_.asAws)) step = round;
+    findMarks();
+    if (!std::exchange(recalled_, true)) recallMarks();
+    answered_.clear();
+    awaited_ = 0;
+    ++round_;
+    for (const auto& [chart, widget] : entries_) {
+        if (const QString why = whyNotOnAws(chart.what); !why.isEmpty()) {
+            widget->setContent({.whyEmpty = why});
+            continue;
+        }
+        ++awaited_;
+        cluster_.bridge().submit(
+            view::ReadCurves{chart.what, range_.until, range_.span, step, chart.statistic}, this,
+            [this, step, round = round_, to = widget, what = chart.what](const view::AnswerKind& answer) {
+                if (round != round_) return;
+                if (--awaited_ == 0 && range_.until == 0 && !again_.isActive())
+                    again_.start(step >= 30 ? 10s : pace_);
+                answered_.emplace_back(to, contentOf(what, answer));
+                if (to->content().curves.empty()) showNext(); // a board that opens is there at once
+                next_.start(0ms);
+            });
+    }
+}
+
+void ChartSet::showNext() {
+    if (answered_.empty()) return;
+    auto [chart, content] = std::move(answered_.front());
+    answered_.pop_front();
+    chart->setContent(std::move(content));
+    const metrics::Chart& it = std::ranges::find(entries_, chart, &Entry::widget)->chart;
+    if (const qint64 step = chart->content().step; step > 1)
+        chart->setNote(statisticWords().value(static_cast<int>(it.statistic)) + u", "_s +
+                       format::durationMs(1000 * step));
+    else
+        chart->setNote(it.title.empty() ? QString() : qt(it.what.metric));
+    emit shown(chart);
+    if (!answered_.empty()) next_.start(20ms);
+}
+
+TimeChart::Content ChartSet::contentOf(const view::Selection& what, const view::AnswerKind& answer) const {
+    if (const auto* failed = std::get_if<view::Failed>(&answer)) return {.whyEmpty = qt(failed->detail)};
+    const auto* told = std::get_if<view::CurvesAnswer>(&answer);
+    if (!told || told->curves.empty()) return {.whyEmpty = tr("Nothing was measured in this time.")};
+    TimeChart::Content content{.from = told->from_s, .step = told->step_s, .more = told->more};
+    for (const auto& [series, values] : told->curves) {
+        int colour = static_cast<int>(content.curves.size());
+        const auto& brokers = cluster_.bridge().brokers();
+        // A broker has the colour of its AZ, where there are several.
+        if (const auto own = brokers.find({series.broker}); own != brokers.end()) {
+            const auto place = static_cast<int>(std::count_if(
+                brokers.begin(), own, [&](const auto& it) { return it.second.az == own->second.az; }));
+            colour =
+                cluster_.layout().azs.size() > 1 ? style::azIndex(own->second.az) % 4 + 4 * place : place;
+        }
+        const QString name = seriesName(series);
+        content.curves.push_back({name.isEmpty() ? tr("All") : name, colour, values});
+    }
+    const auto end = static_cast<double>(told->from_s + told->step_s * std::ssize(told->curves[0].values));
+    const bool ofGroups = metrics::find_metric(what.metric)->has(view::Dimension::group);
+    for (const auto& [mark, group] : marks_)
+        if (mark.time >= static_cast<double>(told->from_s) && mark.time <= end &&
+            (group.empty() || (ofGroups && (what.group.empty() || what.group == group))))
+            content.marks.push_back(mark);
+    // A legend has room for six at least: of more, those that matter.
+    if (content.curves.size() > 6)
+        std::ranges::stable_sort(content.curves, std::greater(), [](const TimeChart::Curve& curve) {
+            return std::accumulate(curve.values.begin(), curve.values.end(), 0.0,
+                                   [](double most, double value) { return std::fmax(most, value); });
+        });
+    return content;
+}
+
+/// Of each kind of fact one in a second: a failover tells of thousands.
+void ChartSet::findMarks() {
+    const History& history = History::of(cluster_.bridge());
+    std::array<qint64, std::variant_size_v<view::FactKind>> last{};
+    for (marked_ = std::max(marked_, history.firstNumber());
+         marked_ - history.firstNumber() < history.facts().size(); ++marked_) {
+        const view::Fact& fact = history.facts()[marked_ - history.firstNumber()];
+        if (std::holds_alternative<view::AccessRefused>(fact.what) ||
+            std::exchange(last[fact.what.index()], fact.time_ms / 1000) == fact.time_ms / 1000)
+            continue;
+        const auto* rebalanced = std::get_if<view::GroupRebalanced>(&fact.what);
+        marks_.push_back(
+            {{static_cast<double>(fact.time_ms) / 1000, colorsOf(meaningOf(fact)).shape, factSentence(fact)},
+             rebalanced ? rebalanced->group : ""});
+    }
+    constexpr int most = 500;
+    if (marks_.size() > most) marks_.erase(marks_.begin(), marks_.end() - most);
+}
+
+/// The timeline begins with the process; the faults and alarms before it are in the logs.
+void ChartSet::recallMarks() {
+    for (const char* category : {"fault", "alarm"})
+        cluster_.bridge().submit(
+            view::ReadLogs{.category = category, .limit = 100}, this, [this](const view::AnswerKind& answer) {
+                const auto* told = std::get_if<view::LogsAnswer>(&answer);
+                recalled_ = told;
+                if (!told) return;
+                const auto& known = History::of(cluster_.bridge()).facts();
+                const style::Colors& c = style::colors();
+                for (const auto& [id, line] : told->events)
+                    if (known.empty() || line.time_ms < known.front().time_ms)
+                        marks_.push_back({{static_cast<double>(line.time_ms) / 1000,
+                                           line.level >= base::log::Level::warn ? c.bad.shape : c.textMuted,
+                                           qt(line.text)},
+                                          {}});
+            });
+}
+
+std::optional<double> timeToFull(const TimeChart::Content& used) {
+    std::optional<double> soonest;
+    for (const TimeChart::Curve& curve : used.curves) {
+        if (curve.values.empty() || std::isnan(curve.values.back())) continue;
+        const double now = curve.values.back();
+        if (now >= 100) return 0;
+        // Over the last minute, or since there are values again.
+        auto first = curve.values.end() - 1;
+        while (first != curve.values.begin() && first[-1] < 100 &&
+               (curve.values.end() - first) * used.step <= 60)
+            --first;
+        const auto seconds = static_cast<double>((curve.values.end() - 1 - first) * used.step);
+        if (seconds >= 10 && now > *first)
+            soonest = std::min(soonest.value_or(HUGE_VAL), (100 - now) * seconds / (now - *first));
+    }
+    return soonest;
+}
+
+} // namespace ui
