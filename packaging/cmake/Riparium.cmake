@@ -6,10 +6,6 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
-find_program(CCACHE ccache)
-if(CCACHE AND NOT RIPARIUM_UNITY) # it keeps nothing that has a precompiled header
-    set(CMAKE_CXX_COMPILER_LAUNCHER "${CCACHE}")
-endif()
 find_program(MOLD mold)
 if(MOLD AND NOT RIPARIUM_SANITIZE)
     add_link_options(-fuse-ld=mold)
@@ -19,7 +15,7 @@ endif()
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Woverloaded-virtual
                     -Wimplicit-fallthrough -Wno-missing-field-initializers)
-# Asserts name their file from the root of the sources: the same program wherever the clone lies (and ccache finds it).
+# Asserts name their file from the root of the sources: the same program wherever the clone lies.
 add_compile_options("-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=")
 # A compiler that collects no garbage below a GiB is a tenth faster; it needs that much for each job.
 cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)
@@ -67,10 +63,12 @@ endfunction()
 # that takes a fifth of the time. So a name in an anonymous namespace is used once in a folder (tests/rules). The preset
 # `dev` compiles every file by itself. HEADERS: a name of riparium_precompile.
 function(riparium_batches target size headers)
+    if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+        target_precompile_headers(${target} REUSE_FROM riparium_${headers}_headers)
+    endif()
     if(NOT RIPARIUM_UNITY)
         return()
     endif()
-    target_precompile_headers(${target} REUSE_FROM riparium_${headers}_headers)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
     get_target_property(sources ${target} SOURCES)
     list(FILTER sources INCLUDE REGEX "\\.cpp$")
