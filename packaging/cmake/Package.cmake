@@ -1,10 +1,23 @@
-# What is installed where, and the two Debian packages made of it: cpack --config build/release/CPackConfig.cmake
+# What is installed where, and the two Debian packages made of it: packaging/deb
 set(packaging "${CMAKE_SOURCE_DIR}/packaging")
+set(pages "${CMAKE_BINARY_DIR}/pages")
+
+# Its manual and what else Debian wants of every package.
+function(riparium_documents component manual)
+    install(CODE "
+        file(MAKE_DIRECTORY \"${pages}\")
+        execute_process(COMMAND gzip -9nc \"${manual}\" OUTPUT_FILE \"${pages}/${component}.1.gz\" COMMAND_ERROR_IS_FATAL ANY)
+        execute_process(COMMAND gzip -9nc \"${packaging}/debian/changelog\" OUTPUT_FILE \"${pages}/changelog.gz\"
+                        COMMAND_ERROR_IS_FATAL ANY)" COMPONENT ${component})
+    install(FILES "${pages}/${component}.1.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1" COMPONENT ${component})
+    install(FILES "${pages}/changelog.gz" "${packaging}/debian/copyright" DESTINATION "${CMAKE_INSTALL_DATADIR}/doc/${component}"
+            COMPONENT ${component})
+endfunction()
+
 if(TARGET ripariumctl)
     install(TARGETS ripariumctl COMPONENT ripariumctl)
     install(FILES "${packaging}/systemd/riparium@.service" DESTINATION lib/systemd/user COMPONENT ripariumctl)
     # It prints its own manual and what makes shells complete its words, so these never say less or more than it knows.
-    set(pages "${CMAKE_BINARY_DIR}/pages")
     install(CODE "
         file(MAKE_DIRECTORY \"${pages}\")
         foreach(page \"man-page ripariumctl.1\" \"completion bash ripariumctl\" \"completion zsh _ripariumctl\"
@@ -14,7 +27,7 @@ if(TARGET ripariumctl)
             execute_process(COMMAND \"$<TARGET_FILE:ripariumctl>\" \${page} OUTPUT_FILE \"${pages}/\${file}\"
                             COMMAND_ERROR_IS_FATAL ANY)
         endforeach()" COMPONENT ripariumctl)
-    install(FILES "${pages}/ripariumctl.1" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1" COMPONENT ripariumctl)
+    riparium_documents(ripariumctl "${pages}/ripariumctl.1")
     install(FILES "${pages}/ripariumctl" DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions"
             COMPONENT ripariumctl)
     install(FILES "${pages}/_ripariumctl" DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions"
@@ -24,6 +37,7 @@ if(TARGET ripariumctl)
 endif()
 if(TARGET riparium)
     install(TARGETS riparium COMPONENT riparium)
+    riparium_documents(riparium "${packaging}/desktop/riparium.1")
     install(FILES "${packaging}/desktop/org.riparium.Riparium.desktop"
             DESTINATION "${CMAKE_INSTALL_DATADIR}/applications" COMPONENT riparium)
     install(FILES "${packaging}/desktop/org.riparium.Riparium.metainfo.xml"
@@ -37,7 +51,7 @@ endif()
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME riparium)
 set(CPACK_PACKAGE_VERSION "${PROJECT_VERSION}")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "${PROJECT_DESCRIPTION}")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "multi-AZ, Kafka-compatible cluster under glass")
 set(CPACK_PACKAGE_CONTACT "Riparium maintainers <maintainers@riparium.invalid>")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_RESOURCE_FILE_LICENSE "${CMAKE_SOURCE_DIR}/LICENSE")

@@ -5,9 +5,10 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_NAME riparium)
+set(CPACK_DEBIAN_RIPARIUM_PACKAGE_DEPENDS "qt6-qpa-plugins, libqt6svg6 (<< 6.7) | qt6-svg-plugins")
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ripariumctl, fonts-dejavu-core | fonts-inter")
 set(CPACK_DEBIAN_RIPARIUM_DESCRIPTION
-    "multi-AZ, Kafka-compatible cluster under glass\n Lay out availability zones and brokers, start them, and watch, fill and break\n a real cluster that every Kafka client of the machine can reach.")
+    "Lay out availability zones and brokers, start them, and watch, fill and break\na real cluster that every Kafka client of the machine can reach.")
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_NAME ripariumctl)
 set(CPACK_DEBIAN_RIPARIUMCTL_DESCRIPTION
-    "multi-AZ, Kafka-compatible cluster without a window\n Serves Riparium's clusters in the foreground or as a systemd user unit.")
+    "Serves Riparium's clusters in the foreground or as a systemd user unit,\nwithout a window, and works on topics and records of any Kafka cluster.")
