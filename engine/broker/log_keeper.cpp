@@ -40,14 +40,21 @@ void LogKeeper::expire_producers(std::int64_t max_age_ms, base::Duration interva
     producers_max_age_ms_ = max_age_ms;
     if (producers_timer_.armed()) return;
     producers_timer_.set_after(interval, [this, interval] {
-        each_([this](Partition& partition) {
-            if (!partition.has_staged()) partition.log()->expire_producers(producers_max_age_ms_);
-        });
+        each_([this](Partition& partition) { expire_producers(partition); });
         expire_producers(producers_max_age_ms_, interval);
     });
 }
 
+void LogKeeper::expire_producers(Partition& partition) {
+    if (partition.has_staged())
+        expiry_due_.insert(&partition);
+    else
+        partition.log()->expire_producers(producers_max_age_ms_);
+}
+
 void LogKeeper::wrote(Partition& partition) {
+    if (expiry_due_.erase(&partition) > 0) expire_producers(partition);
+    if (retention_due_.erase(&partition) > 0) apply_retention(partition);
     dirty_.insert(&partition);
     if (!together_) flush_later();
     if (!checkpoint_timer_.armed())
@@ -57,6 +64,8 @@ void LogKeeper::wrote(Partition& partition) {
 void LogKeeper::forget(Partition& partition) {
     dirty_.erase(&partition);
     flushing_.erase(&partition);
+    retention_due_.erase(&partition);
+    expiry_due_.erase(&partition);
 }
 
 void LogKeeper::flush() {
@@ -148,20 +157,25 @@ void LogKeeper::checkpointed() {
 }
 
 void LogKeeper::apply_retention() {
-    each_([this](Partition& partition) {
-        if (partition.has_staged()) return; // next time
-        auto result = partition.log()->apply_retention(partition.high_watermark());
-        if (!result) {
-            base::log::warn("storage", "retention of {}: {}", partition.name().text(), result.error().detail);
-            return;
-        }
-        if (result->segments == 0) return;
-        base::log::info("storage", "{}: retention deleted {} segments, {} bytes", partition.name().text(),
-                        result->segments, result->bytes);
-        if (result->work) services_.disk_pool.run(std::move(result->work));
-        wrote(partition);
-        shortened_(partition);
-    });
+    each_([this](Partition& partition) { apply_retention(partition); });
+}
+
+void LogKeeper::apply_retention(Partition& partition) {
+    if (partition.has_staged()) {
+        retention_due_.insert(&partition);
+        return;
+    }
+    auto result = partition.log()->apply_retention(partition.high_watermark());
+    if (!result) {
+        base::log::warn("storage", "retention of {}: {}", partition.name().text(), result.error().detail);
+        return;
+    }
+    if (result->segments == 0) return;
+    base::log::info("storage", "{}: retention deleted {} segments, {} bytes", partition.name().text(),
+                    result->segments, result->bytes);
+    if (result->work) services_.disk_pool.run(std::move(result->work));
+    wrote(partition);
+    shortened_(partition);
 }
 
 } // namespace broker

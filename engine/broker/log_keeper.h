@@ -38,6 +38,8 @@ public:
     void checkpoint_now(std::function<void()> done);
 
 private:
+    void apply_retention(Partition& partition);
+    void expire_producers(Partition& partition);
     void flush();
     void flush_later();
     void flush_one(Partition* partition);
@@ -52,6 +54,8 @@ private:
     std::function<void(Partition&)> shortened_;
     std::unordered_set<Partition*> dirty_;
     std::unordered_set<Partition*> flushing_;
+    /// Not while batches are staged, which on a busy log is always: so just after they are written.
+    std::unordered_set<Partition*> retention_due_, expiry_due_;
     bool together_ = false; ///< a sync of all that was dirty is under way
     bool checkpointing_ = false;
     std::vector<std::function<void()>> after_this_checkpoint_;

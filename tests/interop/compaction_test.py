@@ -94,5 +94,20 @@ class Compaction(unittest.TestCase):
         self.assertEqual(table((one['key'], one['value']) for one in records), {'other': 'y'})
 
 
+class Retention(unittest.TestCase):
+    def test_it_reaches_a_log_that_always_has_a_write_under_way(self):
+        with server.Folder() as folder, server.Server('--preset', 'single', '--data-dir', folder, '--config', 'log.retention.check.interval.ms=500') as served:
+            owner(folder, 'topic', 'create', 'busy:1', '--config', 'retention.ms=200', '--config', 'segment.ms=200')
+            owner(folder, 'disk', 'slow', 1, '--delay', '200ms')
+            producer = confluent_kafka.Producer({'bootstrap.servers': served.bootstrap, 'linger.ms': 0})
+            for _ in range(20_000):
+                producer.produce('busy', b'x')
+                producer.poll(0.001)
+                if (passes := served.stderr().count('busy-0: retention deleted')) >= 4:
+                    break
+            self.assertGreaterEqual(passes, 4)
+            self.assertIn('busy-0: retention', owner(folder, 'logs', '--broker', 1))
+
+
 if __name__ == '__main__':
     unittest.main()
