@@ -127,8 +127,7 @@ ControllerChannel::Awaitable<void> ControllerChannel::control_loop() {
         }
         if (stopping_) break;
         if (!served) {
-            base::log::debug("broker", "{}: lost controller {}: {}", config_.name, controller.id.value,
-                             served.error().detail);
+            base::log::debug("broker", "lost controller {}: {}", controller.id.value, served.error().detail);
             // Silence on one line is silence on the other: look for another leader at once.
             if (leader_ == controller.id && fetch_) fetch_->close();
             co_await pause(timers_->control, quick_pause);
@@ -155,8 +154,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::serve(base::BrokerId c
             if (code == ErrorCode::network_exception || code == ErrorCode::request_timed_out) co_return done;
             if (code == ErrorCode::stale_broker_epoch || code == ErrorCode::broker_id_not_registered)
                 broker_epoch_ = -1; // unregistered meanwhile, or replaced by another process
-            if (code != ErrorCode::not_controller)
-                base::log::warn("broker", "{}: {}", config_.name, done.error().detail);
+            if (code != ErrorCode::not_controller) base::log::warn("broker", "{}", done.error().detail);
             again = std::min<base::Instant>(again, services_.clock.now() + slow_pause);
         }
         show_state();

@@ -44,8 +44,7 @@ void ControllerChannel::found_leader(BrokerId controller, LeaderEpoch epoch) {
     if (epoch > leader_epoch_) leader_epoch_ = epoch;
     if (leader_ == controller) return;
     leader_ = controller;
-    base::log::debug("broker", "{}: controller {} leads in epoch {}", config_.name, controller.value,
-                     leader_epoch_.value);
+    base::log::debug("broker", "controller {} leads in epoch {}", controller.value, leader_epoch_.value);
     timers_->control.cancel();
     if (control_ && control_to_ != controller) control_->close(); // of no use any more
     tell_news();
@@ -86,13 +85,12 @@ ControllerChannel::Awaitable<void> ControllerChannel::fetch_loop() {
         if (stopping_) break;
         const bool led = leader_ == controller.id;
         if (led)
-            base::log::debug("broker", "{}: lost the leader of the metadata log: {}", config_.name,
-                             fetched.error().detail);
+            base::log::debug("broker", "lost the leader of the metadata log: {}", fetched.error().detail);
         if (led) failures = 0;
         lost_leader(controller.id);
         const ErrorCode code = fetched.error().code;
         if (code == ErrorCode::inconsistent_cluster_id && !std::exchange(told_contradiction_, true))
-            base::log::error("broker", "{}: {}", config_.name, fetched.error().detail);
+            base::log::error("broker", "{}", fetched.error().detail);
         if (code == ErrorCode::network_exception || code == ErrorCode::request_timed_out)
             failed = controller.id;
         else if (failed == controller.id)
@@ -117,8 +115,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::follow(BrokerId contro
         fetched = co_await fetch_once(controller, connection);
         if (stopping_ || !own_disk_refused_) continue;
         if (!std::exchange(told, true))
-            base::log::warn("broker", "{}: the metadata log cannot be kept: {}", config_.name,
-                            fetched.error().detail);
+            base::log::warn("broker", "the metadata log cannot be kept: {}", fetched.error().detail);
         // Another connection would find no more room.
         fetched = {};
         co_await pause(timers_->fetch, disk_pause);

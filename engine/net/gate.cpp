@@ -1,6 +1,7 @@
 #include "net/gate.h"
 
 #include "base/assert.h"
+#include "base/log.h"
 #include "net/gate_executor.h"
 
 #include <boost/asio/io_context.hpp>
@@ -18,7 +19,7 @@ struct Gate::Delayed {
     Timer timer;
 };
 
-Gate::Gate(Loop& loop) : loop_(loop) {}
+Gate::Gate(Loop& loop, std::string node) : loop_(loop), node_(std::move(node)) {}
 Gate::~Gate() = default;
 
 void Gate::close() {
@@ -69,6 +70,7 @@ void Gate::wait(std::function<void()> fn) {
 
 void Gate::post(std::function<void()> fn) {
     boost::asio::post(loop_.context(), [self = shared_from_this(), fn = std::move(fn)]() mutable {
+        const base::log::NodeScope node(self->node_);
         self->pass(std::move(fn));
     });
 }
@@ -118,6 +120,7 @@ void Gate::write_delayed() {
 
 std::function<void()> Gate::guarded(std::function<void()> task) {
     return [self = shared_from_this(), task = std::move(task)] {
+        const base::log::NodeScope node(self->node_);
         if (self->state_ != State::dead) task();
     };
 }

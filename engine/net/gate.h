@@ -12,6 +12,7 @@
 #include <deque>
 #include <map>
 #include <set>
+#include <string>
 
 namespace net {
 
@@ -22,12 +23,13 @@ public:
         closed, ///< frozen: what would enter waits, in order
         dead    ///< killed: what would enter is destroyed without running, for ever
     };
-    /// `loop` is the true loop, and outlives the gate.
-    explicit Gate(Loop& loop);
+    /// `loop` is the true loop, and outlives the gate. What passes logs under the name of `node`.
+    explicit Gate(Loop& loop, std::string node = {});
     ~Gate();
     Gate(const Gate&) = delete;
     Gate& operator=(const Gate&) = delete;
 
+    const std::string& node() const { return node_; }
     State state() const { return state_; }
     bool is_open() const { return state_ == State::open; }
 
@@ -71,6 +73,7 @@ private:
     void tell();
 
     Loop& loop_;
+    std::string node_;
     State state_ = State::open;
     std::deque<std::function<void()>> waiting_;
     std::set<Timer*> held_; ///< rang while the gate was closed

@@ -1,6 +1,7 @@
 #pragma once
 // The executor of a node's coroutines: what it executes passes the node's gate. Private to engine/net.
 
+#include "base/log.h"
 #include "net/gate.h"
 
 #include <boost/asio/any_io_executor.hpp>
@@ -41,6 +42,7 @@ public:
     void execute(Function&& function) const {
         using Kept = std::decay_t<Function>;
         inner_.execute([gate = gate_, kept = Kept(std::forward<Function>(function))]() mutable {
+            const base::log::NodeScope node(gate->node());
             if (gate->is_open()) return kept();
             if (gate->state() == Gate::State::dead) return;
             // Asio's functions only move; what waits is copyable.

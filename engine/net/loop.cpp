@@ -34,6 +34,7 @@ public:
     FunctionTask(std::function<void()> fn, std::shared_ptr<Gate> gate)
         : fn_(std::move(fn)), gate_(std::move(gate)) {}
     void turn_end() override {
+        const base::log::NodeScope node(gate_ ? gate_->node() : std::string_view());
         if (!gate_ || gate_->state() != Gate::State::dead) fn_();
     }
 
@@ -164,6 +165,8 @@ void Loop::State::ring_due(base::Instant now) {
         }
         timer.armed_ = false;
         const std::function<void()> fn = std::move(timer.fn_);
+        const std::shared_ptr<Gate> gate = timer.gate_;
+        const base::log::NodeScope node(gate ? gate->node() : std::string_view());
         fn();
         due = timers.begin();
     }

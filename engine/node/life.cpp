@@ -6,9 +6,10 @@ namespace node {
 
 Life::Life(const Config& config, const Services& shared)
     : shared_loop_(shared.loop), disk_(shared.disk), clock_(shared.clock), observer_(shared.observer),
-      links_(shared.links), gate_(std::make_shared<net::Gate>(shared.loop)), loop_(shared.loop, gate_),
-      pool_(shared.disk_pool,
-            [&disk = shared.disk, folder = config.folder] { return disk.slowness(folder); }) {
+      links_(shared.links), gate_(std::make_shared<net::Gate>(shared.loop, config.name)),
+      loop_(shared.loop, gate_), pool_(shared.disk_pool, [&disk = shared.disk, folder = config.folder] {
+          return disk.slowness(folder);
+      }) {
     gate_->delay_writes([&disk = shared.disk, folder = config.folder] { return disk.slowness(folder); });
 }
 
