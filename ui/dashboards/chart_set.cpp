@@ -167,13 +167,17 @@ TimeChart::Content ChartSet::contentOf(const view::Selection& what, const view::
 /// Of each kind of fact one in a second: a failover tells of thousands.
 void ChartSet::findMarks() {
     const History& history = History::of(cluster_.bridge());
-    std::array<qint64, std::variant_size_v<view::FactKind>> last{};
+    std::array<std::pair<qint64, std::size_t>, std::variant_size_v<view::FactKind>> last{};
     for (marked_ = std::max(marked_, history.firstNumber());
          marked_ - history.firstNumber() < history.facts().size(); ++marked_) {
         const view::Fact& fact = history.facts()[marked_ - history.firstNumber()];
-        if (std::holds_alternative<view::AccessRefused>(fact.what) ||
-            std::exchange(last[fact.what.index()], fact.time_ms / 1000) == fact.time_ms / 1000)
+        if (std::holds_alternative<view::AccessRefused>(fact.what)) continue;
+        auto& [second, place] = last[fact.what.index()];
+        if (std::exchange(second, fact.time_ms / 1000) == fact.time_ms / 1000 && place < marks_.size()) {
+            ++marks_[place].first.more;
             continue;
+        }
+        place = marks_.size();
         const auto* rebalanced = std::get_if<view::GroupRebalanced>(&fact.what);
         marks_.push_back(
             {{static_cast<double>(fact.time_ms) / 1000, colorsOf(meaningOf(fact)).shape, factSentence(fact)},

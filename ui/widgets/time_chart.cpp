@@ -400,7 +400,9 @@ QString TimeChart::tipAt(const QPoint& at) const {
     QStringList lines{format::absoluteTime(timeAt(at.x()) * 1000)};
     for (const Curve& curve : content_.curves) lines << curve.name + u": "_s + valueOf(curve);
     for (const Mark& mark : content_.marks)
-        if (std::fabs(xOf(mark.time) - at.x()) <= 5 && lines.size() < 24) lines << u"■ "_s + mark.sentence;
+        if (std::fabs(xOf(mark.time) - at.x()) <= 5 && lines.size() < 24)
+            lines << u"■ "_s + mark.sentence +
+                         (mark.more > 0 ? u" · "_s + tr("%1 more").arg(mark.more) : QString());
     return lines.join(u'\n');
 }
 

@@ -24,6 +24,7 @@ public:
         double time = 0;
         QColor colour;
         QString sentence;
+        int more = 0; ///< of its kind in that second
     };
     struct Content {
         qint64 from = 0;
