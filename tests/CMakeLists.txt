@@ -1,5 +1,6 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Test)
 riparium_precompile(qt LINKS Qt6::Core HEADERS <QCoreApplication> <QDateTime> <QDebug> <QDir> <QMetaEnum> <QVariant>)
+riparium_cold(riparium_qt_headers -O0)
 add_subdirectory(rules)
 add_subdirectory(support)
 add_subdirectory(fuzz)

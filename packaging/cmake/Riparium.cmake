@@ -90,9 +90,9 @@ function(riparium_moc target)
     set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
 endfunction()
 
-# What is not on a record's way is optimised less in a release: a third less time to build it.
+# What is not on a record's way is optimised less in a release: a third less time to build it. Tests name a lower level still.
 function(riparium_cold target)
-    target_compile_options(${target} PRIVATE "$<$<CONFIG:RelWithDebInfo>:-O1>")
+    target_compile_options(${target} PRIVATE "$<$<CONFIG:RelWithDebInfo>:-O1;${ARGN}>")
 endfunction()
 
 # riparium_library(NAME [ASIO] LINKS lib ...): static library riparium_NAME of every .cpp in the current folder,
@@ -137,10 +137,11 @@ function(riparium_tests)
     riparium_moc(${program})
     if(ARG_WINDOWS)
         riparium_batches(${program} 20 widgets)
+        riparium_cold(${program} -Og) # the window's precompiled headers do not fit -O0
     else()
         riparium_batches(${program} 20 qt)
+        riparium_cold(${program} -O0)
     endif()
-    riparium_cold(${program})
     target_compile_definitions(${program} PRIVATE RIPARIUM_TEST_DATA="${CMAKE_SOURCE_DIR}/tests/data")
     target_include_directories(${program} PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
     target_link_libraries(${program} PRIVATE ${ARG_LINKS} Qt6::Test

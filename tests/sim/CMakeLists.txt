@@ -12,6 +12,7 @@ target_include_directories(riparium_sim PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${C
 target_compile_definitions(riparium_sim PRIVATE RIPARIUM_PLANTED_BUGS RIPARIUM_INVARIANTS)
 target_link_libraries(riparium_sim PRIVATE riparium_records)
 riparium_batches(riparium_sim 24 standard)
+riparium_cold(riparium_sim)
 
 # 2,000 seeds of each model; the parts keep several cores busy.
 foreach(model raft cluster)

@@ -12,7 +12,7 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
 target_include_directories(riparium_ui_test_support PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_ui_test_support PUBLIC riparium_ui Qt6::Test)
 riparium_batches(riparium_ui_test_support 13 widgets)
-riparium_cold(riparium_ui_test_support)
+riparium_cold(riparium_ui_test_support -Og)
 
 add_library(riparium_window_test_main STATIC "${CMAKE_SOURCE_DIR}/tests/support/test_program.cpp")
 target_compile_definitions(riparium_window_test_main PRIVATE RIPARIUM_TEST_WINDOWS)
