@@ -52,10 +52,4 @@ std::optional<std::int32_t> positive(const Call& call, std::string_view option, 
     return std::nullopt;
 }
 
-std::string printable(std::string text) {
-    std::ranges::replace_if(
-        text, [](unsigned char c) { return c < ' '; }, '?');
-    return text;
-}
-
 } // namespace ctl

@@ -40,7 +40,5 @@ private:
 
 /// The value of an option that is a whole number from 1 on, or `otherwise`. None: it is none, which was said.
 std::optional<std::int32_t> positive(const Call& call, std::string_view option, std::int32_t otherwise);
-/// Without what would steer a terminal: clients choose their own names.
-std::string printable(std::string text);
 
 } // namespace ctl

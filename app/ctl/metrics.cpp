@@ -114,10 +114,9 @@ std::string clients_table(std::vector<view::Client> clients, std::size_t most) {
     Table table{"CLIENT",      "IN B/S",  "OUT B/S",  "REQUESTS/S", "THROTTLE MS",
                 "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL",  "AZ"};
     for (const view::Client& it : clients)
-        table.row({printable(it.name.id), figure(it.bytes_in_rate), figure(it.bytes_out_rate),
-                   figure(it.request_rate), figure(it.throttle_ms), figure(it.connections),
-                   it.name.software + ' ' + it.name.version, it.name.listener, printable(it.name.principal),
-                   printable(it.rack)});
+        table.row({it.name.id, figure(it.bytes_in_rate), figure(it.bytes_out_rate), figure(it.request_rate),
+                   figure(it.throttle_ms), figure(it.connections), it.name.software + ' ' + it.name.version,
+                   it.name.listener, it.name.principal, it.rack});
     return table.text();
 }
 
@@ -157,7 +156,7 @@ std::string pivot(Table table, const std::vector<view::Point>& points, view::Dim
                                  [](const auto& row) { return std::fmax(row.second[0], 0); });
     rows.resize(std::min(most, rows.size()));
     for (const auto& [series, numbers] : rows) {
-        std::vector<std::string> cells{printable(metrics::dimensions_of(series).at(0).second)};
+        std::vector<std::string> cells{metrics::dimensions_of(series).at(0).second};
         for (const double value : numbers) cells.push_back(std::isnan(value) ? "-" : figure(value));
         table.row(std::move(cells));
     }
@@ -327,7 +326,7 @@ int alarm_list(const Call& call) {
         const view::AlarmStatus& it = told->alarms[i];
         lines += metrics::print_alarm_state(layout ? layout->name : "", alarm, it) + '\n';
         const std::string only = dimensions_text({{}, alarm.what.broker, alarm.what.topic, alarm.what.group});
-        table.row({printable(alarm.name), std::string(base::word_of(metrics::state_words, it.state)),
+        table.row({alarm.name, std::string(base::word_of(metrics::state_words, it.state)),
                    fmt::format("{} {}{} {} {} for {} x {}s",
                                base::word_of(metrics::statistic_words, alarm.statistic), alarm.what.metric,
                                only.empty() ? "" : '(' + only + ')',

@@ -89,6 +89,17 @@ Reached reach(const Call& call) {
     return std::make_unique<client::WaitingClient>(options_of(way, patience));
 }
 
+std::string printable(std::string text) {
+    std::ranges::replace_if(
+        text, [](unsigned char c) { return c < ' '; }, '?');
+    return text;
+}
+
+void Table::row(std::vector<std::string> cells) {
+    for (std::string& cell : cells) cell = printable(std::move(cell));
+    rows_.push_back(std::move(cells));
+}
+
 std::string Table::text() const {
     const std::size_t columns = rows_.front().size();
     std::vector<std::size_t> widths(columns, 0);

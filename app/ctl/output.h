@@ -18,7 +18,7 @@ Reached reach(const Call& call);
 class Table {
 public:
     Table(std::initializer_list<std::string> head) { rows_.emplace_back(head); }
-    void row(std::vector<std::string> cells) { rows_.push_back(std::move(cells)); }
+    void row(std::vector<std::string> cells);
     std::string text() const;
 
 private:
@@ -43,5 +43,8 @@ int refused_group(const base::Error& error, const std::string& group);
 /// "KEY=VALUE" of every `option`; KEY alone is an error, and said.
 boost::system::result<std::map<std::string, std::string>, int> settings_of(const Call& call,
                                                                            std::string_view option);
+
+/// Without what would steer a terminal: clients choose their own names.
+std::string printable(std::string text);
 
 } // namespace ctl
