@@ -4498,12 +4498,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Xem bảng theo dõi của nó</translation>
     </message>
     <message>
-        <source>%1 of %2 used. When the first disk is full goes by the last minute, whatever retention will delete.</source>
-        <translation>Đã dùng %1 trên %2. Thời điểm đĩa đầu tiên đầy được tính theo phút vừa qua, chưa kể phần sẽ bị xóa khi hết hạn lưu giữ.</translation>
-    </message>
-    <message>
         <source>%1, without retention</source>
         <translation>%1, chưa tính thời hạn lưu giữ</translation>
+    </message>
+    <message>
+        <source>%1 of %2 used. The forecast uses the growth of the last minute, and ignores retention.</source>
+        <translation>Đã dùng %1 trên %2. Dự báo dựa trên mức tăng trong phút vừa qua và không tính thời hạn lưu giữ.</translation>
     </message>
 </context>
 <context>
@@ -7115,6 +7115,18 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>Waits until every replica is in sync</source>
         <translation>Chờ đến khi mọi bản sao đồng bộ</translation>
+    </message>
+    <message>
+        <source>%1 in ALARM</source>
+        <translation>%1 đang ALARM</translation>
+    </message>
+    <message>
+        <source>A fault is in force</source>
+        <translation>Có sự cố đang hiệu lực</translation>
+    </message>
+    <message>
+        <source>Every partition is led and in sync, but clients may still notice it.</source>
+        <translation>Mọi partition đều có leader và đồng bộ, nhưng máy khách vẫn có thể bị ảnh hưởng.</translation>
     </message>
 </context>
 <context>
@@ -12259,10 +12271,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>aborted data</source>
         <translation>dữ liệu đã hủy</translation>
-    </message>
-    <message>
-        <source>Offset</source>
-        <translation>Offset</translation>
     </message>
     <message>
         <source>Go to offset</source>

@@ -38,7 +38,7 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
         list_ = new LinesCard(
             u"alarms"_s, tr("Alarms"),
             {{tr("State")}, {tr("Alarm")}, {tr("When")}, {tr("Now")}, {tr("Since")}, {tr("Actions")}},
-            {70, 150, -260, 130, 80, 90}, this),
+            {70, 150, -240, 130, 105, 90}, this),
         3);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
     new QShortcut(QKeySequence::Delete, &list_->table(), remove_, &QPushButton::click, Qt::WidgetShortcut);

@@ -200,6 +200,8 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
 
     connect(&Health::of(cluster_.bridge()), &Health::changed, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refreshFaults);
+    connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refresh);
     second_.setInterval(1s);
     connect(&second_, &QTimer::timeout, this, [this] {
         if (isVisible() && (!cards_.empty() || !shown_.empty())) refresh();
@@ -300,7 +302,11 @@ void ProblemsDock::refresh() {
     title_->setVisible(!problems.empty());
     healthy_->setVisible(problems.empty());
     if (!problems.empty()) return;
-    if (running)
+    const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size();
+    if (running && (alarms > 0 || !cluster_.bridge().faults().empty()))
+        healthy_->set(u"warning"_s, alarms > 0 ? tr("%1 in ALARM").arg(alarms) : tr("A fault is in force"),
+                      tr("Every partition is led and in sync, but clients may still notice it."), {});
+    else if (running)
         healthy_->set(u"check"_s, tr("Nothing is wrong"),
                       tr("Every partition is led and in sync. Break something in the Faults menu, and see "
                          "here what it does."),

@@ -341,8 +341,7 @@ void HomePage::refreshTotals() {
                 full > 0.95   ? style::Tone::bad
                 : full > 0.85 ? style::Tone::warning
                               : style::Tone::normal,
-                tr("%1 of %2 used. When the first disk is full goes by the last minute, whatever retention "
-                   "will delete.")
+                tr("%1 of %2 used. The forecast uses the growth of the last minute, and ignores retention.")
                     .arg(format::bytes(t.used), format::bytes(t.size)));
 }
 

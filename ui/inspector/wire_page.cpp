@@ -75,14 +75,14 @@ QHBoxLayout* WirePage::buildFilters() {
     }
     for (Choice* choice : {api_, broker_})
         connect(choice, &Choice::changed, question_, &RepeatedQuestion::restart);
-    for (QCheckBox* box : {errors_, replicas_})
-        connect(box, &QCheckBox::toggled, question_, &RepeatedQuestion::restart);
     auto* boxes = new WrapLayout;
-    boxes->addWidget(errors_);
-    boxes->addWidget(replicas_);
+    for (QCheckBox* box : {errors_, replicas_}) {
+        connect(box, &QCheckBox::toggled, question_, &RepeatedQuestion::restart);
+        box->setMinimumHeight(api_->sizeHint().height());
+        boxes->addWidget(box);
+    }
     QHBoxLayout* line = lineOf({client_, topic_, api_, broker_}, {});
     line->addLayout(boxes);
-    line->setAlignment(boxes, Qt::AlignVCenter);
     return line;
 }
 

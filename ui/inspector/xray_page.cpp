@@ -62,7 +62,7 @@ XrayPage::XrayPage(ClusterContext& cluster, QWidget* parent)
         if (told_.next_position > pages_.back()) pages_.push_back(told_.next_position);
         read(told_.segment, pages_);
     });
-    offset_ = makeFilterLine(tr("Offset"), tr("Go to offset"), this);
+    offset_ = makeFilterLine(tr("Go to offset"), tr("Go to offset"), this);
     offset_->setObjectName(u"offset"_s);
     offset_->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{1,18}"_s), this));
     connect(offset_, &QLineEdit::returnPressed, this, [this] { seek(offset_->text().toLongLong()); });
