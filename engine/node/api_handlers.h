@@ -39,7 +39,7 @@ void dispatch(Node& node, std::span<const ApiHandler<Node>> apis, net::Exchange 
     if (!parsed) return exchange.close_connection(parsed.error().detail);
     const auto& header = parsed->header;
     const auto* api = find_api(apis, header.request_api_key);
-    const bool served = api && api->versions.contain(header.request_api_version);
+    const bool served = api && parsed->known && api->versions.contain(header.request_api_version);
     if (!served && header.request_api_key != wire::ApiVersionsRequest::api.key)
         return refuse_unserved(std::move(exchange), header);
     api->handle(node, Request(std::move(exchange), header, std::move(frame), std::move(parsed->body)));
