@@ -3,6 +3,7 @@
 #include "metrics/catalogue.h"
 
 #include <cmath>
+#include <utility>
 
 namespace metrics {
 

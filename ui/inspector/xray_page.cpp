@@ -5,6 +5,7 @@
 #include "ui/style/format.h"
 #include "ui/style/theme.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/filter_bar.h"
 
 #include <QDateTime>
 #include <QLineEdit>
