@@ -24,6 +24,16 @@ std::string Uuid::text() const {
     return out;
 }
 
+std::string Uuid::canonical_text() const {
+    constexpr std::string_view digits = "0123456789abcdef";
+    std::string written;
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+        if (i == 4 || i == 6 || i == 8 || i == 10) written += '-';
+        written += {digits[bytes[i] >> 4U], digits[bytes[i] & 15U]};
+    }
+    return written;
+}
+
 std::optional<Uuid> Uuid::parse(std::string_view text) {
     if (text.size() != text_length) return std::nullopt;
     Uuid id;

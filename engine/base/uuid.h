@@ -22,6 +22,8 @@ struct Uuid {
 
     /// 22 characters.
     std::string text() const;
+    /// As everybody but Kafka writes one: "123e4567-e89b-42d3-a456-426614174000" (RFC 4122).
+    std::string canonical_text() const;
     /// Nothing when `text` is not 22 characters of URL-safe base64.
     static std::optional<Uuid> parse(std::string_view text);
     /// A version 4 uuid outside the reserved ids 0 to 99 whose text does not start with '-'.
