@@ -178,6 +178,8 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
                 position.next = std::max(position.next, at->header.next_offset());
                 continue;
             }
+            if (!records::crc_matches(at->bytes))
+                return unreadable(position, {kafka::ErrorCode::corrupt_message, "its checksum is wrong"});
             auto reader = records::BatchReader::open(part.slice(at->position, at->bytes.size()));
             if (!reader) return unreadable(position, reader.error());
             while (reader->next(view)) {

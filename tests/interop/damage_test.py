@@ -21,6 +21,17 @@ class Damage(unittest.TestCase):
     def serve(self, *words, preset='single'):
         return Server('--data-dir', self.data, '--preset', preset, *words)
 
+    def test_a_record_that_was_altered_is_not_shown_as_good(self):
+        with self.serve():
+            owner(self.data, 'topic', 'create', 'orders:1')
+            owner(self.data, 'produce', 'orders', given='as written')
+            segment = next(self.folder.glob('data/broker-1/orders-0/*.log'))
+            with segment.open('r+b') as file:
+                file.seek(segment.read_bytes().index(b'as written'))
+                file.write(b'not so')
+            done = subprocess.run([CTL, '--data-dir', self.data, 'consume', 'orders'], capture_output=True, text=True, timeout=60, check=False)
+            self.assertEqual((done.stdout, 'checksum' in done.stderr), ('', True), done.stderr)
+
     def test_an_encrypted_segment_that_was_altered_is_a_problem(self):
         key = ('--master-key', str(self.folder / 'master.key'))
         with self.serve(*key):
