@@ -1,5 +1,6 @@
 // riparium: the window. Wires documents and embedded clusters of the engine into it.
 
+#include "app/account.h"
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
 #include "app/keychain.h"
@@ -8,6 +9,7 @@
 #include "app/sessions.h"
 #include "app/shell.h"
 #include "base/log.h"
+#include "cluster/document.h"
 #include "ui/bridge/log_source.h"
 #include "ui/style/language.h"
 #include "ui/style/theme.h"
@@ -28,6 +30,7 @@ namespace {
 struct Arguments {
     QString document;
     bool start = false;
+    QString account;
 };
 
 Arguments parse(const QCoreApplication& app) {
@@ -48,10 +51,16 @@ Arguments parse(const QCoreApplication& app) {
             "main",
             "Open the cluster of this folder. One that is served there goes on when the window closes."),
         u"DIR"_s);
-    parser.addOptions({start, folder});
+    const QCommandLineOption account(
+        u"account"_s,
+        QCoreApplication::translate(
+            "main", "Answer as Amazon MSK for the account of this folder, not for the user's own."),
+        u"DIR"_s);
+    parser.addOptions({start, folder, account});
     parser.process(app);
-    return {parser.positionalArguments().value(0, QDir::cleanPath(parser.value(folder))),
-            parser.isSet(start)};
+    const QString data =
+        QString::fromStdString(cluster::folder_meant_by(QDir::cleanPath(parser.value(folder)).toStdString()));
+    return {parser.positionalArguments().value(0, data), parser.isSet(start), parser.value(account)};
 }
 
 // Help and version are for terminals: they need no display.
@@ -93,6 +102,7 @@ int main(int argc, char** argv) {
 
     ui::SessionFactory sessions = app::engineSessions();
     sessions.keyring = app::keychain();
+    sessions.account = app::engineAccount(arguments.account);
     app::Shell shell(std::move(sessions));
     app::quitOnSignal(&shell);
     base::log::debug("ui", "window shown {} ms after main", since.elapsed());

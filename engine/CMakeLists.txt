@@ -7,11 +7,12 @@ pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(ISAL REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET rdkafka++)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
+pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-cpp)
 find_package(Snappy REQUIRED)
 set(RIPARIUM_ENGINE_LIBRARIES "Boost|${Boost_VERSION}|BSL-1.0" "OpenSSL|${OPENSSL_VERSION}|Apache-2.0" "spdlog|${spdlog_VERSION}|MIT"
     "fmt|${fmt_VERSION}|MIT" "librdkafka|${RDKAFKA_VERSION}|BSD-2-Clause" "SQLite|${SQLITE_VERSION}|public domain"
     "ISA-L|${ISAL_VERSION}|BSD-3-Clause" "zlib|${ZLIB_VERSION_STRING}|Zlib" "LZ4|${LZ4_VERSION}|BSD-2-Clause"
-    "Snappy|${Snappy_VERSION}|BSD-3-Clause" "Zstandard|${ZSTD_VERSION}|BSD-3-Clause" PARENT_SCOPE)
+    "Snappy|${Snappy_VERSION}|BSD-3-Clause" "Zstandard|${ZSTD_VERSION}|BSD-3-Clause" "yaml-cpp|${YAML_VERSION}|MIT" PARENT_SCOPE)
 
 add_library(riparium_asio INTERFACE)
 target_compile_definitions(riparium_asio INTERFACE BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
@@ -19,6 +20,6 @@ riparium_precompile(standard)
 riparium_precompile(asio LINKS riparium_asio HEADERS <boost/asio/as_tuple.hpp> <boost/asio/co_spawn.hpp> <boost/asio/io_context.hpp>
                     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/steady_timer.hpp> <boost/asio/use_awaitable.hpp>)
 
-foreach(folder base raft wire formats records storage view metrics tap metadata replica groups transactions shares security net client node controller broker workload watch served cluster)
+foreach(folder base raft wire formats records storage view metrics tap metadata replica groups transactions shares security iam net client node controller broker workload watch served cluster msk gateway)
     add_subdirectory(${folder})
 endforeach()

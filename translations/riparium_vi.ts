@@ -1037,6 +1037,28 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::AccountLink</name>
+    <message>
+        <source>This window has no account.</source>
+        <translation>Cửa sổ này không có tài khoản.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::AccountPage</name>
+    <message>
+        <source>on</source>
+        <translation>bật</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>tắt</translation>
+    </message>
+    <message>
+        <source>rate not set</source>
+        <translation>chưa có đơn giá</translation>
+    </message>
+</context>
+<context>
     <name>ui::AclsTab</name>
     <message>
         <source>Access rules</source>
@@ -1339,6 +1361,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Undo</source>
         <translation>Hoàn tác</translation>
+    </message>
+    <message>
+        <source>Asking the cluster…</source>
+        <translation>Đang hỏi cụm…</translation>
     </message>
 </context>
 <context>
@@ -2550,7 +2576,7 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
     <message>
         <source>Any part of a name finds pages, topics, actions and open clusters: “top”, “kill 2”, “dark”.</source>
-        <translation>Gõ một phần bất kỳ của tên để tìm trang, topic, thao tác và cụm đang mở: “top”, “kill 2”, “dark”.</translation>
+        <translation>Gõ một phần bất kỳ của tên để tìm trang, topic, thao tác và cụm đang mở: “top”, “giết 2”, “tối”.</translation>
     </message>
     <message>
         <source>Group</source>
@@ -2794,6 +2820,101 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Configuration of broker %1</source>
         <translation>Cấu hình của broker %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConfigurationsTab</name>
+    <message>
+        <source>Revise…</source>
+        <translation>Sửa đổi…</translation>
+    </message>
+    <message>
+        <source>Apply to this cluster</source>
+        <translation>Áp dụng cho cụm này</translation>
+    </message>
+    <message>
+        <source>New configuration…</source>
+        <translation>Cấu hình mới…</translation>
+    </message>
+    <message>
+        <source>Configurations</source>
+        <translation>Cấu hình</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Cấu hình</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Bản sửa</translation>
+    </message>
+    <message>
+        <source>Made</source>
+        <translation>Tạo lúc</translation>
+    </message>
+    <message>
+        <source>This cluster</source>
+        <translation>Cụm này</translation>
+    </message>
+    <message>
+        <source>Its settings, and what it has changed</source>
+        <translation>Các thiết lập của nó, và những gì đã đổi</translation>
+    </message>
+    <message>
+        <source>No configurations</source>
+        <translation>Chưa có cấu hình</translation>
+    </message>
+    <message>
+        <source>A configuration is settings of brokers that several clusters can share.</source>
+        <translation>Cấu hình là các thiết lập của broker mà nhiều cụm có thể dùng chung.</translation>
+    </message>
+    <message>
+        <source>runs with it</source>
+        <translation>đang dùng</translation>
+    </message>
+    <message>
+        <source>Select a revision first.</source>
+        <translation>Hãy chọn một bản sửa trước.</translation>
+    </message>
+    <message>
+        <source>The cluster runs with it already.</source>
+        <translation>Cụm đang dùng bản này rồi.</translation>
+    </message>
+    <message>
+        <source>Serverless takes no configuration.</source>
+        <translation>Serverless không nhận cấu hình.</translation>
+    </message>
+    <message>
+        <source>The cluster is %1, not ACTIVE.</source>
+        <translation>Cụm đang %1, chưa ACTIVE.</translation>
+    </message>
+    <message>
+        <source>Its brokers restart one after the other</source>
+        <translation>Các broker lần lượt khởi động lại</translation>
+    </message>
+    <message>
+        <source>A new revision of %1</source>
+        <translation>Bản sửa mới của %1</translation>
+    </message>
+    <message>
+        <source>New configuration</source>
+        <translation>Cấu hình mới</translation>
+    </message>
+    <message>
+        <source>No cluster changes until it is applied.</source>
+        <translation>Chưa cụm nào thay đổi cho đến khi áp dụng.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
     </message>
 </context>
 <context>
@@ -3076,6 +3197,169 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Copy</source>
         <translation>Chép</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CostPage</name>
+    <message>
+        <source>Serverless: cluster-hours</source>
+        <translation>Serverless: giờ cụm</translation>
+    </message>
+    <message>
+        <source>Serverless: partition-hours</source>
+        <translation>Serverless: giờ partition</translation>
+    </message>
+    <message>
+        <source>Serverless: GB kept</source>
+        <translation>Serverless: GB lưu giữ</translation>
+    </message>
+    <message>
+        <source>Serverless: GB written</source>
+        <translation>Serverless: GB đã ghi</translation>
+    </message>
+    <message>
+        <source>Serverless: GB read</source>
+        <translation>Serverless: GB đã đọc</translation>
+    </message>
+    <message>
+        <source>Volumes: GiB</source>
+        <translation>Ổ đĩa: GiB</translation>
+    </message>
+    <message>
+        <source>Clients across AZs: GB</source>
+        <translation>Máy khách qua AZ khác: GB</translation>
+    </message>
+    <message>
+        <source>Provisioned throughput: MiB/s</source>
+        <translation>Thông lượng cấp trước: MiB/s</translation>
+    </message>
+    <message>
+        <source>Express: GB kept</source>
+        <translation>Express: GB lưu giữ</translation>
+    </message>
+    <message>
+        <source>Express: GB written</source>
+        <translation>Express: GB đã ghi</translation>
+    </message>
+    <message>
+        <source>%1: broker-hours</source>
+        <translation>%1: giờ broker</translation>
+    </message>
+    <message>
+        <source>A month on AWS. Provisioned: %1 · Serverless: %2</source>
+        <translation>Một tháng trên AWS. Cấp trước: %1 · Serverless: %2</translation>
+    </message>
+    <message>
+        <source>What if: type of broker</source>
+        <translation>Giả sử: loại broker</translation>
+    </message>
+    <message>
+        <source>Its own type</source>
+        <translation>Loại hiện tại</translation>
+    </message>
+    <message>
+        <source>What if: replication factor</source>
+        <translation>Giả sử: số bản sao</translation>
+    </message>
+    <message>
+        <source>Its own RF</source>
+        <translation>RF hiện tại</translation>
+    </message>
+    <message>
+        <source>Fewer copies need smaller volumes for the same records</source>
+        <translation>Ít bản sao hơn thì cùng số bản ghi cần ổ đĩa nhỏ hơn</translation>
+    </message>
+    <message>
+        <source>Follower fetching</source>
+        <translation>Đọc từ follower</translation>
+    </message>
+    <message>
+        <source>Consumers read in their own AZ (client.rack)</source>
+        <translation>Consumer đọc trong AZ của mình (client.rack)</translation>
+    </message>
+    <message>
+        <source>Set rate…</source>
+        <translation>Đặt đơn giá…</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>Chi phí</translation>
+    </message>
+    <message>
+        <source>Bill</source>
+        <translation>Hóa đơn</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Khoản mục</translation>
+    </message>
+    <message>
+        <source>A month</source>
+        <translation>Mỗi tháng</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>Đơn giá</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Thành tiền</translation>
+    </message>
+    <message>
+        <source>Rates</source>
+        <translation>Đơn giá</translation>
+    </message>
+    <message>
+        <source>A month at the pace of each moment</source>
+        <translation>Một tháng theo nhịp của từng thời điểm</translation>
+    </message>
+    <message>
+        <source>Curve</source>
+        <translation>Biểu đồ</translation>
+    </message>
+    <message>
+        <source>Select an item first.</source>
+        <translation>Hãy chọn một khoản mục trước.</translation>
+    </message>
+    <message>
+        <source>Asking the account…</source>
+        <translation>Đang hỏi tài khoản…</translation>
+    </message>
+    <message>
+        <source>Set the missing rates from AWS&apos;s price list: none is invented.</source>
+        <translation>Hãy đặt các đơn giá còn thiếu theo bảng giá của AWS: không con số nào được bịa ra.</translation>
+    </message>
+    <message>
+        <source>Provisioned is cheaper at any traffic.</source>
+        <translation>Cấp trước rẻ hơn ở mọi lưu lượng.</translation>
+    </message>
+    <message>
+        <source>Provisioned is cheaper from %1 written.</source>
+        <translation>Cấp trước rẻ hơn khi ghi từ %1 trở lên.</translation>
+    </message>
+    <message>
+        <source>As in the last hour: %1 written, %2 read, and %3 replicated, which is free. Rates of %4. %5</source>
+        <translation>Theo giờ vừa qua: ghi %1, đọc %2, và nhân bản %3 (miễn phí). Đơn giá ngày %4. %5</translation>
+    </message>
+    <message>
+        <source>Provisioned</source>
+        <translation>Cấp trước</translation>
+    </message>
+    <message>
+        <source>Nothing has been measured in the last hour.</source>
+        <translation>Giờ vừa qua chưa đo được gì.</translation>
+    </message>
+    <message>
+        <source>In US dollars for each, as AWS&apos;s price list has it for your region. Empty: not set.</source>
+        <translation>Tính bằng đô la Mỹ cho mỗi đơn vị, theo bảng giá của AWS cho vùng của bạn. Để trống: chưa đặt.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>What would this cluster cost on AWS?</source>
+        <translation>Cụm này sẽ tốn bao nhiêu trên AWS?</translation>
     </message>
 </context>
 <context>
@@ -3416,8 +3700,12 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Bật lên</translation>
     </message>
     <message>
-        <source>Grafana dashboard…</source>
-        <translation>Bảng Grafana…</translation>
+        <source>The file has the curves that are drawn: of “%1” %2 lower ones are left out.</source>
+        <translation>Tệp chứa các đường đang được vẽ: ở “%1” có %2 đường thấp hơn bị bỏ qua.</translation>
+    </message>
+    <message>
+        <source>Standard dashboard for Grafana…</source>
+        <translation>Bảng chuẩn cho Grafana…</translation>
     </message>
 </context>
 <context>
@@ -4522,6 +4810,189 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::IdentitiesPage</name>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Admin</source>
+        <translation>Quản trị</translation>
+    </message>
+    <message>
+        <source>Credentials…</source>
+        <translation>Thông tin đăng nhập…</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Bỏ…</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>Thêm…</translation>
+    </message>
+    <message>
+        <source>Identities</source>
+        <translation>Danh tính</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>No users or roles</source>
+        <translation>Chưa có người dùng hay vai trò</translation>
+    </message>
+    <message>
+        <source>Each has policies, which say what its clients may do.</source>
+        <translation>Mỗi danh tính có các chính sách, quy định máy khách của nó được làm gì.</translation>
+    </message>
+    <message>
+        <source>Policy</source>
+        <translation>Chính sách</translation>
+    </message>
+    <message>
+        <source>What it may do</source>
+        <translation>Được làm gì</translation>
+    </message>
+    <message>
+        <source>The policy</source>
+        <translation>Nội dung chính sách</translation>
+    </message>
+    <message>
+        <source>Template</source>
+        <translation>Mẫu</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Group or transactional id</source>
+        <translation>Nhóm hoặc transactional id</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Decision</source>
+        <translation>Quyết định</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Theo</translation>
+    </message>
+    <message>
+        <source>Asking the account…</source>
+        <translation>Đang hỏi tài khoản…</translation>
+    </message>
+    <message>
+        <source>This cluster&apos;s IAM listener is closed: open it under Security.</source>
+        <translation>Cổng IAM của cụm này đang đóng: hãy mở ở trang Bảo mật.</translation>
+    </message>
+    <message>
+        <source>Policies hold for these identities. Any other credentials may do everything, until that is switched off under Amazon MSK, Account.</source>
+        <translation>Chính sách áp dụng cho các danh tính này. Mọi thông tin đăng nhập khác được làm tất cả, cho đến khi tắt điều đó ở Amazon MSK, Tài khoản.</translation>
+    </message>
+    <message>
+        <source>Only these identities get in by IAM.</source>
+        <translation>Chỉ các danh tính này vào được bằng IAM.</translation>
+    </message>
+    <message>
+        <source>role</source>
+        <translation>vai trò</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>người dùng</translation>
+    </message>
+    <message>
+        <source>Select a user or a role first.</source>
+        <translation>Hãy chọn một người dùng hoặc vai trò trước.</translation>
+    </message>
+    <message>
+        <source>Nothing has been changed.</source>
+        <translation>Chưa có gì thay đổi.</translation>
+    </message>
+    <message>
+        <source>Without a policy it may do nothing: begin with a template.</source>
+        <translation>Không có chính sách thì không được làm gì: hãy bắt đầu từ một mẫu.</translation>
+    </message>
+    <message>
+        <source>No mistake is known in it.</source>
+        <translation>Không thấy lỗi nào trong đó.</translation>
+    </message>
+    <message>
+        <source>✓ allowed</source>
+        <translation>✓ được phép</translation>
+    </message>
+    <message>
+        <source>denied</source>
+        <translation>bị cấm</translation>
+    </message>
+    <message>
+        <source>not allowed</source>
+        <translation>không được phép</translation>
+    </message>
+    <message>
+        <source>Add a user or a role</source>
+        <translation>Thêm người dùng hoặc vai trò</translation>
+    </message>
+    <message>
+        <source>It gets a policy for this cluster, which you can change.</source>
+        <translation>Nó nhận một chính sách cho cụm này, bạn có thể sửa sau.</translation>
+    </message>
+    <message>
+        <source>It is a</source>
+        <translation>Dùng làm</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>Bỏ %1?</translation>
+    </message>
+    <message>
+        <source>Its policies and keys go with it. Clients that are logged in as it may do nothing from then on.</source>
+        <translation>Các chính sách và khóa của nó cũng mất theo. Từ đó các máy khách đang đăng nhập bằng nó không được làm gì nữa.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>Credentials of %1</source>
+        <translation>Thông tin đăng nhập của %1</translation>
+    </message>
+    <message>
+        <source>They last twelve hours. Add this to ~/.aws/config, and start the client with AWS_PROFILE=riparium-%1.</source>
+        <translation>Có hiệu lực mười hai giờ. Thêm đoạn này vào ~/.aws/config, rồi chạy máy khách với AWS_PROFILE=riparium-%1.</translation>
+    </message>
+    <message>
+        <source>the profile</source>
+        <translation>hồ sơ</translation>
+    </message>
+    <message>
+        <source>Copy and close</source>
+        <translation>Sao chép và đóng</translation>
+    </message>
+</context>
+<context>
     <name>ui::JsonModel</name>
     <message>
         <source>beyond 53 bits, exact</source>
@@ -5123,14 +5594,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Sẽ không client nào kết nối được: hãy để mở một listener.</translation>
     </message>
     <message>
-        <source>SCRAM and client certificates need TLS among the brokers, too.</source>
-        <translation>SCRAM và chứng chỉ client cần cả TLS giữa các broker.</translation>
-    </message>
-    <message>
-        <source>With SCRAM there is no plaintext listener: clients speak TLS only.</source>
-        <translation>Có SCRAM thì không có listener plaintext: client chỉ nói TLS.</translation>
-    </message>
-    <message>
         <source>There is no SCRAM without TLS.</source>
         <translation>Không có SCRAM mà thiếu TLS.</translation>
     </message>
@@ -5211,10 +5674,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Đổi lại</translation>
     </message>
     <message>
-        <source>The network comes in only by SCRAM over TLS, or with certificates that are required.</source>
-        <translation>Từ mạng chỉ vào được bằng SCRAM qua TLS, hoặc khi bắt buộc có chứng chỉ.</translation>
-    </message>
-    <message>
         <source>As MSK has it</source>
         <translation>Như trên MSK</translation>
     </message>
@@ -5229,6 +5688,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>The broker restarts; clients wait for it meanwhile.</source>
         <translation>Broker khởi động lại; trong lúc đó client phải chờ.</translation>
+    </message>
+    <message>
+        <source>The network comes in only by SCRAM over TLS, by IAM, or with certificates that are required.</source>
+        <translation>Từ mạng chỉ vào được bằng SCRAM qua TLS, bằng IAM, hoặc với chứng chỉ bắt buộc.</translation>
+    </message>
+    <message>
+        <source>SCRAM, IAM and client certificates need TLS among the brokers, too.</source>
+        <translation>SCRAM, IAM và chứng chỉ máy khách cần cả TLS giữa các broker.</translation>
+    </message>
+    <message>
+        <source>With SCRAM or IAM there is no plaintext listener: clients speak TLS only.</source>
+        <translation>Với SCRAM hoặc IAM thì không có cổng plaintext: máy khách chỉ dùng TLS.</translation>
     </message>
 </context>
 <context>
@@ -5751,6 +6222,395 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::MskClusterDialog</name>
+    <message>
+        <source>New cluster as on MSK</source>
+        <translation>Cụm mới như trên MSK</translation>
+    </message>
+    <message>
+        <source>With MSK&apos;s choices, rules and defaults. Its brokers run on this machine.</source>
+        <translation>Với các lựa chọn, quy tắc và mặc định của MSK. Các broker chạy trên máy này.</translation>
+    </message>
+    <message>
+        <source>Create and start</source>
+        <translation>Tạo và khởi động</translation>
+    </message>
+    <message>
+        <source>Cluster name</source>
+        <translation>Tên cụm</translation>
+    </message>
+    <message>
+        <source>Cluster type</source>
+        <translation>Loại cụm</translation>
+    </message>
+    <message>
+        <source>Provisioned</source>
+        <translation>Cấp trước</translation>
+    </message>
+    <message>
+        <source>Apache Kafka version</source>
+        <translation>Phiên bản Apache Kafka</translation>
+    </message>
+    <message>
+        <source>Broker size</source>
+        <translation>Cỡ broker</translation>
+    </message>
+    <message>
+        <source>Number of zones</source>
+        <translation>Số vùng</translation>
+    </message>
+    <message>
+        <source>Brokers per zone</source>
+        <translation>Số broker mỗi vùng</translation>
+    </message>
+    <message>
+        <source>Storage per broker</source>
+        <translation>Lưu trữ mỗi broker</translation>
+    </message>
+    <message>
+        <source>Unauthenticated</source>
+        <translation>Không xác thực</translation>
+    </message>
+    <message>
+        <source>Access control</source>
+        <translation>Kiểm soát truy cập</translation>
+    </message>
+    <message>
+        <source>Clients to brokers</source>
+        <translation>Từ máy khách đến broker</translation>
+    </message>
+    <message>
+        <source>TLS and plaintext</source>
+        <translation>TLS và plaintext</translation>
+    </message>
+    <message>
+        <source>Plaintext</source>
+        <translation>Plaintext</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Open monitoring with Prometheus</source>
+        <translation>Giám sát mở với Prometheus</translation>
+    </message>
+    <message>
+        <source>%1 · %2 vCPU, %3 GiB, %4 partitions</source>
+        <translation>%1 · %2 vCPU, %3 GiB, %4 partition</translation>
+    </message>
+    <message>
+        <source>On AWS, at rest: %1 a month</source>
+        <translation>Trên AWS, khi nghỉ: %1 mỗi tháng</translation>
+    </message>
+    <message>
+        <source>On AWS: rate not set. Rates are set on a cluster&apos;s page Cost.</source>
+        <translation>Trên AWS: chưa có đơn giá. Đơn giá được đặt ở trang Chi phí của một cụm.</translation>
+    </message>
+    <message>
+        <source>Import a cluster</source>
+        <translation>Nhập một cụm</translation>
+    </message>
+    <message>
+        <source>CloudFormation, Terraform, DescribeClusterV2 (*.yaml *.yml *.json *.template *.tf)</source>
+        <translation>CloudFormation, Terraform, DescribeClusterV2 (*.yaml *.yml *.json *.template *.tf)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>%1 was not imported. %2</source>
+        <translation>Không nhập được %1. %2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MskPage</name>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Lý do</translation>
+    </message>
+    <message>
+        <source>Cluster type</source>
+        <translation>Loại cụm</translation>
+    </message>
+    <message>
+        <source>Apache Kafka version</source>
+        <translation>Phiên bản Apache Kafka</translation>
+    </message>
+    <message>
+        <source>Broker type</source>
+        <translation>Loại broker</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>GiB of each broker</source>
+        <translation>GiB của mỗi broker</translation>
+    </message>
+    <message>
+        <source>Zones</source>
+        <translation>Vùng</translation>
+    </message>
+    <message>
+        <source>Subnets</source>
+        <translation>Mạng con</translation>
+    </message>
+    <message>
+        <source>Unauthenticated access</source>
+        <translation>Truy cập không xác thực</translation>
+    </message>
+    <message>
+        <source>Client certificates</source>
+        <translation>Chứng chỉ máy khách</translation>
+    </message>
+    <message>
+        <source>Clients to brokers</source>
+        <translation>Từ máy khách đến broker</translation>
+    </message>
+    <message>
+        <source>TLS within the cluster</source>
+        <translation>TLS trong cụm</translation>
+    </message>
+    <message>
+        <source>Key at rest</source>
+        <translation>Khóa mã hóa trên đĩa</translation>
+    </message>
+    <message>
+        <source>Monitoring</source>
+        <translation>Giám sát</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Cấu hình</translation>
+    </message>
+    <message>
+        <source>Current version</source>
+        <translation>Phiên bản hiện tại</translation>
+    </message>
+    <message>
+        <source>what points the AWS CLI and SDKs here</source>
+        <translation>dòng lệnh trỏ AWS CLI và các SDK về đây</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Tóm tắt</translation>
+    </message>
+    <message>
+        <source>Operations</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Configurations</source>
+        <translation>Cấu hình</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <translation>Thẻ</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Xuất</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Tài khoản</translation>
+    </message>
+    <message>
+        <source>Property</source>
+        <translation>Thuộc tính</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Giá trị</translation>
+    </message>
+    <message>
+        <source>Call</source>
+        <translation>Lời gọi</translation>
+    </message>
+    <message>
+        <source>the command that gives this value</source>
+        <translation>lệnh cho ra giá trị này</translation>
+    </message>
+    <message>
+        <source>Asking the account…</source>
+        <translation>Đang hỏi tài khoản…</translation>
+    </message>
+    <message>
+        <source>Begun</source>
+        <translation>Bắt đầu</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Các bước</translation>
+    </message>
+    <message>
+        <source>No operations yet</source>
+        <translation>Chưa có thao tác nào</translation>
+    </message>
+    <message>
+        <source>Every update through the API is one: more brokers, a configuration, a reboot.</source>
+        <translation>Mỗi cập nhật qua API là một thao tác: thêm broker, đổi cấu hình, khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>Add tag…</source>
+        <translation>Thêm thẻ…</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>No tags</source>
+        <translation>Chưa có thẻ</translation>
+    </message>
+    <message>
+        <source>Tags go with the cluster into every export.</source>
+        <translation>Thẻ đi cùng cụm trong mọi bản xuất.</translation>
+    </message>
+    <message>
+        <source>Select a tag first.</source>
+        <translation>Hãy chọn một thẻ trước.</translation>
+    </message>
+    <message>
+        <source>Tool</source>
+        <translation>Công cụ</translation>
+    </message>
+    <message>
+        <source>Save as file…</source>
+        <translation>Lưu thành tệp…</translation>
+    </message>
+    <message>
+        <source>the exported text</source>
+        <translation>văn bản đã xuất</translation>
+    </message>
+    <message>
+        <source>Any credentials will do</source>
+        <translation>Nhận mọi khóa truy cập</translation>
+    </message>
+    <message>
+        <source>Who shows a key that is not known here may do everything.</source>
+        <translation>Ai đưa ra khóa lạ thì được làm tất cả.</translation>
+    </message>
+    <message>
+        <source>Strict</source>
+        <translation>Nghiêm ngặt</translation>
+    </message>
+    <message>
+        <source>Unknown subnets, keys and configurations are refused, as by AWS.</source>
+        <translation>Mạng con, khóa và cấu hình lạ bị từ chối, như trên AWS.</translation>
+    </message>
+    <message>
+        <source>As slow as AWS</source>
+        <translation>Chậm như AWS</translation>
+    </message>
+    <message>
+        <source>A new cluster takes 25 minutes, a restart ten for each broker.</source>
+        <translation>Cụm mới mất 25 phút, khởi động lại mất mười phút mỗi broker.</translation>
+    </message>
+    <message>
+        <source>Enforce broker types</source>
+        <translation>Áp giới hạn loại broker</translation>
+    </message>
+    <message>
+        <source>Clients are throttled to what the type can carry.</source>
+        <translation>Máy khách bị hãm ở mức mà loại broker chịu được.</translation>
+    </message>
+    <message>
+        <source>Skip the six hours</source>
+        <translation>Bỏ qua sáu giờ chờ</translation>
+    </message>
+    <message>
+        <source>Storage may grow again at once.</source>
+        <translation>Dung lượng được tăng tiếp ngay.</translation>
+    </message>
+    <message>
+        <source>What was taken for what</source>
+        <translation>Cái gì được coi là cái gì</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Khi</translation>
+    </message>
+    <message>
+        <source>Nothing had to be mapped</source>
+        <translation>Chưa phải ánh xạ gì</translation>
+    </message>
+    <message>
+        <source>Ids in your scripts that exist on AWS only are listed here.</source>
+        <translation>Các mã trong script của bạn mà chỉ có trên AWS được liệt kê ở đây.</translation>
+    </message>
+    <message>
+        <source>Bootstrap, %1</source>
+        <translation>Bootstrap, %1</translation>
+    </message>
+    <message>
+        <source>plaintext</source>
+        <translation>plaintext</translation>
+    </message>
+    <message>
+        <source>Add a tag</source>
+        <translation>Thêm thẻ</translation>
+    </message>
+    <message>
+        <source>One with the same key is replaced.</source>
+        <translation>Thẻ có cùng khóa sẽ bị thay.</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Tag %1 is removed.</source>
+        <translation>Đã bỏ thẻ %1.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Hoàn tác</translation>
+    </message>
+    <message>
+        <source>Start the cluster first: its topics, users and ACLs are part of the text.</source>
+        <translation>Hãy khởi động cụm trước: topic, người dùng và ACL của nó là một phần của văn bản.</translation>
+    </message>
+    <message>
+        <source>Makes this cluster on AWS, with its topics, users and ACLs. No password is in it.</source>
+        <translation>Tạo cụm này trên AWS, cùng topic, người dùng và ACL. Trong đó không có mật khẩu nào.</translation>
+    </message>
+    <message>
+        <source>AWS would refuse this cluster as it is drawn: %1</source>
+        <translation>AWS sẽ từ chối cụm như đang vẽ: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MskPanes</name>
+    <message>
+        <source>Identities</source>
+        <translation>Danh tính</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>Chi phí</translation>
+    </message>
+    <message>
+        <source>Export as CloudFormation, Terraform or script</source>
+        <translation>Xuất thành CloudFormation, Terraform hoặc script</translation>
+    </message>
+</context>
+<context>
     <name>ui::NetworkTab</name>
     <message>
         <source>Network rules</source>
@@ -5956,6 +6816,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Listeners, users and access rules can be changed later, on the page Security.</source>
         <translation>Có thể đổi listener, người dùng và quy tắc truy cập sau, ở trang Bảo mật.</translation>
+    </message>
+    <message>
+        <source>As on MSK…</source>
+        <translation>Như trên MSK…</translation>
+    </message>
+    <message>
+        <source>By type, version, storage and access control, with its price</source>
+        <translation>Theo loại, phiên bản, dung lượng và kiểm soát truy cập, kèm giá</translation>
     </message>
 </context>
 <context>
@@ -6676,14 +7544,6 @@ không thể bớt partition đi. Số mới:</translation>
         <translation>nó không nhận thêm bản ghi</translation>
     </message>
     <message>
-        <source>The disk of %1 is nearly full</source>
-        <translation>Đĩa của %1 gần đầy</translation>
-    </message>
-    <message>
-        <source>shorten retention, or delete records</source>
-        <translation>rút ngắn thời hạn giữ, hoặc xóa bản ghi</translation>
-    </message>
-    <message>
         <source>The disk of %1 is slow</source>
         <translation>Đĩa của %1 chậm</translation>
     </message>
@@ -7046,6 +7906,14 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>its metadata log has failed; the Timeline says how</source>
         <translation>log metadata của nó bị lỗi; Dòng thời gian cho biết chi tiết</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is nearly full, or beyond its size</source>
+        <translation>Đĩa của %1 gần đầy, hoặc đã vượt dung lượng</translation>
+    </message>
+    <message>
+        <source>grow its storage, or shorten retention; unlike on MSK it goes on taking records</source>
+        <translation>hãy tăng dung lượng hoặc rút ngắn thời gian lưu giữ; khác với MSK, nó vẫn nhận bản ghi</translation>
     </message>
 </context>
 <context>
@@ -8828,6 +9696,10 @@ không thể bớt partition đi. Số mới:</translation>
         <source>Show certificates</source>
         <translation>Hiện chứng chỉ</translation>
     </message>
+    <message>
+        <source>Show identities</source>
+        <translation>Xem danh tính</translation>
+    </message>
 </context>
 <context>
     <name>ui::RepeatedQuestion</name>
@@ -9909,10 +10781,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>Hãy đặt security.protocol của client thành SASL_SSL, với người dùng và mật khẩu.</translation>
     </message>
     <message>
-        <source>Set sasl.mechanism to SCRAM-SHA-512 in the client.</source>
-        <translation>Hãy đặt sasl.mechanism của client thành SCRAM-SHA-512.</translation>
-    </message>
-    <message>
         <source>Correct it in the client, or set a new one.</source>
         <translation>Hãy sửa nó ở client, hoặc đặt mật khẩu mới.</translation>
     </message>
@@ -9975,6 +10843,38 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>Import one that has the broker&apos;s address, or renew it: then the cluster makes one.</source>
         <translation>Hãy nhập chứng chỉ có địa chỉ của broker, hoặc gia hạn để cụm tự tạo.</translation>
+    </message>
+    <message>
+        <source>IAM does not let %1 in: %2</source>
+        <translation>IAM không cho %1 vào: %2</translation>
+    </message>
+    <message>
+        <source>IAM over TLS</source>
+        <translation>IAM qua TLS</translation>
+    </message>
+    <message>
+        <source>AWS credentials (any, unless Identities says otherwise), and trust in the cluster&apos;s authority</source>
+        <translation>Thông tin đăng nhập AWS (bất kỳ, trừ khi trang Danh tính quy định khác), và tin cậy CA của cụm</translation>
+    </message>
+    <message>
+        <source>%1 may not %2: no policy allows %3</source>
+        <translation>%1 không được %2: không chính sách nào cho phép %3</translation>
+    </message>
+    <message>
+        <source>%1 may not %2, which is denied: %3</source>
+        <translation>%1 không được %2, vì bị cấm: %3</translation>
+    </message>
+    <message>
+        <source>Compare its credentials and policies with those under Identities.</source>
+        <translation>Hãy so thông tin đăng nhập và chính sách của nó với trang Danh tính.</translation>
+    </message>
+    <message>
+        <source>Allow that action in one of its policies, under Identities: no action implies another.</source>
+        <translation>Hãy cho phép thao tác đó trong một chính sách của nó, ở trang Danh tính: không thao tác nào bao hàm thao tác khác.</translation>
+    </message>
+    <message>
+        <source>A statement that denies holds before all that allow.</source>
+        <translation>Câu lệnh cấm được ưu tiên hơn mọi câu lệnh cho phép.</translation>
     </message>
 </context>
 <context>
@@ -10635,6 +11535,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>1 record</source>
         <translation>1 bản ghi</translation>
+    </message>
+    <message>
+        <source>at most %1 records</source>
+        <translation>nhiều nhất %1 bản ghi</translation>
     </message>
 </context>
 <context>
@@ -11514,6 +12418,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <source>Add a fault rule…</source>
         <translation>Thêm quy tắc gây lỗi…</translation>
     </message>
+    <message>
+        <source>Add an alarm…</source>
+        <translation>Thêm cảnh báo…</translation>
+    </message>
 </context>
 <context>
     <name>ui::WelcomePage</name>
@@ -11822,6 +12730,14 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>Take the tour</source>
         <translation>Xem hướng dẫn</translation>
+    </message>
+    <message>
+        <source>New cluster as on MSK…</source>
+        <translation>Cụm mới như trên MSK…</translation>
+    </message>
+    <message>
+        <source>Import CloudFormation or Terraform…</source>
+        <translation>Nhập CloudFormation hoặc Terraform…</translation>
     </message>
 </context>
 <context>

@@ -27,8 +27,8 @@ view::AnswerKind Attached::wait_for(view::Command command) {
     for (session_->submit(std::move(command));;) {
         for (view::Answer& answer : session_->drain().answers) {
             if (const auto* why = std::get_if<view::Failed>(&answer.what)) {
-                exit_code_ =
-                    follows_ && why->code == kafka::ErrorCode::broker_not_available ? 0 : failed(why->detail);
+                exit_code_ = failed(why->detail);
+                if (follows_ && why->code == kafka::ErrorCode::broker_not_available) exit_code_ = 0;
                 session_.reset(); // it is said once
             }
             return std::move(answer.what);

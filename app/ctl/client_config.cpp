@@ -29,6 +29,7 @@ struct Way {
 
 /// Best first.
 std::vector<Way> ways_for(const Call& call) {
+    if (call.has("--iam")) return {{"iam", true}};
     if (call.has("--user")) return {{"scram", true}, {"sasl_plaintext", false}};
     if (call.has("--certificate")) return {{"mtls", true}, {"tls", true}};
     return {{"tls", true}, {"plaintext", false}};
@@ -53,11 +54,12 @@ base::Result<view::ClientAccess> reached_by(const Call& call, const std::string&
     for (const Way& way : ways_for(call)) {
         access.bootstrap = address_of(*status, way.listener);
         access.encrypted = way.encrypted;
+        access.iam = call.has("--iam");
         if (!access.bootstrap.empty()) return access;
     }
-    if (!call.has("--user") && !call.has("--certificate"))
+    if (!call.has("--user") && !call.has("--certificate") && !call.has("--iam"))
         return base::Error(kafka::ErrorCode::listener_not_found,
-                           "Every listener asks who calls: say so with --user or --certificate.");
+                           "Every listener asks who calls: say so with --user, --certificate or --iam.");
     return base::Error(
         kafka::ErrorCode::listener_not_found,
         fmt::format("The cluster has no listener for that: `ripariumctl serve --listeners plaintext,{}` "
@@ -121,8 +123,8 @@ int client_config(const Call& call) {
     if (!language)
         return usage_error(
             fmt::format("--for is one of {}, not \"{}\".", fmt::join(view::client_languages(), ", "), word));
-    if (call.has("--user") && call.has("--certificate"))
-        return usage_error("--user or --certificate says who it is, not both.");
+    if (call.has("--user") + call.has("--certificate") + call.has("--iam") > 1)
+        return usage_error("One of --user, --certificate and --iam says who it is, not several.");
     const auto data_dir = data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
     auto access = reached_by(call, *data_dir);

@@ -28,14 +28,17 @@ base::Result<view::ListenerPlan> plan_of(std::string_view text) {
             plan.tls = true;
         else if (word == "scram")
             plan.scram = true;
+        else if (word == "iam")
+            plan.iam = true;
         else if (word == "sasl_plaintext")
             plan.sasl_plaintext = true;
         else
             return Error(
                 ErrorCode::invalid_request,
-                fmt::format("--listeners wants any of plaintext, tls, mtls, scram and sasl_plaintext with "
-                            "commas between, not “{}”.",
-                            word));
+                fmt::format(
+                    "--listeners wants any of plaintext, tls, mtls, scram, iam and sasl_plaintext with "
+                    "commas between, not “{}”.",
+                    word));
     }
     if (optional && plan.certificate == view::ClientCertificate::required)
         plan.certificate = view::ClientCertificate::accepted;
@@ -51,7 +54,7 @@ base::Result<> read_listeners(const std::string& open, const std::optional<std::
     const view::ListenerPlan before = std::exchange(plan, *read);
     plan.reach = before.reach;
     // As on MSK. It also gives the owner a way in that no access rule closes.
-    const bool asks_who = plan.scram || plan.certificate != view::ClientCertificate::none;
+    const bool asks_who = plan.scram || plan.iam || plan.certificate != view::ClientCertificate::none;
     plan.in_cluster_tls = in_cluster ? *in_cluster == "tls" : before.in_cluster_tls || asks_who;
     if (!in_cluster || plan.in_cluster_tls || plan.plaintext) return {};
     return Error(ErrorCode::invalid_request,

@@ -6,6 +6,8 @@
 #include "app/ctl/table.h"
 #include "app/ctl/which.h"
 #include "base/json_reader.h"
+#include "base/text.h"
+#include "base/utf8.h"
 #include "base/words.h"
 #include "cluster/node_list.h"
 #include "metrics/catalogue.h"
@@ -114,7 +116,8 @@ std::string clients_table(std::vector<view::Client> clients, std::size_t most) {
     Table table{"CLIENT",      "IN B/S",  "OUT B/S",  "REQUESTS/S", "THROTTLE MS",
                 "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL",  "AZ"};
     for (const view::Client& it : clients)
-        table.row({it.name.id, figure(it.bytes_in_rate), figure(it.bytes_out_rate), figure(it.request_rate),
+        table.row({it.name.id.size() > 60 ? it.name.id.substr(0, 57) + "..." : it.name.id,
+                   figure(it.bytes_in_rate), figure(it.bytes_out_rate), figure(it.request_rate),
                    figure(it.throttle_ms), figure(it.connections), it.name.software + ' ' + it.name.version,
                    it.name.listener, it.name.principal, it.rack});
     return table.text();
@@ -223,7 +226,10 @@ int metrics_history(const Call& call) {
     if (told->more > 0)
         failed(fmt::format("{} lower curves are left out: narrow it by --topic, --group or --broker.",
                            told->more));
-    if (told->step_s != *step) failed(fmt::format("so far back the period is {}s.", told->step_s));
+    if (told->step_s != *step)
+        failed(fmt::format(
+            "the period is {}s: older values are kept in longer ones, and a curve has at most 3600.",
+            told->step_s));
     return print(call.has("--json") ? lines : table.text());
 }
 
@@ -275,8 +281,15 @@ int top(const Call& call) {
                       {"SumOffsetLag", "MaxOffsetLag", "EstimatedMaxTimeLag"}, most);
         page += clients_table(told->clients, most);
         if (!live) return print(page);
-        if (!put("\33[H\33[J\33[?7l" + page + "\33[?7h"))
-            return exit_failed; // from the top, and no line wraps
+        std::string lines = "\33[H\33[J"; // from the top
+        for (const std::string& line : base::split(page, '\n')) {
+            std::string_view rest = line;
+            for (int column = 1; !rest.empty() && column != screen.ws_col; ++column)
+                base::append_utf8(lines, base::take_utf8(rest));
+            lines += '\n';
+        }
+        lines.pop_back();
+        if (!put(lines)) return exit_failed;
     }
     return cluster.exit_code();
 }

@@ -56,6 +56,7 @@ base::Result<> write_client_configs(const view::ClusterRow& row, client::Waiting
         access.bootstrap = std::string(bootstrap.as_string());
         access.encrypted = !word.ends_with("plaintext");
         access.authority = row.security.authority_file;
+        access.iam = word == "iam";
         if (word == "mtls") access.certificate = folder / "app.pem";
         if (word == "scram" || word == "sasl_plaintext") {
             access.user = ready_client;

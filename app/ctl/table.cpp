@@ -61,13 +61,27 @@ std::vector<Command> hosting_commands() {
          {{"--preset", "single|dev|ha|ha6", "1 AZ with 1 broker, 1 with 3, 3 with 1 each, 3 with 2 each"},
           {"--data-dir", "DIR", "keeps the cluster as it is left: data, settings, brokers that came and went, addresses; "
                                 "alone it brings back the cluster that DIR holds"},
-          {"--metrics", "", "opens 11001 and 11002 on every broker's address, for Prometheus"},
+          {"--metrics", "", "opens 11001 and 11002 on every broker's address for Prometheus, this time; `metrics open` keeps them open"},
           {"--new-addresses", "", "other addresses than the cluster had, from now on: when a program has taken one"},
           listeners_option, in_cluster_option, reach_option, master_key_option, broker_config_option, loops_option,
           {"--log-level", levels, "what is said on standard error (default: info)"}},
          "FILE is a .riparium document. Without --data-dir its cluster keeps its data beside it, and a preset in a "
          "temporary folder that goes with it. Prints one line of JSON when the cluster takes records. SIGTERM or SIGINT "
          "stops it cleanly."},
+        {clusters, "account", "", "answers as Amazon MSK, with real clusters behind it", Asks::nobody, account,
+         {{"--data-dir", "DIR", "keeps the account and its clusters"},
+          {"--port", "N", "0: any that is free (default: the one it had, at first 4590)"},
+          {"--known-credentials", "", "only keys of its users, and the root's in DIR/credentials (default: any will do)"},
+          {"--strict", "", "refuses subnets, keys and other ids that it has not (default: takes them, and says so)"},
+          {"--slow", "", "operations take as long as on AWS"},
+          {"--enforce", "", "brokers carry no more than their type can"},
+          {"--skip-cooldown", "", "storage may grow again at once, not after six hours"},
+          {"--expose-unencrypted-on", "ADDRESS", "listens there, where secrets can be read on the way (default: loopback)"},
+          {"--log-level", levels, "what is said on standard error (default: info)"}},
+         "Prints {\"endpoint\":\"http://127.0.0.1:PORT\"} when it answers. SIGTERM or SIGINT stops it with all its clusters, and "
+         "they come back with it. Clients trust DIR/security/trusted.pem; each cluster is DIR/clusters/NAME.data to every "
+         "other command and to the window.\n"
+         "  aws --endpoint-url http://127.0.0.1:4590 kafka list-clusters-v2"},
         {clusters, "graduate", "", "writes what Apache Kafka needs to go on with a stopped cluster", Asks::host, graduate,
          {{"--master-key", "FILE", "of an encrypted cluster, which is decrypted for good"}, yes_option},
          "That is DIR/kafka/NODE.properties and a README.md: Apache Kafka 4 starts with them on the same folders."},
@@ -255,7 +269,7 @@ std::vector<Command> node_commands() {
         {nodes, "broker kill|stop|start|freeze|thaw", "ID", "one broker", Asks::host, remote, {}, {}},
         {nodes, "controller kill|stop|start|freeze|thaw", "ID", "one controller", Asks::host, remote, {}, {}},
         {nodes, "broker add", "AZ", "a new broker joins", Asks::host, remote,
-         {{"--storage-gib", "N", "the size of its disk"}}, {}},
+         {{"--storage-gib", "N", "the size of its disk (default: as the others')"}}, {}},
         {nodes, "broker remove", "ID", "moves its replicas away, then forgets it", Asks::host, remote, {throttle_option}, {}},
         {nodes, "broker storage", "ID", "its disk grows; it cannot shrink", Asks::host, remote,
          {{"--storage-gib", "N", "its new size"}}, {}},
@@ -264,7 +278,7 @@ std::vector<Command> node_commands() {
         {nodes, "maintenance stop", "", "after the broker that is down now", Asks::host, remote, {}, {}},
         {nodes, "listeners", "LISTENERS", "opens these and closes the others, by restarting one broker after the other", Asks::host,
          remote, {in_cluster_option, reach_option},
-         "LISTENERS are any of plaintext, tls, mtls, scram and sasl_plaintext with commas between. tls and mtls together accept "
+         "LISTENERS are any of plaintext, tls, mtls, scram, iam and sasl_plaintext with commas between. tls and mtls together accept "
          "clients with and without a certificate. --in-cluster and --reach go back to their defaults unless they are named.\n"
          "  ripariumctl listeners tls,scram"},
         {nodes, "network only", "[RULE...]", "who else connects from outside is turned away; without RULE everybody is", Asks::host,
@@ -324,6 +338,7 @@ std::vector<Command> certificate_commands() {
           {"--user", "NAME", "logs in as this user"},
           {"--password-stdin", "", "with --user: the password is a line of standard input (default: left open)"},
           {"--mechanism", "SCRAM-SHA-512|SCRAM-SHA-256|PLAIN", "with --user (default: SCRAM-SHA-512)"},
+          {"--iam", "", "logs in with the AWS credentials that it finds"},
           {"--certificate", "FILE", "shows this one, which `certificate issue` has written"},
           {"--out", "DIR", "writes files there (default: prints it)"}}, {}},
     };
@@ -370,7 +385,7 @@ std::vector<Command> metric_commands() {
           {"--below", "N", "or so"}, {"--at-most", "N", "or so"}, statistic, {"--period", "TIME", "from 1s on (default: 10s)"},
           {"--periods", "N", "in a row until it is in ALARM (default: 1)"}, by, broker, topic, group,
           {"--command", "TEXT", "runs by sh when ALARM begins and ends, for at most 5s; RIPARIUM_ALARM holds JSON"},
-          {"--webhook", "URL", "gets the same JSON by POST, again and again until it takes it"}, {"--quiet", "", "no window tells the desktop"},
+          {"--webhook", "URL", "gets the same JSON by POST, the newest state again and again until it takes it"}, {"--quiet", "", "no window tells the desktop"},
           {"--replace", "", "takes the place of one with this name"}},
          "  ripariumctl alarm add late --metric SumOffsetLag --group billing --above 1000"},
         {watching, "alarm remove", "NAME", "takes one away", Asks::host, alarm_remove, {}, {}},

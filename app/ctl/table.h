@@ -7,6 +7,7 @@ namespace ctl {
 
 int run(const Call& call);
 int serve(const Call& call);
+int account(const Call& call);
 int graduate(const Call& call);
 /// Everything that is asked of the host of a running cluster.
 int remote(const Call& call);

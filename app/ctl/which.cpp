@@ -1,16 +1,13 @@
 #include "app/ctl/which.h"
 #include "app/ctl/ask.h"
 #include "cluster/document.h"
-#include "cluster/node_list.h"
 
 #include <boost/json.hpp>
 #include <cstdlib>
-#include <filesystem>
 #include <fmt/format.h>
 
 namespace ctl {
 
-namespace fs = std::filesystem;
 using base::Error;
 using kafka::ErrorCode;
 
@@ -21,26 +18,11 @@ std::string variable(const char* name) {
     return value ? value : "";
 }
 
-/// The window shows a person the document and its folder, seldom the folder of the data beside it.
-std::string folder_meant_by(const std::string& named) {
-    const fs::path path(named);
-    if (path.extension() == ".riparium") return cluster::default_data_dir(path).string();
-    std::error_code error;
-    std::string only;
-    if (fs::exists(path / cluster::node_list_name, error)) return named;
-    for (fs::directory_iterator at(path, error), end; !error && at != end; at.increment(error)) {
-        if (at->path().extension() != ".data") continue;
-        if (!only.empty()) return named; // which one?
-        only = at->path().string();
-    }
-    return only.empty() ? named : only;
-}
-
 } // namespace
 
 base::Result<std::string> data_dir_of(const Call& call) {
     std::string named = call.value("--data-dir").value_or(variable(data_dir_variable));
-    if (!named.empty()) return folder_meant_by(named);
+    if (!named.empty()) return cluster::folder_meant_by(named).string();
     return Error(ErrorCode::invalid_request,
                  "which cluster? --data-dir DIR names the folder that it keeps its data in.");
 }

@@ -70,8 +70,10 @@ base::Result<> Broker::open() {
 
 base::Result<> Broker::start() {
     const base::log::NodeScope node(config_.name);
-    meter_.emplace(*this, life_.disk_uses(),
-                   [this](metrics::Reading reading) { services_.observer.measured(std::move(reading)); });
+    meter_.emplace(*this, life_.disk_uses(), [this](metrics::Reading reading) {
+        if (reporter_) reporter_->flush_groups(); // a lag is of ends and commits of one moment
+        services_.observer.measured(std::move(reading));
+    });
     tap_.emplace(*this, services_.observer.wire_tap(), [this](net::Exchange exchange, base::Buffer frame) {
         dispatch(std::move(exchange), std::move(frame));
     });
@@ -147,6 +149,7 @@ void Broker::close(std::function<void()> stopped) {
         if (partition->has_staged() && !partition->log()->wants_folder()) produce_->flush(*partition);
     }
     if (reporter_) reporter_->flush();
+    if (reporter_ && fetch_ && produce_) meter_->read(); // its last second
     drop_parts();
     auto closing = std::make_shared<std::vector<ClosingLog>>();
     for (auto& [name, found] : std::exchange(found_logs_, {}))
@@ -266,11 +269,20 @@ void Broker::dispatch_timed(net::Exchange exchange, base::Buffer frame) {
 std::int32_t Broker::charge(net::Connection& connection, const std::optional<std::string>& client_id,
                             std::string_view kind, double amount) {
     if (!quotas_ || connection.az() != net::outside) return 0;
-    const base::Duration wait = quotas_->use(kind, connection.caller.principal.name, client_id.value_or(""),
-                                             amount, services_.loop.turn_time());
+    const base::Instant now = services_.loop.turn_time();
+    base::Duration wait =
+        quotas_->use(kind, connection.caller.principal.name, client_id.value_or(""), amount, now);
+    const bool writes = kind == metadata::producer_byte_rate;
+    if (const std::int64_t most = writes ? config_.account->most_in() : config_.account->most_out();
+        most > 0 && (writes || kind == metadata::consumer_byte_rate)) {
+        ByteBudget& budget = writes ? type_in_ : type_out_;
+        budget.set_rate(most);
+        budget.take(static_cast<std::int64_t>(amount), now);
+        wait = std::max(wait, budget.free_at(now) - now);
+    }
     if (wait <= base::Duration::zero()) return 0;
     connection.mute_for(wait);
-    Clients::hold_back(connection, kind, wait, services_.loop.turn_time());
+    Clients::hold_back(connection, kind, wait, now);
     if (reporter_) reporter_->changed();
     const auto wait_ms = static_cast<std::int32_t>(std::chrono::ceil<milliseconds>(wait).count());
     if (meter_) meter_->throttled(kind, amount, wait_ms);

@@ -272,9 +272,10 @@ private:
     RateMeter bytes_out_;
     Clients clients_;
     node::Grants grants_{services_.loop, services_.observer, config_.id};
-    node::AccessControl access_{config_, refusals_, grants_};
+    node::AccessControl access_{config_, services_.clock, refusals_, grants_};
     std::unique_ptr<ClientQuotas> quotas_;
-    bool opened_ = false; ///< every log that was found
+    ByteBudget type_in_, type_out_; ///< what its type of broker can carry
+    bool opened_ = false;           ///< every log that was found
     std::unique_ptr<Logins> logins_;
 };
 

@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/utf8.h"
 #include "broker/broker.h"
+#include "iam/login.h"
 #include "metadata/configs.h"
 #include "metadata/scram_credentials.h"
 #include "net/secure_random.h"
@@ -53,6 +54,8 @@ view::RefusalCause cause_of_login(security::LoginProblem problem) {
     case security::LoginProblem::bad_token:
     case security::LoginProblem::expired_token:
         return view::RefusalCause::token_invalid;
+    case security::LoginProblem::by_iam:
+        return view::RefusalCause::iam_refused;
     case security::LoginProblem::unknown_mechanism:
         return view::RefusalCause::mechanism_off;
     default:
@@ -62,10 +65,14 @@ view::RefusalCause cause_of_login(security::LoginProblem problem) {
 
 /// Strangers choose these words: they are kept short, and to what can be shown.
 std::string claimed(std::string_view text) {
-    constexpr std::size_t longest = 200;
+    constexpr std::size_t longest = 300;
     std::string kept;
     while (!text.empty() && kept.size() < longest) base::append_utf8(kept, base::take_utf8(text));
     return kept;
+}
+
+bool asks_for_iam(const net::Connection& connection) {
+    return node::listener_kind(connection.listener()) == view::ListenerKind::iam;
 }
 
 view::AccessRefused refused_login(const net::Connection& connection, view::RefusalCause cause,
@@ -74,7 +81,7 @@ view::AccessRefused refused_login(const net::Connection& connection, view::Refus
     fact.cause = cause;
     fact.listener = node::listener_kind(connection.listener());
     fact.host = connection.remote().host;
-    if (!user.empty()) fact.principal = "User:" + claimed(user);
+    if (!user.empty()) fact.principal = (asks_for_iam(connection) ? "IAM:" : "User:") + claimed(user);
     fact.detail = claimed(detail);
     return fact;
 }
@@ -107,12 +114,25 @@ void Logins::configure() {
     first_wait_ = ms("connection.failed.authentication.delay.ms");
 }
 
+std::unique_ptr<Logins::Session> Logins::session_for(const net::Connection& connection) {
+    security::Accounts& accounts = *this;
+    auto session = std::make_unique<Session>(accounts, rules_, broker_.loop());
+    if (!asks_for_iam(connection)) return session;
+    session->dialog.use([this, here = connection.local().host,
+                         there = connection.remote().host](const std::string& mechanism) {
+        return iam::sasl_server(mechanism, {broker_.config().account->access(),
+                                            {here, "localhost"},
+                                            there,
+                                            base::Uuid::random(broker_.rng()).canonical_text()});
+    });
+    return session;
+}
+
 bool Logins::admits(net::Exchange& exchange, base::Buffer& frame) {
     net::Connection& connection = exchange.connection();
     if (!connection.open()) return false; // it had to wait until this broker knew who there is
     std::unique_ptr<Session>& known = sessions_[connection.id()];
-    security::Accounts& accounts = *this;
-    if (!known) known = std::make_unique<Session>(accounts, rules_, broker_.loop());
+    if (!known) known = session_for(connection);
     Session& session = *known;
     if (session.dialog.takes_bare_messages()) {
         step_bare(session, std::move(exchange), frame);
@@ -148,7 +168,8 @@ void Logins::begin(Session& session, node::Request request) {
     if (!versions.contain(request.version())) return request.close_connection("an unknown SaslHandshake");
     wire::SaslHandshakeRequest body;
     if (!request.read(body)) return;
-    if (body.mechanism != security::oauthbearer || web_keys_url_.empty())
+    if (body.mechanism != security::oauthbearer || web_keys_url_.empty() ||
+        asks_for_iam(request.connection()))
         return greet(session, std::move(request), body.mechanism);
     const std::uint64_t id = request.connection().id();
     issuer_keys_.get(web_keys_url_, [this, id, waiting = std::make_shared<node::Request>(std::move(request))](
@@ -165,6 +186,8 @@ void Logins::greet(Session& session, node::Request request, const std::string& m
     wire::SaslHandshakeResponse response;
     response.error_code = node::to_wire(code);
     response.mechanisms = rules_.mechanisms;
+    if (asks_for_iam(request.connection()))
+        response.mechanisms = {std::string(security::oauthbearer), std::string(iam::msk_iam)};
     if (code == kafka::ErrorCode::none) return request.reply(response);
     net::Connection& connection = request.connection();
     const auto waiting = std::make_shared<node::Request>(std::move(request));
@@ -222,8 +245,8 @@ void Logins::refuse(Session& session, net::Connection& connection, const securit
     const base::Duration wait = failed_.wait(host, refusal.user, first_wait_, broker_.loop().turn_time());
     base::log::debug("security", "{} on {}: a login as '{}' failed: {}", host, connection.listener(),
                      refusal.user, refusal.told);
-    view::AccessRefused fact =
-        refused_login(connection, cause_of_login(refusal.problem), refusal.user, refusal.told);
+    view::AccessRefused fact = refused_login(connection, cause_of_login(refusal.problem), refusal.user,
+                                             refusal.why.empty() ? refusal.told : refusal.why);
     for (const auto other : {security::ScramMechanism::sha256, security::ScramMechanism::sha512})
         if (fact.cause == view::RefusalCause::user_unknown && user(other, refusal.user))
             fact = refused_login(connection, view::RefusalCause::mechanism_other, refusal.user,

@@ -45,6 +45,7 @@ private:
                                                 const std::string& id) override;
     security::ScramCredential nobody(security::ScramMechanism mechanism, const std::string& name) override;
 
+    std::unique_ptr<Session> session_for(const net::Connection& connection);
     void begin(Session& session, node::Request request);
     void greet(Session& session, node::Request request, const std::string& mechanism);
     void step(Session& session, node::Request request);

@@ -27,10 +27,11 @@ public:
     void throttled(std::string_view quota, double amount, std::int32_t wait_ms);
     void changed(Partition& partition) { changed_.insert(&partition); }
     void forget(Partition& partition);
+    /// Hands over now what has been counted.
+    void read();
 
 private:
     void wait();
-    void read();
     void read_resources();
 
     Broker& broker_;

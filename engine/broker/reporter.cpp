@@ -142,6 +142,11 @@ void Reporter::flush() {
     report();
 }
 
+void Reporter::flush_groups() {
+    groups_at_ = {};
+    if (timer_.armed()) flush();
+}
+
 void Reporter::report() {
     const base::Instant now = broker_.loop().turn_time();
     node::BrokerReport report;

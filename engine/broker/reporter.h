@@ -30,6 +30,8 @@ public:
     void forget(Partition& partition);
     /// Reports now, whatever the pace.
     void flush();
+    /// Likewise, groups too, unless nothing has changed.
+    void flush_groups();
 
 private:
     struct Known {

@@ -5,6 +5,8 @@
 #include "wire/messages/produce.h"
 #include "wire/registry.h"
 
+#include <algorithm>
+
 namespace broker {
 
 void TapPoint::take(net::Exchange exchange, base::Buffer frame) {
@@ -20,25 +22,49 @@ void TapPoint::take(net::Exchange exchange, base::Buffer frame) {
     const bool tapped = std::ranges::any_of(orders_->scopes, [&](const view::TapScope& scope) {
         return tap::covers(scope, asked.broker, asked.client.id, asked.of_node);
     });
-    if (tapped && asked.request.size == 0)
-        asked.request = tap::keep_request(frame); // now: a leader writes into it
     if (tapped || rule) {
-        auto note = std::make_shared<tap::Note>();
-        if (tapped) note->exchange = std::move(asked);
+        auto note = tapped ? note_for(std::move(asked), frame) : std::make_shared<tap::Note>();
         note->rule = rule;
         exchange.passage()->note = std::move(note);
     }
     if (!rule) return dispatch_(std::move(exchange), std::move(frame));
     if (rule->rule.delay_ms == 0) return strike(rule->rule, std::move(exchange), std::move(frame));
+    hold(delayed_.emplace(delayed_.end(), broker_.loop(), std::move(exchange), std::move(frame)), rule,
+         std::chrono::steady_clock::now() + std::chrono::milliseconds(rule->rule.delay_ms));
+}
 
-    const auto delay = std::chrono::milliseconds(rule->rule.delay_ms);
-    const auto it = delayed_.emplace(delayed_.end(), broker_.loop(), std::move(exchange), std::move(frame));
-    it->timer.set_after(delay, [this, it, rule] {
-        if (it->exchange.connection().open())
-            strike(rule->rule, std::move(it->exchange), std::move(it->frame));
+void TapPoint::hold(std::list<Delayed>::iterator it, std::shared_ptr<const tap::ArmedRule> rule,
+                    base::Instant until) {
+    constexpr base::Duration look_again = std::chrono::milliseconds(100);
+    const base::Duration left = until - std::chrono::steady_clock::now();
+    it->timer.set_after(std::min(left, look_again), [this, it, rule, until] {
+        const bool open = it->exchange.connection().open(),
+                   lifted = is_idle() || std::ranges::count(orders_->rules, rule) == 0;
+        if (open && !lifted && std::chrono::steady_clock::now() < until) return hold(it, rule, until);
+        if (open)
+            strike(lifted ? view::FaultRule() : rule->rule, std::move(it->exchange), std::move(it->frame));
         delayed_.erase(it);
     });
-    connection.mute_for(delay); // nothing overtakes it
+    it->exchange.connection().mute_for(std::min(left, 2 * look_again)); // nothing overtakes it
+}
+
+std::shared_ptr<tap::Note> TapPoint::note_for(view::Exchange asked, const base::Buffer& frame) {
+    std::shared_ptr<tap::Note> note;
+    if (spare_.empty()) {
+        note = std::make_shared<tap::Note>(tap::Note{view::Exchange()});
+    } else {
+        note = std::move(spare_.back());
+        spare_.pop_back();
+    }
+    view::Exchange& it = *note->exchange;
+    it.broker = asked.broker;
+    it.client.id = std::move(asked.client.id);
+    it.of_node = asked.of_node;
+    it.api = asked.api;
+    it.version = asked.version;
+    it.request = tap::keep_request(frame, std::move(it.request.bytes)); // now: a leader writes into it
+    it.response = {};
+    return note;
 }
 
 std::shared_ptr<const tap::ArmedRule> TapPoint::rule_for(view::Exchange& asked, const base::Buffer& frame) {
@@ -85,18 +111,25 @@ void TapPoint::ended(const net::Connection& connection, const net::Passage& pass
     it.time_us = duration_cast<microseconds>(system_clock::now().time_since_epoch() -
                                              (steady_clock::now() - passage.received))
                      .count();
+    if (std::exchange(note.connection, connection.id()) != connection.id()) {
+        it.client = {.id = std::move(it.client.id), .listener = connection.listener()};
+        it.from = connection.remote().text();
+        it.to = connection.local().text();
+    }
     if (const Clients::Client* client = Clients::known(connection)) {
         it.client.software = client->name.software;
         it.client.version = client->name.version;
     }
-    it.client.listener = connection.listener();
     it.client.principal = connection.caller.principal.text();
-    it.from = connection.remote().text();
-    it.to = connection.local().text();
     it.latency = split_of(passage);
     it.broken_off = passage.broken_off;
-    if (note.rule) it.rule = note.rule->key.id;
+    it.rule = note.rule ? note.rule->key.id : 0;
     tap_->keep(it);
+    // The handler of one that was broken off may still answer into its note.
+    constexpr std::size_t most_spare = 1024, largest_spare = 4096;
+    if (!passage.broken_off && spare_.size() < most_spare && it.request.bytes.capacity() <= largest_spare &&
+        it.response.bytes.size() <= largest_spare)
+        spare_.push_back(std::static_pointer_cast<tap::Note>(passage.note));
 }
 
 } // namespace broker

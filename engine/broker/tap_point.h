@@ -24,6 +24,7 @@ public:
         if (tap_ && tap_->edition() != edition_) {
             edition_ = tap_->edition();
             orders_ = tap_->orders();
+            if (!orders_) spare_.clear();
         }
         return !orders_;
     }
@@ -41,6 +42,10 @@ private:
         base::Buffer frame;
     };
     std::shared_ptr<const tap::ArmedRule> rule_for(view::Exchange& asked, const base::Buffer& frame);
+    std::shared_ptr<tap::Note> note_for(view::Exchange asked, const base::Buffer& frame);
+    /// Until then, or until the rule is removed.
+    void hold(std::list<Delayed>::iterator it, std::shared_ptr<const tap::ArmedRule> rule,
+              base::Instant until);
     void strike(const view::FaultRule& rule, net::Exchange exchange, base::Buffer frame);
 
     Broker& broker_;
@@ -49,6 +54,8 @@ private:
     std::uint64_t edition_ = 0;
     std::shared_ptr<const tap::Orders> orders_;
     std::list<Delayed> delayed_;
+    /// Used again with their memory: allocating it cost small requests a third of their pace.
+    std::vector<std::shared_ptr<tap::Note>> spare_;
 };
 
 } // namespace broker

@@ -170,7 +170,7 @@ What link_heal(Arguments& args) {
 What broker_add(Arguments& args) {
     view::AddBroker command;
     command.az = args.text("az", true);
-    command.storage_bytes = args.number("storage_gib", 10, storage_gib) << 30;
+    command.storage_bytes = args.number("storage_gib", 0, storage_gib) << 30;
     return view::Command(command);
 }
 

@@ -15,7 +15,7 @@
 //   link heal [from to]            disk slow|full|ok id [delay_ms]
 //   power-loss [az]                maintenance [hold_ms]      maintenance stop
 //   losses dismiss                 attach [rows]
-//   listeners [plaintext] [tls] [scram] [sasl_plaintext] [in_cluster_tls] [client_certificates]
+//   listeners [plaintext] [tls] [scram] [iam] [sasl_plaintext] [in_cluster_tls] [client_certificates]
 //   network only rules             network open
 //   elect [unclean]                reassign topic partition replicas [throttle]
 // A command is answered when it is done. Pure functions.

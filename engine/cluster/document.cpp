@@ -1,6 +1,7 @@
 #include "cluster/document.h"
 
 #include "base/json_reader.h"
+#include "cluster/node_list.h"
 #include "metadata/configs.h"
 #include "net/address.h"
 #include "net/network_rules.h"
@@ -65,9 +66,9 @@ void read_range(Reader& reader, const json::object& root, view::ClusterLayout& l
 }
 
 void read_listeners(Reader& reader, const json::value& listeners, view::ClusterLayout& layout) {
-    const json::object& object = reader.object(
-        listeners, "listeners",
-        {"plaintext", "tls", "client_certificates", "scram", "sasl_plaintext", "in_cluster_tls", "reach"});
+    const json::object& object = reader.object(listeners, "listeners",
+                                               {"plaintext", "tls", "client_certificates", "scram", "iam",
+                                                "sasl_plaintext", "in_cluster_tls", "reach"});
     view::ListenerPlan& plan = layout.listeners;
     const json::value* const plaintext = object.if_contains("plaintext");
     if (plaintext && plaintext->is_bool()) {
@@ -79,6 +80,7 @@ void read_listeners(Reader& reader, const json::value& listeners, view::ClusterL
     }
     const std::pair<const char*, bool*> switches[] = {{"tls", &plan.tls},
                                                       {"scram", &plan.scram},
+                                                      {"iam", &plan.iam},
                                                       {"sasl_plaintext", &plan.sasl_plaintext},
                                                       {"in_cluster_tls", &plan.in_cluster_tls}};
     for (const auto& [key, open] : switches) {
@@ -129,6 +131,7 @@ std::string print_listeners(const view::ClusterLayout& layout) {
         out += fmt::format(", \"client_certificates\": \"{}\"",
                            certificate_words[static_cast<std::size_t>(plan.certificate)]);
     if (plan.scram) out += ", \"scram\": true";
+    if (plan.iam) out += ", \"iam\": true";
     if (plan.sasl_plaintext) out += ", \"sasl_plaintext\": true";
     if (plan.in_cluster_tls) out += ", \"in_cluster_tls\": true";
     if (plan.reach != view::ListenerReach::machine)
@@ -245,6 +248,20 @@ Result<> save_document(const std::filesystem::path& path, const view::ClusterLay
 std::filesystem::path default_data_dir(const std::filesystem::path& document) {
     std::filesystem::path folder = document;
     return folder.replace_extension(".data");
+}
+
+std::filesystem::path folder_meant_by(const std::filesystem::path& named) {
+    if (named.extension() == document_suffix) return default_data_dir(named);
+    std::error_code error;
+    std::filesystem::path only;
+    if (std::filesystem::exists(named / node_list_name, error)) return named;
+    for (std::filesystem::directory_iterator at(named, error), end; !error && at != end;
+         at.increment(error)) {
+        if (at->path().extension() != ".data") continue;
+        if (!only.empty()) return named; // which one?
+        only = at->path();
+    }
+    return only.empty() ? named : only;
 }
 
 } // namespace cluster

@@ -4,7 +4,7 @@
 //   { "version": 1, "name": "orders-lab",
 //     "azs": [ { "name": "a", "brokers": [ { "id": 1, "storage_gib": 10 } ] } ],
 //     "listeners": { "plaintext": 9092, "tls": true, "client_certificates": "accepted", "scram": true,
-//                    "in_cluster_tls": true },
+//                    "iam": true, "in_cluster_tls": true },
 //     "network_rules": [ "127.0.0.0/8:9092-9096" ], "addresses": "127.12.0.0/16",
 //     "broker_config": { "num.partitions": "3" } }
 //
@@ -40,5 +40,7 @@ base::Result<> save_document(const std::filesystem::path& path, const view::Clus
 /// Where a document's cluster keeps its data unless told otherwise: "orders.riparium" -> "orders.data" beside
 /// it.
 std::filesystem::path default_data_dir(const std::filesystem::path& document);
+/// The data folder itself, of a document or of the folder that holds one: the window shows a person those.
+std::filesystem::path folder_meant_by(const std::filesystem::path& named);
 
 } // namespace cluster

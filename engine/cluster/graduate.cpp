@@ -218,6 +218,10 @@ Result<view::GraduateAnswer> graduate(storage::Disk& disk, const fs::path& data_
             fmt::format("What {} holds is encrypted, and Apache Kafka cannot read it. With --master-key FILE "
                         "it is written anew without encryption, as by `ripariumctl decrypt`.",
                         data_dir.string()));
+    if (list->layout && list->layout->listeners.iam)
+        return Error(ErrorCode::invalid_request,
+                     "Apache Kafka knows no IAM. Close that listener first, and give its clients SCRAM or "
+                     "certificates.");
     for (const std::string& user : scram_users(disk, data_dir))
         if (names_a_node(user))
             return Error(ErrorCode::invalid_request,

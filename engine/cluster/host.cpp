@@ -110,6 +110,8 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
     if (std::holds_alternative<view::Graduate>(command)) return graduate(ticket);
     if (auto* watching = std::get_if<view::WatchCommand>(&command))
         return ask_monitor(ticket, std::move(*watching));
+    if (auto* account = std::get_if<view::UseAccount>(&command))
+        return answers_.answer(ticket, use_account(std::move(account->document)));
     if (answer_about_keys(ticket, command)) return;
     // Also while stopped: a certificate may be why it does not start.
     if (is_about_certificates(command) &&
@@ -195,6 +197,7 @@ base::Result<> EmbeddedCluster::Host::prepare() {
     cluster_id_ = known->value_or(base::Uuid::random(rng));
     row_.cluster_id = cluster_id_.text();
     if (const auto planned = plan_nodes(); !planned) return planned.error();
+    if (const auto known_there = recall_account(); !known_there) return known_there.error();
     if (const auto secured = secure_nodes(); !secured) return secured.error();
     feed_.put(row_);
     if (const auto& taken = addresses_.taken)

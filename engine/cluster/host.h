@@ -56,6 +56,10 @@ private:
     base::Result<> recall();
     bool try_other_addresses();
     base::Result<> plan_nodes();
+    base::Result<> recall_account();
+    base::Result<> follow_account(const std::string& document);
+    base::Result<> keep_account();
+    base::Result<> use_account(std::string document);
     base::Result<> secure_nodes();
     base::Result<> equip(node::Config& node);
     using RuleTexts = std::optional<std::vector<std::string>>;
@@ -142,6 +146,8 @@ private:
     std::string client_listener_;             ///< where `client_` comes in
     std::string application_bootstrap_;       ///< empty while stopped
     std::shared_ptr<net::NetworkRules> network_rules_ = std::make_shared<net::NetworkRules>();
+    std::shared_ptr<node::Account> account_ = std::make_shared<node::Account>();
+    std::string account_document_; ///< empty: it belongs to none
     Ledger ledger_;
     AddressBook address_book_;
     std::optional<Ledger::Memory> memory_; ///< how the cluster was left; none: not looked up for this start

@@ -75,6 +75,7 @@ void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wa
         return answers_.answer(ticket, kept);
     }
     public_host_ = *host;
+    (void)follow_account(account_document_.empty() ? "{}" : account_document_); // it has been read before
     rolling_out_ = ticket;
     roll_out_stopped_ = false;
     for (const node::Config& node : plan_.brokers) fleet_->reconfigure(node);
@@ -196,14 +197,16 @@ view::Ticket EmbeddedCluster::Host::ticket_for(Answers::Taker taker) {
 
 void EmbeddedCluster::Host::alter_all_brokers(view::Ticket ticket, view::AlterConfig command) {
     auto settings = layout_.broker_config;
-    for (const auto& [name, value] : command.changes) {
-        if (!is_read_at_start(name)) continue;
+    const auto is_static = [&](const auto& change) {
+        return command.at_start || is_read_at_start(change.first);
+    };
+    for (const auto& change : command.changes) {
+        if (!is_static(change)) continue;
+        const auto& [name, value] = change;
         settings.erase(name);
         if (value) settings[name] = *value;
     }
-    if (std::erase_if(command.changes, [](const auto& change) { return is_read_at_start(change.first); }) ==
-        0)
-        return client_->run(ticket, std::move(command));
+    if (std::erase_if(command.changes, is_static) == 0) return client_->run(ticket, std::move(command));
     base::Result<> possible = metadata::validate_static_broker_configs({settings.begin(), settings.end()});
     view::ClusterLayout trial = layout_;
     trial.broker_config = settings;

@@ -71,6 +71,7 @@ base::Result<> EmbeddedCluster::Host::secure_nodes() {
 
 base::Result<> EmbeddedCluster::Host::equip(node::Config& node) {
     node.network_rules = network_rules_;
+    node.account = account_;
     reach_out(node, layout_.listeners, public_host_);
     return node_tls_->equip(node, static_cast<net::ClientCertificate>(layout_.listeners.certificate));
 }
@@ -153,7 +154,7 @@ void EmbeddedCluster::Host::try_connection(view::Ticket ticket, const view::TryC
                              "Choose the .pem file beside it: it has the same certificate.");
     client::ConnectionOptions options;
     options.client_id = "riparium-trial";
-    if (trial.listener == view::ListenerKind::tls || trial.listener == view::ListenerKind::scram) {
+    if (view::encrypts(trial.listener)) {
         auto tls = net::TlsContext::client(
             {trial.certificate, trial.certificate, node_tls_->secrets().trusted(), {}});
         if (!tls) return answers_.fail(ticket, tls.error().code, tls.error().detail);

@@ -206,7 +206,11 @@ void Membership::add(view::Ticket ticket, const view::AddBroker& command) {
     const auto az = std::ranges::find(layout.azs, command.az, &view::AzLayout::name);
     if (az == layout.azs.end()) return refuse(ticket, fmt::format("There is no AZ \"{}\".", command.az));
     const std::int32_t id = free_id();
-    az->brokers.push_back({id, command.storage_bytes});
+    std::int64_t size = command.storage_bytes;
+    for (const view::AzLayout& one : layout.azs)
+        for (const view::BrokerLayout& broker : one.brokers)
+            if (command.storage_bytes == 0) size = std::max(size, broker.storage_bytes);
+    az->brokers.push_back({id, size});
     if (const auto problems = view::problems_of(layout); !problems.empty())
         return refuse(ticket, problems[0].sentence);
     auto config = another(command.az, az->brokers.back());

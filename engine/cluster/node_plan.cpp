@@ -24,6 +24,7 @@ std::vector<node::Listener> listeners_of(const view::ClusterLayout& layout) {
         {view::ListenerKind::plaintext, Protocol::plaintext},
         {view::ListenerKind::tls, Protocol::ssl},
         {view::ListenerKind::scram, Protocol::sasl_ssl},
+        {view::ListenerKind::iam, Protocol::sasl_ssl},
         {view::ListenerKind::sasl_plaintext, Protocol::sasl_plaintext}};
     std::vector<node::Listener> listeners;
     const auto add = [&](const char* name, Protocol protocol, std::uint16_t port) {
@@ -87,6 +88,8 @@ const char* listener_name(view::ListenerKind kind) {
         return "SSL";
     case view::ListenerKind::scram:
         return "SASL_SSL";
+    case view::ListenerKind::iam:
+        return node::iam_listener;
     case view::ListenerKind::sasl_plaintext:
         break;
     }
@@ -101,6 +104,8 @@ std::uint16_t port_of(const view::ClusterLayout& layout, view::ListenerKind kind
         return tls_port;
     case view::ListenerKind::scram:
         return scram_port;
+    case view::ListenerKind::iam:
+        return iam_port;
     case view::ListenerKind::sasl_plaintext:
         break;
     }

@@ -14,7 +14,8 @@ inline constexpr std::int32_t first_controller_id = 101;
 inline constexpr std::uint16_t controller_port = 9093;
 
 /// What a broker is reached at by clients: of each listener that is open, in a fixed order.
-inline constexpr std::uint16_t tls_port = 9094, scram_port = 9096, sasl_plaintext_port = 9097;
+inline constexpr std::uint16_t tls_port = 9094, scram_port = 9096, sasl_plaintext_port = 9097,
+                               iam_port = 9098;
 std::uint16_t port_of(const view::ClusterLayout& layout, view::ListenerKind kind);
 /// Brokers and controllers speak TLS among themselves: it is wished, or there is no plaintext anywhere.
 bool is_in_cluster_tls(const view::ClusterLayout& layout);
@@ -54,7 +55,7 @@ std::int32_t default_replication_factor(const view::ClusterLayout& layout);
 /// listeners.
 std::string bootstrap_of(const std::vector<node::Config>& brokers);
 std::string bootstrap_of(const std::vector<node::Config>& brokers, std::string_view listener);
-/// "PLAINTEXT", "SSL", "SASL_SSL", "SASL_PLAINTEXT".
+/// "PLAINTEXT", "SSL", "SASL_SSL", "SASL_IAM", "SASL_PLAINTEXT".
 const char* listener_name(view::ListenerKind kind);
 /// The node gets the listeners of `layout`, at the address that it has.
 void listen_as(node::Config& node, const view::ClusterLayout& layout);

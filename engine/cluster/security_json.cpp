@@ -38,9 +38,12 @@ const char* word(view::RefusalCause cause) {
                                             "token_invalid",
                                             "login_expired",
                                             "login_broken",
+                                            "iam_refused",
                                             "acl_missing",
-                                            "acl_denies"};
-    static_assert(std::size(words) == static_cast<std::size_t>(view::RefusalCause::acl_denies) + 1);
+                                            "acl_denies",
+                                            "policy_missing",
+                                            "policy_denies"};
+    static_assert(std::size(words) == static_cast<std::size_t>(view::RefusalCause::policy_denies) + 1);
     return words[static_cast<std::size_t>(cause)];
 }
 
@@ -69,7 +72,7 @@ void add_decision(json::object& object, const Decision& decided) {
 } // namespace
 
 const char* word(view::ListenerKind kind) {
-    static constexpr const char* words[] = {"plaintext", "tls", "scram", "sasl_plaintext"};
+    static constexpr const char* words[] = {"plaintext", "tls", "scram", "sasl_plaintext", "iam"};
     return words[static_cast<std::size_t>(kind)];
 }
 

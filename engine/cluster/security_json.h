@@ -8,7 +8,7 @@
 
 namespace cluster {
 
-/// "plaintext", "tls", "scram", "sasl_plaintext".
+/// "plaintext", "tls", "scram", "sasl_plaintext", "iam".
 const char* word(view::ListenerKind kind);
 /// {"fact":"access_refused","cause":"acl_missing","host":"127.0.0.1","principal":"User:alice",...}; what is
 /// not known is left out.

@@ -125,7 +125,7 @@ private:
     metadata::ImageDelta unreported_;
     node::Refusals refusals_{services_.loop, services_.observer, config_.id};
     node::Grants grants_{services_.loop, services_.observer, config_.id};
-    node::AccessControl access_{config_, refusals_, grants_};
+    node::AccessControl access_{config_, services_.clock, refusals_, grants_};
     std::map<base::BrokerId, metadata::Elapsed> just_fenced_; ///< and why; told with `unreported_`
     std::unique_ptr<storage::LogDir> log_dir_;
     node::MetadataLog log_;

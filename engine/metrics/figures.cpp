@@ -75,9 +75,10 @@ public:
         add("ConnectionCount", broker_.last.connections);
         std::map<std::string, std::int32_t> connections{{"", 0}};
         for (const auto& [name, client] : broker_.last.clients)
-            connections[name.listener.starts_with("SASL")    ? "SASL_SCRAM"
-                        : name.principal == "User:ANONYMOUS" ? ""
-                                                             : "SSL"] += client.connections;
+            connections[name.listener.starts_with("SASL_IAM") ? "IAM"
+                        : name.listener.starts_with("SASL")   ? "SASL_SCRAM"
+                        : name.principal == "User:ANONYMOUS"  ? ""
+                                                              : "SSL"] += client.connections;
         for (const auto& [how, count] : connections) add("ClientConnectionCount", count).authentication = how;
         for (std::size_t kind = 0; kind < Throttling::names.size(); ++kind) {
             const Throttling& it = broker_.last.throttling[kind];
@@ -130,7 +131,7 @@ public:
             row.disk == view::DiskState::full
                 ? 100
                 : percent(broker_.size, std::min(row.disk_size, broker_.size + machine.disk_free / brokers)));
-        add("RootDiskUsed", percent(machine.disk_total - machine.disk_free, machine.disk_total));
+        add("RootDiskUsed", percent(machine.disk_used, machine.disk_used + machine.disk_free));
         const double reading = broker_[Counter::read_ns].rate / ns_per_s,
                      writing = broker_[Counter::write_ns].rate / ns_per_s;
         add("VolumeTotalReadTime", reading);

@@ -20,7 +20,7 @@ struct Meter {
 struct Machine {
     std::int64_t resident = 0, total = 0, free = 0, available = 0, buffered = 0, cached = 0;
     std::int64_t swap_total = 0, swap_free = 0;
-    std::int64_t disk_total = 0, disk_free = 0; ///< where the data folder is
+    std::int64_t disk_used = 0, disk_free = 0; ///< where the data folder is
 };
 
 /// What no single broker knows.

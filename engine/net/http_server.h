@@ -1,5 +1,5 @@
-// Answers GET over HTTP/1.1, one request on each connection. Few connections at a time, and none for long.
-// Thread: its loop.
+// Answers HTTP/1.1, one request on each connection. Of those that have not said what they want there are few
+// at a time, and none for long. Thread: its loop.
 #pragma once
 
 #include "net/address.h"
@@ -11,17 +11,34 @@ namespace net {
 
 class HttpServer {
 public:
+    using Headers = std::vector<std::pair<std::string, std::string>>;
+    static constexpr std::size_t largest_body = 1 << 20;
+
+    struct Request {
+        std::string method, target; ///< as they came: nothing is decoded
+        Headers headers;            ///< their names in lower case
+        std::string body;
+        bool too_large = false; ///< its body, which is left out
+        std::string from;       ///< an address
+    };
     struct Page {
         int status = 200;
         std::string content_type, body;
+        Headers headers;
     };
-    /// Gets the path without its query. None: the connection is closed without an answer.
-    using Pages = std::function<std::optional<Page>(std::string_view path)>;
+    /// Once, within a minute. None: the connection is closed without an answer.
+    using Answer = std::function<void(std::optional<Page>)>;
+    using Handler = std::function<void(Request, Answer)>;
+    /// Port 0: any that is free. Error: a sentence that names the address.
+    static base::Result<std::unique_ptr<HttpServer>> open(Loop& loop, const Endpoint& at, Handler handler);
 
-    /// Error: a sentence that names the address.
-    static base::Result<std::unique_ptr<HttpServer>> open(Loop& loop, const Endpoint& at, Pages pages);
-    /// `pages` is not called any more.
+    /// For GET alone: gets the path without its query.
+    using Pages = std::function<std::optional<Page>(std::string_view path)>;
+    static base::Result<std::unique_ptr<HttpServer>> open_pages(Loop& loop, const Endpoint& at, Pages pages);
+
+    /// The handler is not called any more.
     ~HttpServer();
+    std::uint16_t port() const;
 
 private:
     struct State;

@@ -1,7 +1,10 @@
 #include "node/access.h"
 
+#include "iam/cluster_access.h"
 #include "metadata/configs.h"
 #include "wire/api_table.h"
+
+#include <fmt/format.h>
 
 namespace node {
 namespace {
@@ -44,6 +47,24 @@ Decision decision(const Request& request, wire::AclOperation operation, wire::Re
     return told;
 }
 
+void explain_by_policies(const iam::ClusterAccess& access, const security::Caller& caller,
+                         base::TimestampMs now, view::AccessRefused& fact) {
+    const auto type = static_cast<wire::ResourceType>(fact.resource->kind);
+    const iam::ClusterAction* action =
+        iam::action_for(type, static_cast<wire::AclOperation>(*fact.operation));
+    fact.listener = view::ListenerKind::iam;
+    fact.cause = view::RefusalCause::policy_denies;
+    fact.detail = "IAM has no action for it";
+    if (!action) return;
+    const iam::Decision decided = access.decide(caller, *action, fact.resource->name, now);
+    fact.detail =
+        fmt::format("{} on {}", action->name, iam::resource_arn(access.arn, type, fact.resource->name));
+    if (decided.denied)
+        fact.detail += fmt::format(" ({})", decided.by);
+    else
+        fact.cause = view::RefusalCause::policy_missing;
+}
+
 } // namespace
 
 kafka::ErrorCode refusal_of(wire::ResourceType type) {
@@ -62,8 +83,10 @@ kafka::ErrorCode refusal_of(wire::ResourceType type) {
     }
 }
 
-AccessControl::AccessControl(const Config& config, Refusals& refusals, Grants& grants)
-    : authorizer_(settings_of(config)), refusals_(refusals), grants_(grants), open_(authorizer_.open()) {}
+AccessControl::AccessControl(const Config& config, const base::Clock& clock, Refusals& refusals,
+                             Grants& grants)
+    : authorizer_(settings_of(config)), account_(config.account), clock_(clock), refusals_(refusals),
+      grants_(grants), open_(authorizer_.open()) {}
 
 void AccessControl::follow(const metadata::ClusterImage& image, const std::set<base::Uuid>& changed) {
     if (changed.empty()) return;
@@ -83,10 +106,34 @@ void AccessControl::forget() {
     open_ = authorizer_.open();
 }
 
+bool AccessControl::is_serverless(const Request& request) const {
+    return is_by_iam(request.caller()) && account_->access()->serverless;
+}
+
+bool AccessControl::allows(const security::Caller& caller, Operation operation, wire::ResourceType type,
+                           std::string_view name) const {
+    if (!is_by_iam(caller)) return authorizer_.decide(caller, operation, type, name).allowed;
+    const iam::ClusterAction* action = iam::action_for(type, operation);
+    return action && account_->access()->decide(caller, *action, name, clock_.wall_ms()).allowed;
+}
+
+std::int32_t AccessControl::operations(const Request& request, wire::ResourceType type,
+                                       std::string_view name) const {
+    if (!is_by_iam(request.caller())) return authorizer_.operations(request.caller(), type, name);
+    std::int32_t bits = 0;
+    for (const iam::ClusterAction& action : iam::cluster_actions())
+        if (action.resource == type && action.operation != Operation::unknown &&
+            allows(request.caller(), action.operation, type, name))
+            bits |= 1 << static_cast<int>(action.operation);
+    return bits;
+}
+
 kafka::ErrorCode AccessControl::decide(const Request& request, Operation operation, wire::ResourceType type,
                                        std::string_view name) {
     const security::Caller& caller = request.caller();
-    const security::Verdict verdict = authorizer_.decide(caller, operation, type, name);
+    const security::Verdict verdict = is_by_iam(caller)
+                                          ? security::Verdict{allows(caller, operation, type, name)}
+                                          : authorizer_.decide(caller, operation, type, name);
     if (verdict.allowed) {
         const auto deed = static_cast<std::size_t>(request.key()) << 16U |
                           static_cast<std::size_t>(type) << 8U | static_cast<std::size_t>(operation);
@@ -96,6 +143,7 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
     }
     auto fact = decision<view::AccessRefused>(request, operation, type, name, verdict);
     fact.cause = verdict.acl ? view::RefusalCause::acl_denies : view::RefusalCause::acl_missing;
+    if (is_by_iam(caller)) explain_by_policies(*account_->access(), caller, clock_.wall_ms(), fact);
     if (!request.forwarded()) fact.listener = listener_kind(request.connection().listener());
     fact.host = caller.host;
     fact.client_id = request.header().client_id.value_or("");
@@ -106,7 +154,8 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
 
 kafka::ErrorCode AccessControl::to_producer_id(const Request& request) {
     if (may_cluster(request, Operation::idempotent_write) ||
-        authorizer_.allowed_somewhere(request.caller(), Operation::write, wire::ResourceType::topic))
+        (!is_by_iam(request.caller()) &&
+         authorizer_.allowed_somewhere(request.caller(), Operation::write, wire::ResourceType::topic)))
         return kafka::ErrorCode::none;
     return to_cluster(request, Operation::idempotent_write);
 }

@@ -1,7 +1,8 @@
 #pragma once
 // Who may do what on this node: its ACLs, kept as the metadata log has them, and what handlers ask of them.
 // As long as there are no ACLs, and a resource without one is open, a question costs one comparison. Thread:
-// the node's loop. Source: reference 3.14; AuthHelper of Apache Kafka.
+// the node's loop. Who has logged in by IAM is judged by policies instead. Source: reference 3.14; AuthHelper
+// of Apache Kafka.
 
 #include "metadata/image.h"
 #include "node/grants.h"
@@ -20,7 +21,7 @@ public:
     using Operation = wire::AclOperation;
 
     /// `refusals` and `grants` hear of what is decided, and outlive this.
-    AccessControl(const Config& config, Refusals& refusals, Grants& grants);
+    AccessControl(const Config& config, const base::Clock& clock, Refusals& refusals, Grants& grants);
 
     /// `changed` since the last call, of an image that goes on.
     void follow(const metadata::ClusterImage& image, const std::set<base::Uuid>& changed);
@@ -50,7 +51,7 @@ public:
     /// The same question where "no" is no refusal: something is left out, or another right may do.
     bool may(const Request& request, Operation operation, wire::ResourceType type,
              std::string_view name) const {
-        return open_ || authorizer_.decide(request.caller(), operation, type, name).allowed;
+        return open(request) || allows(request.caller(), operation, type, name);
     }
     bool may_topic(const Request& request, Operation operation, std::string_view name) const {
         return may(request, operation, wire::ResourceType::topic, name);
@@ -58,22 +59,27 @@ public:
     bool may_cluster(const Request& request, Operation operation) const {
         return may(request, operation, wire::ResourceType::cluster, wire::cluster_resource);
     }
-    /// Nobody is refused anything now.
-    bool open() const { return open_; }
+    /// Whoever asks is refused nothing now.
+    bool open(const Request& request) const { return open_ && !is_by_iam(request.caller()); }
+    /// The cluster is MSK Serverless, and it is a client that asks.
+    bool is_serverless(const Request& request) const;
     /// A bit for each operation that is allowed.
-    std::int32_t operations(const Request& request, wire::ResourceType type, std::string_view name) const {
-        return authorizer_.operations(request.caller(), type, name);
-    }
+    std::int32_t operations(const Request& request, wire::ResourceType type, std::string_view name) const;
 
 private:
+    static bool is_by_iam(const security::Caller& caller) { return caller.principal.type == "IAM"; }
+    bool allows(const security::Caller& caller, Operation operation, wire::ResourceType type,
+                std::string_view name) const;
     kafka::ErrorCode ask(const Request& request, Operation operation, wire::ResourceType type,
                          std::string_view name) {
-        return open_ ? kafka::ErrorCode::none : decide(request, operation, type, name);
+        return open(request) ? kafka::ErrorCode::none : decide(request, operation, type, name);
     }
     kafka::ErrorCode decide(const Request& request, Operation operation, wire::ResourceType type,
                             std::string_view name);
 
     security::Authorizer authorizer_;
+    std::shared_ptr<const Account> account_;
+    const base::Clock& clock_;
     Refusals& refusals_;
     Grants& grants_;
     bool open_;

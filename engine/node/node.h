@@ -8,6 +8,7 @@
 #include "net/address.h"
 #include "net/links.h"
 #include "net/loop.h"
+#include "node/account.h"
 #include "security/caller.h"
 
 #include <filesystem>
@@ -37,6 +38,7 @@ struct ControllerEndpoint {
 
 inline constexpr const char* plaintext_listener = "PLAINTEXT";
 inline constexpr const char* controller_listener = "CONTROLLER";
+inline constexpr const char* iam_listener = "SASL_IAM";
 /// Of a broker, for nodes only; where it has none they call PLAINTEXT.
 inline constexpr const char* nodes_listener = "REPLICATION_SECURE";
 /// Ends the name of a listener's twin for containers or the network: "SASL_SSL_PUBLIC".
@@ -62,6 +64,7 @@ struct Config {
     std::shared_ptr<const net::TlsContext>
         in_cluster_tls; ///< what the node shows and demands when it calls others
     std::shared_ptr<net::NetworkRules> network_rules; ///< of the cluster; null: everybody may connect
+    std::shared_ptr<const Account> account = std::make_shared<Account>(); ///< of the cluster
     std::vector<ControllerEndpoint> controllers;
     std::filesystem::path folder;                             ///< the node's own log directory
     std::map<std::string, std::string, std::less<>> settings; ///< static broker configuration by Kafka's keys

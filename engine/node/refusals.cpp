@@ -81,6 +81,7 @@ view::ListenerKind listener_kind(std::string_view name) {
     if (name.ends_with(public_suffix)) name.remove_suffix(public_suffix.size());
     if (name == plaintext_listener) return view::ListenerKind::plaintext;
     if (name == "SASL_SSL") return view::ListenerKind::scram;
+    if (name == iam_listener) return view::ListenerKind::iam;
     if (name == "SASL_PLAINTEXT") return view::ListenerKind::sasl_plaintext;
     return view::ListenerKind::tls;
 }

@@ -225,14 +225,17 @@ base::Result<Identity> make_authority(const std::string& subject, Period period)
     return Identity{write_certificate(root), write_key(*key)};
 }
 
-base::Result<Identity> issue(const Identity& authority, const Wanted& wanted) {
+namespace {
+
+/// `subject`: in place of the wanted one.
+base::Result<std::string> certify(const Identity& authority, const Wanted& wanted, EVP_PKEY& key,
+                                  const X509_NAME* subject = nullptr) {
     auto signer = signer_of(authority);
     if (!signer) return signer.error();
-    const Key key(EVP_EC_gen("P-256"));
-    if (!key) return not_made("a key");
-    auto certificate = draft(wanted.subject, *key, cut(wanted.period, *signer->certificate));
+    auto certificate = draft(wanted.subject, key, cut(wanted.period, *signer->certificate));
     if (!certificate) return certificate.error();
     X509& made = **certificate;
+    if (subject && X509_set_subject_name(&made, subject) != 1) return not_made("a certificate");
     const char* purposes = wanted.usage == Usage::node ? "serverAuth,clientAuth" : "clientAuth";
     if (const auto named = name_it(made, wanted); !named) return named.error();
     if (!extend(made, *signer->certificate, NID_basic_constraints, "critical,CA:FALSE") ||
@@ -240,9 +243,27 @@ base::Result<Identity> issue(const Identity& authority, const Wanted& wanted) {
         !extend(made, *signer->certificate, NID_ext_key_usage, purposes) ||
         !extend(made, *signer->certificate, NID_subject_key_identifier, "hash"))
         return not_made("a certificate");
-    auto text = sign(made, *signer);
+    return sign(made, *signer);
+}
+
+} // namespace
+
+base::Result<Identity> issue(const Identity& authority, const Wanted& wanted) {
+    const Key key(EVP_EC_gen("P-256"));
+    if (!key) return not_made("a key");
+    auto text = certify(authority, wanted, *key);
     if (!text) return text.error();
     return Identity{std::move(*text), write_key(*key)};
+}
+
+base::Result<std::string> issue_on_request(const Identity& authority, std::string_view request,
+                                           Period period) {
+    const Stream text = reading(request);
+    const Owned<X509_REQ, X509_REQ_free> asked(PEM_read_bio_X509_REQ(text.get(), nullptr, nullptr, nullptr));
+    EVP_PKEY* const key = asked ? X509_REQ_get0_pubkey(asked.get()) : nullptr;
+    if (!key || X509_REQ_verify(asked.get(), key) != 1) return refused("This is no signing request in PEM");
+    return certify(authority, {.subject = "CN=client", .period = period}, *key,
+                   X509_REQ_get_subject_name(asked.get()));
 }
 
 base::Result<std::string> renewed(const Identity& authority, std::string_view certificate, Period period) {

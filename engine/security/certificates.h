@@ -56,6 +56,9 @@ struct Wanted {
 };
 /// A new key and its certificate.
 base::Result<Identity> issue(const Identity& authority, const Wanted& wanted);
+/// A client's certificate for the key and subject of a signing request (PKCS #10, PEM).
+base::Result<std::string> issue_on_request(const Identity& authority, std::string_view request,
+                                           Period period);
 /// The same key, subject and names for another period; the key itself is not needed.
 base::Result<std::string> renewed(const Identity& authority, std::string_view certificate, Period period);
 

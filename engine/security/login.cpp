@@ -34,7 +34,9 @@ LoginDialog::Turn LoginDialog::turn_of(std::int16_t api_key, base::Instant now) 
 kafka::ErrorCode LoginDialog::begin(const std::string& mechanism, std::int16_t version, std::string nonce,
                                     base::Instant now) {
     state_ = State::failed;
-    if (std::ranges::count(rules_.mechanisms, mechanism) > 0)
+    if (own_servers_)
+        server_ = own_servers_(mechanism);
+    else if (std::ranges::count(rules_.mechanisms, mechanism) > 0)
         server_ = sasl_server(mechanism, accounts_, rules_.tokens, std::move(nonce));
     else
         server_.reset();

@@ -7,6 +7,8 @@
 #include "security/sasl.h"
 #include "security/web_token.h"
 
+#include <functional>
+
 namespace security {
 
 /// What a listener asks of logins.
@@ -26,6 +28,10 @@ class LoginDialog {
 public:
     /// Both outlive it; the rules may change between logins.
     LoginDialog(Accounts& accounts, const LoginRules& rules) : accounts_(accounts), rules_(rules) {}
+
+    /// For a listener with mechanisms of its own; gives null for all others.
+    using Servers = std::function<std::unique_ptr<SaslServer>(const std::string& mechanism)>;
+    void use(Servers servers) { own_servers_ = std::move(servers); }
 
     /// What is to be done with a request. `refuse`: close the connection, at once.
     enum class Turn { serve, begin, step, refuse };
@@ -57,6 +63,7 @@ private:
 
     Accounts& accounts_;
     const LoginRules& rules_;
+    Servers own_servers_;
     State state_ = State::start;
     std::unique_ptr<SaslServer> server_;
     bool bare_ = false;

@@ -32,6 +32,7 @@ enum class LoginProblem {
     expired_token, ///< of OAUTHBEARER, or a delegation token
     unknown_mechanism,
     other_login, ///< renewed a session as another user, or by another mechanism
+    by_iam,
 };
 
 /// Who has proved to be whom.
@@ -45,6 +46,7 @@ struct Refusal {
     LoginProblem problem = LoginProblem::malformed;
     std::string user; ///< that it claimed to be; may be anything
     std::string told; ///< what the client may know; empty: only that it is refused
+    std::string why;  ///< what it may not know
 };
 
 struct SaslAnswer {
@@ -82,6 +84,9 @@ public:
 /// outlive it.
 std::unique_ptr<SaslServer> sasl_server(std::string_view mechanism, Accounts& accounts,
                                         const TokenRules& tokens, std::string nonce);
+
+/// Of the first message of OAUTHBEARER. Nothing: it is none.
+std::optional<std::string_view> bearer_token(std::string_view message);
 
 // ---- the client's end
 

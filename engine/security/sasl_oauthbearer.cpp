@@ -96,6 +96,11 @@ private:
 
 } // namespace
 
+std::optional<std::string_view> bearer_token(std::string_view message) {
+    const auto shown = read_shown_token(message);
+    return shown ? std::optional(shown->token) : std::nullopt;
+}
+
 std::unique_ptr<SaslServer> oauthbearer_server(const TokenRules& rules) {
     return std::make_unique<OauthbearerServer>(rules);
 }

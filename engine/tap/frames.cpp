@@ -153,15 +153,18 @@ void find_outcome(const wire::Field& field, view::Exchange& exchange) {
 
 } // namespace
 
-view::Frame keep_request(const base::Buffer& frame) {
+view::Frame keep_request(const base::Buffer& frame, std::vector<base::Byte> room) {
     const auto api = base::load_be<std::int16_t>(frame.data());
     if (asks_with_secrets(api)) {
         const auto parsed = wire::parse_request(frame);
         return {static_cast<std::int64_t>(frame.size()), Kept::header,
                 beginning_of({&frame, 1}, parsed && parsed->known ? frame.size() - parsed->body.size() : 8)};
     }
-    if (frame.size() <= kept_whole || api != wire::ProduceRequest::api.key)
-        return frame_of(frame.size(), {frame});
+    if (frame.size() <= kept_whole) {
+        room.assign(frame.bytes().begin(), frame.bytes().end());
+        return {static_cast<std::int64_t>(frame.size()), Kept::whole, std::move(room)};
+    }
+    if (api != wire::ProduceRequest::api.key) return frame_of(frame.size(), {frame});
     const auto parsed = wire::parse_request(frame);
     wire::ProduceRequest request;
     if (!parsed || !wire::decode(parsed->body, parsed->header.request_api_version, request))

@@ -14,7 +14,8 @@ namespace tap {
 inline constexpr std::size_t kept_whole = 4 << 10, longest_kept = 256 << 10;
 
 /// REQUIRES: it has an API key and a version.
-view::Frame keep_request(const base::Buffer& frame);
+/// `room`: memory that a small one may take.
+view::Frame keep_request(const base::Buffer& frame, std::vector<base::Byte> room = {});
 /// `message`: what was encoded; null where another node did that.
 view::Frame keep_response(const view::Exchange& exchange, const base::Buffers& frame,
                           const wire::Message* message);

@@ -22,6 +22,7 @@ bool covers(const view::TapScope& scope, std::int32_t broker, std::string_view c
 struct Note {
     std::optional<view::Exchange> exchange; ///< none: it is not tapped
     std::shared_ptr<const ArmedRule> rule;  ///< null: none has struck it
+    std::uint64_t connection = 0;           ///< whose names `exchange` has, of its last use
 };
 
 class Tap {

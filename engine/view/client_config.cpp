@@ -207,6 +207,7 @@ std::optional<ClientLanguage> client_language(std::string_view word) {
 }
 
 ClientConfig client_config(ClientLanguage language, const ClientAccess& access) {
+    if (access.iam) return {client_config(language, {}).file, iam_client_text(language, access)};
     switch (language) {
     case ClientLanguage::java:
         return {"client.properties", java_text(access)};

@@ -32,6 +32,7 @@ struct ClientAccess {
     std::string user;        ///< empty: no login
     std::string password;
     std::string mechanism = "SCRAM-SHA-512";
+    bool iam = false; ///< logs in with the AWS credentials that it finds
 };
 
 struct ClientConfig {
@@ -39,5 +40,7 @@ struct ClientConfig {
     std::string text;
 };
 ClientConfig client_config(ClientLanguage language, const ClientAccess& access);
+/// Its text where `access.iam`.
+std::string iam_client_text(ClientLanguage language, const ClientAccess& access);
 
 } // namespace view

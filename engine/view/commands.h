@@ -150,18 +150,17 @@ using WatchCommand =
                  SetOpenMonitoring, SetLogLevel, DeliverLogs, ReadLogs, OpenTap, ReadWire, FollowExchange,
                  DescribeRules, DescribeClients, ReadLogFiles>;
 
-using Command =
-    std::variant<StartCluster, StopCluster, CreateTopic, DeleteTopic, AddPartitions, DescribeConfig,
-                 AlterConfig, DeleteRecords, ProduceRecord, ProduceRecords, ScanRecords, CountByTime,
-                 CancelScan, PauseScan, KillNode, StopNode, StartNode, FreezeNode, ThawNode, LosePower, CutAz,
-                 HealAz, SetLink, SetDisk, LiftFault, LiftAllFaults, StartMaintenance, StopMaintenance,
-                 DismissLosses, ReassignPartitions, ElectLeaders, AddBroker, RemoveBroker, GrowStorage,
-                 Graduate, DescribeGroups, ResetGroup, DeleteGroup, FindOffsets, FindRecordTimes,
-                 StartApplications, SteerApplication, DescribeQuotas, AlterQuota, DescribeTransactions,
-                 AbortTransaction, AbortHangingTransaction, SwitchListeners, SetNetworkRules, DescribeUsers,
-                 SetUser, RemoveUser, DescribeCertificates, IssueCertificate, RevokeCertificate,
-                 RenewCertificate, DescribeAcls, AddAcls, RemoveAcls, AskAccess, TryConnection, UseMasterKey,
-                 ChangeKey, DecryptCluster, ImportAuthority, ResetCertificate, AddRule, WatchCommand>;
+using Command = std::variant<
+    StartCluster, StopCluster, CreateTopic, DeleteTopic, AddPartitions, DescribeConfig, AlterConfig,
+    DeleteRecords, ProduceRecord, ProduceRecords, ScanRecords, CountByTime, CancelScan, PauseScan, KillNode,
+    StopNode, StartNode, FreezeNode, ThawNode, LosePower, CutAz, HealAz, SetLink, SetDisk, LiftFault,
+    LiftAllFaults, StartMaintenance, StopMaintenance, DismissLosses, ReassignPartitions, ElectLeaders,
+    AddBroker, RemoveBroker, GrowStorage, Graduate, DescribeGroups, ResetGroup, DeleteGroup, FindOffsets,
+    FindRecordTimes, StartApplications, SteerApplication, DescribeQuotas, AlterQuota, DescribeTransactions,
+    AbortTransaction, AbortHangingTransaction, SwitchListeners, SetNetworkRules, DescribeUsers, SetUser,
+    RemoveUser, DescribeCertificates, IssueCertificate, RevokeCertificate, RenewCertificate, DescribeAcls,
+    AddAcls, RemoveAcls, AskAccess, TryConnection, UseMasterKey, ChangeKey, DecryptCluster, ImportAuthority,
+    ResetCertificate, AddRule, WatchCommand, UseAccount>;
 
 // ---- answers
 

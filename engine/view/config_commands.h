@@ -28,6 +28,8 @@ struct AlterConfig {
     ConfigOwner owner;
     std::map<std::string, std::optional<std::string>> changes;
     bool only_check = false; ///< says whether it would be done, and changes nothing
+    /// Of all brokers: every key goes into what they are started with, as by a configuration of MSK.
+    bool at_start = false;
 };
 
 // ---- answers

@@ -104,7 +104,7 @@ struct ElectLeaders {
 /// A new broker joins the running cluster; the layout of the document grows by it.
 struct AddBroker {
     std::string az;
-    std::int64_t storage_bytes = 10LL << 30;
+    std::int64_t storage_bytes = 0; ///< 0: as the largest of the others
 };
 /// Moves every replica away, then stops the broker, unregisters it and forgets its folder. Answered at the
 /// end.

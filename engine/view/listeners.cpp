@@ -6,7 +6,7 @@ namespace {
 
 bool lacks_authentication(const ListenerPlan& plan) {
     return plan.reach == ListenerReach::network && !plan.is_public(ListenerKind::scram) &&
-           !plan.is_public(ListenerKind::tls);
+           !plan.is_public(ListenerKind::iam) && !plan.is_public(ListenerKind::tls);
 }
 
 } // namespace
@@ -19,7 +19,7 @@ std::optional<ListenerReach> reach_named(std::string_view word) {
 
 bool ListenerPlan::is_public(ListenerKind kind) const {
     if (!is_open(kind) || reach == ListenerReach::machine) return false;
-    return reach == ListenerReach::containers || kind == ListenerKind::scram ||
+    return reach == ListenerReach::containers || kind == ListenerKind::scram || kind == ListenerKind::iam ||
            (kind == ListenerKind::tls && certificate == ClientCertificate::required);
 }
 
@@ -33,6 +33,8 @@ bool ListenerPlan::is_open(ListenerKind kind) const {
         return scram;
     case ListenerKind::sasl_plaintext:
         return sasl_plaintext;
+    case ListenerKind::iam:
+        return iam;
     }
     return false;
 }
@@ -51,19 +53,22 @@ void ListenerPlan::open(ListenerKind kind, bool open) {
     case ListenerKind::sasl_plaintext:
         sasl_plaintext = open;
         return;
+    case ListenerKind::iam:
+        iam = open;
+        return;
     }
 }
 
 std::vector<ListenerRule> broken_rules(const ListenerPlan& plan) {
     std::vector<ListenerRule> broken;
     const bool certificates = plan.certificate != ClientCertificate::none;
-    if (!plan.plaintext && !plan.tls && !plan.scram && !plan.sasl_plaintext)
+    if (!plan.plaintext && !plan.tls && !plan.scram && !plan.iam && !plan.sasl_plaintext)
         broken.push_back(ListenerRule::nothing_open);
     if (lacks_authentication(plan)) broken.push_back(ListenerRule::network_needs_authentication);
     if (certificates && !plan.tls) broken.push_back(ListenerRule::certificates_need_tls_listener);
-    if ((plan.scram || (certificates && plan.tls)) && !plan.in_cluster_tls)
+    if ((plan.scram || plan.iam || (certificates && plan.tls)) && !plan.in_cluster_tls)
         broken.push_back(ListenerRule::login_needs_in_cluster_tls);
-    if (plan.scram && plan.plaintext) broken.push_back(ListenerRule::scram_excludes_plaintext);
+    if ((plan.scram || plan.iam) && plan.plaintext) broken.push_back(ListenerRule::scram_excludes_plaintext);
     if (plan.sasl_plaintext) broken.push_back(ListenerRule::no_login_without_encryption);
     return broken;
 }
@@ -76,9 +81,9 @@ ListenerPlan as_on_msk(ListenerPlan plan) {
     const bool certificates = plan.certificate != ClientCertificate::none;
     if (certificates) plan.tls = true;
     if (lacks_authentication(plan)) plan.scram = true;
-    if (plan.scram) plan.plaintext = false;
-    if (plan.scram || certificates) plan.in_cluster_tls = true;
-    if (!plan.plaintext && !plan.tls && !plan.scram) plan.tls = true; // MSK's default
+    if (plan.scram || plan.iam) plan.plaintext = false;
+    if (plan.scram || plan.iam || certificates) plan.in_cluster_tls = true;
+    if (!plan.plaintext && !plan.tls && !plan.scram && !plan.iam) plan.tls = true; // MSK's default
     return plan;
 }
 

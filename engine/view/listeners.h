@@ -16,9 +16,13 @@ enum class ListenerKind {
     tls,            ///< 9094: the broker shows a certificate, clients may have to as well
     scram,          ///< 9096: TLS, and a name with a password
     sasl_plaintext, ///< a login, but the rest is readable on the way: for experiments
+    iam,            ///< 9098: TLS, and a signature by AWS credentials
 };
 inline constexpr std::array listener_kinds{ListenerKind::plaintext, ListenerKind::tls, ListenerKind::scram,
-                                           ListenerKind::sasl_plaintext};
+                                           ListenerKind::iam, ListenerKind::sasl_plaintext};
+constexpr bool encrypts(ListenerKind kind) {
+    return kind != ListenerKind::plaintext && kind != ListenerKind::sasl_plaintext;
+}
 
 /// Whether clients of the TLS listener show a certificate of their own (ssl.client.auth).
 enum class ClientCertificate { none, accepted, required };
@@ -40,6 +44,7 @@ struct ListenerPlan {
     ClientCertificate certificate = ClientCertificate::none; ///< asked for by `tls`
     bool scram = false;
     bool sasl_plaintext = false;
+    bool iam = false;
     bool in_cluster_tls = false; ///< brokers and controllers talk over mutual TLS
     ListenerReach reach = ListenerReach::machine;
 
@@ -53,9 +58,9 @@ struct ListenerPlan {
 /// What MSK would not do; here it works all the same, except for the first two.
 enum class ListenerRule {
     nothing_open,                  ///< no client could connect
-    network_needs_authentication,  ///< SCRAM over TLS, or certificates that are required
-    login_needs_in_cluster_tls,    ///< SCRAM or client certificates without it
-    scram_excludes_plaintext,      ///< with SCRAM, clients speak TLS only
+    network_needs_authentication,  ///< SCRAM over TLS, IAM, or certificates that are required
+    login_needs_in_cluster_tls,    ///< SCRAM, IAM or client certificates without it
+    scram_excludes_plaintext,      ///< with SCRAM or IAM, clients speak TLS only
     no_login_without_encryption,   ///< there is no such listener on MSK
     certificates_need_tls_listener ///< client certificates are asked for, and nobody asks
 };

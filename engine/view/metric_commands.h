@@ -24,7 +24,7 @@ struct Series {
     std::int32_t broker = 0;
     std::string topic, group;
     std::int32_t partition = -1;
-    std::string authentication; ///< "SSL", "SASL_SCRAM"
+    std::string authentication; ///< "SSL", "SASL_SCRAM", "IAM"
     auto operator<=>(const Series&) const = default;
 };
 

@@ -27,5 +27,7 @@ struct RowStore {
 struct Batch;
 /// REQUIRES: `batch.full`.
 RowStore store_of(const Batch& batch);
+/// The next of a session's batches.
+void apply(RowStore& rows, const Batch& batch);
 
 } // namespace view

@@ -26,6 +26,13 @@ struct SetNetworkRules {
     std::optional<std::vector<std::string>> rules;
 };
 
+/// What the account says about this cluster, from now on; also while it is stopped.
+struct UseAccount {
+    /// {"arn", "iam": as iam::Directory reads it, "policy", "serverless", "mostBytesIn", "mostBytesOut"}; it
+    /// has secret keys.
+    std::string document;
+};
+
 /// Unlocks an encrypted cluster for this session. One that is not encrypted, and stopped, becomes so, with
 /// all that it holds; a file that is missing is made then.
 struct UseMasterKey {

@@ -39,9 +39,12 @@ enum class RefusalCause {
     token_invalid, ///< OAUTHBEARER or a delegation token: `detail` says why
     login_expired, ///< it did not log in again in time (KIP-368)
     login_broken,  ///< not what the mechanism says
+    iam_refused,   ///< `detail` says why
     // At a resource.
-    acl_missing, ///< no rule allows it
-    acl_denies,  ///< `acl`
+    acl_missing,    ///< no rule allows it
+    acl_denies,     ///< `acl`
+    policy_missing, ///< of IAM: `detail` is "ACTION on ARN"
+    policy_denies,  ///< `detail` names the statement too
 };
 
 struct AccessRefused {

@@ -18,10 +18,11 @@ metrics::Machine look_at_machine(storage::Disk& disk, const std::filesystem::pat
     std::int64_t mapped = 0, resident = 0;
     std::ifstream("/proc/self/statm") >> mapped >> resident;
     it.resident = resident * ::sysconf(_SC_PAGESIZE);
-    if (const auto space = disk.space(folder)) {
-        it.disk_total = static_cast<std::int64_t>(space->total);
-        it.disk_free = static_cast<std::int64_t>(space->free);
-    }
+    if (const auto space = disk.space(folder)) it.disk_free = static_cast<std::int64_t>(space->free);
+    // As df has it: what is reserved for root is neither.
+    std::error_code error;
+    if (const auto whole = std::filesystem::space(folder, error); !error)
+        it.disk_used = static_cast<std::int64_t>(whole.capacity - whole.free);
     return it;
 }
 

@@ -137,10 +137,8 @@ base::Result<> Monitor::deliver(const std::string& folder) {
     if (folder.empty() || !running_) return {};
     std::string cluster = run_.name;
     std::ranges::replace(cluster, '/', '-');
-    for (std::size_t i = 0; i < run_.id.bytes.size(); ++i)
-        cluster += fmt::format("{}{:02x}", i <= 10 && i % 2 == 0 && i != 2 ? "-" : "", run_.id.bytes[i]);
     open_stores();
-    return stores_->logs.deliver(folder, cluster + "-1");
+    return stores_->logs.deliver(folder, fmt::format("{}-{}-1", cluster, run_.id.canonical_text()));
 }
 
 /// Who was told of an ALARM hears of its end, also when a restart lies between.
@@ -181,8 +179,8 @@ void Monitor::follow_brokers(const std::vector<view::BrokerRow>& brokers) {
             if (!running_ || !(settings_.open_monitoring || run_.open_monitoring)) continue;
             const net::Endpoint at(metrics::host_of(broker), port);
             if (servers_.insert(before.extract(at)).inserted) continue;
-            auto server = net::HttpServer::open(loop_, at,
-                                                [this, at](std::string_view path) { return page(at, path); });
+            auto server = net::HttpServer::open_pages(
+                loop_, at, [this, at](std::string_view path) { return page(at, path); });
             if (server)
                 servers_[at] = std::move(*server);
             else

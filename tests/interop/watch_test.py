@@ -6,6 +6,7 @@ import json
 import pathlib
 import queue
 import socket
+import statistics
 import struct
 import subprocess
 import threading
@@ -78,6 +79,20 @@ class Watch(unittest.TestCase):
         self.assertNotIn('ReplicationBytesInPerSec', self.ctl('metrics'))
         self.assertIn('ReplicationBytesInPerSec', self.ctl('metrics', '--level', 'PER_BROKER'))
 
+    def test_a_consumer_that_keeps_up_has_no_lag(self):
+        self.ctl('topic', 'create', 'kept:1')
+        batch, offset, until_s = batch_of(10, 10), 0, time.time() + 4
+        while time.time() < until_s:  # never more than one batch behind
+            self.assertEqual(produce(self.line, batch, b'kept'), [0])
+            offset += 10
+            self.line.ask(8, 2, short_text(b'keeps-up') + struct.pack('>i', -1) + short_text(b'') + struct.pack('>qi', -1, 1)
+                          + short_text(b'kept') + struct.pack('>iiq', 1, 0, offset) + short_text(b''))
+            if offset == 10:
+                self.ctl('group', 'reset', 'keeps-up', '--topic', 'kept', '--to-offset', offset)  # finds a coordinator
+        lags = [point['value'] for point in lines(self.data_dir, 'metrics', 'history', 'SumOffsetLag', '--group', 'keeps-up')]
+        self.assertGreater(offset, 5000)
+        self.assertLessEqual(statistics.median(lags), 10, lags)
+
     def test_latency_is_what_the_client_has_waited(self):
         self.ctl('topic', 'create', 'timed:1')
         self.ctl('rule', 'add', '--api', 'Produce', '--delay', '2s', '--once')
@@ -87,6 +102,15 @@ class Watch(unittest.TestCase):
         for metric in 'ProduceTotalTimeMsMean', 'ProduceTotalTimeMsP99':
             told = until(lambda: [p['value'] for p in lines(self.data_dir, 'metrics', 'history', metric) if p['value'] > 1900], metric)
             self.assertTrue(0.99 * 2000 <= told[-1] <= 1.01 * waited, (told, waited))
+
+    def test_what_a_rule_holds_back_is_let_go_with_the_rule(self):
+        self.ctl('topic', 'create', 'held:1')
+        self.ctl('rule', 'add', '--api', 'Produce', '--delay', '10min')
+        answers = queue.Queue()
+        threading.Thread(target=lambda: answers.put(produce(self.line, batch_of(1, 1), b'held')), daemon=True).start()
+        until(lambda: lines(self.data_dir, 'rule', 'list')[0]['struck'], 'it is held')
+        self.ctl('heal')
+        self.assertEqual(answers.get(timeout=PATIENCE), [0])
 
     def test_a_rule_strikes_its_topic_as_often_as_it_says_and_nothing_is_written(self):
         self.ctl('topic', 'create', 'struck:1', 'spared:1')

@@ -345,7 +345,8 @@ void ScriptedSession::add_broker(const view::AddBroker& add) {
     row.id = brokers_.empty() ? 1 : brokers_.rbegin()->first + 1;
     row.az = add.az;
     row.address = fmt::format("127.10.{}.{}:{}", add.az[0] - 'a' + 1, row.id, layout_.plaintext_port);
-    row.disk_size = add.storage_bytes;
+    row.disk_size =
+        add.storage_bytes > 0 || brokers_.empty() ? add.storage_bytes : brokers_.begin()->second.disk_size;
     row.state = view::NodeState::online;
     brokers_[row.id] = row;
     feed_.put(row);

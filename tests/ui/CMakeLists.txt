@@ -36,8 +36,8 @@ target_include_directories(riparium_look PRIVATE "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_look PRIVATE riparium_ui riparium_ui_test_support)
 
 # The window over the real engine.
-target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/sessions.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp"
-               "${CMAKE_SOURCE_DIR}/app/hidden_window.h")
+target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/account.cpp" "${CMAKE_SOURCE_DIR}/app/sessions.cpp"
+               "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h")
 target_include_directories(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}")
-target_link_libraries(ui_tests PRIVATE riparium_cluster)
-set_tests_properties(ui/configuration ui/never_down ui/whole_thread PROPERTIES RESOURCE_LOCK clusters)
+target_link_libraries(ui_tests PRIVATE riparium_gateway)
+set_tests_properties(ui/configuration ui/msk_pages ui/never_down ui/whole_thread PROPERTIES RESOURCE_LOCK clusters)

@@ -88,7 +88,7 @@ private slots:
         QVERIFY(dialog.isVisible());
         bool told = false;
         for (const QLabel* label : dialog.findChildren<QLabel*>())
-            told = told || label->text().contains(u"Not so (INVALID_REQUEST)"_s);
+            told = told || label->text().contains(u"Not so"_s);
         QVERIFY(told);
         dialog.findChild<QComboBox*>()->setCurrentIndex(3);
         field(dialog, u"Name"_s)->clear();

@@ -87,7 +87,9 @@ void AlarmsPage::refresh() {
     }
     std::ranges::sort(lines, {}, &Line::key);
     list_->set(std::move(lines));
-    if (question_->failure().isEmpty())
+    if (question_->failure().isEmpty() && !question_->hasAnswer())
+        list_->empty().set(u"warning"_s, tr("Asking the cluster…"), {}, {});
+    else if (question_->failure().isEmpty())
         list_->empty().set(u"warning"_s, tr("No alarms"),
                            tr("An alarm watches a metric, and tells you when it crosses a threshold."),
                            tr("Add alarm…"));

@@ -3,6 +3,7 @@
 // a scripted session. UI thread.
 
 #include "base/result.h"
+#include "ui/bridge/account_link.h"
 #include "ui/bridge/desktop_keyring.h"
 #include "view/layout.h"
 #include "view/session.h"
@@ -27,6 +28,7 @@ struct SessionFactory {
     /// N of the 127.N.0.0/16 that a new cluster would get.
     std::function<std::int32_t()> freeRange;
     DesktopKeyring keyring;
+    AccountPort account;
 };
 
 } // namespace ui

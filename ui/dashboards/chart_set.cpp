@@ -17,6 +17,24 @@ using namespace Qt::StringLiterals;
 
 using namespace std::chrono_literals;
 
+namespace {
+
+/// Curves without a colour get the one that they had, or else the first that is free.
+void keepColours(TimeChart::Content& content, const TimeChart::Content& before) {
+    const auto isFree = [&](int colour) {
+        return std::ranges::count(content.curves, colour, &TimeChart::Curve::colour) == 0;
+    };
+    for (TimeChart::Curve& curve : content.curves)
+        if (const auto was = std::ranges::find(before.curves, curve.name, &TimeChart::Curve::name);
+            curve.colour < 0 && was != before.curves.end() && isFree(was->colour))
+            curve.colour = was->colour;
+    for (TimeChart::Curve& curve : content.curves)
+        for (int colour = 0; curve.colour < 0; ++colour)
+            if (isFree(colour)) curve.colour = colour;
+}
+
+} // namespace
+
 ChartSet::ChartSet(ClusterContext& cluster, QWidget& page, std::chrono::milliseconds pace)
     : QObject(&page), cluster_(cluster), page_(page), pace_(pace) {
     again_.setSingleShot(true);
@@ -120,6 +138,7 @@ void ChartSet::showNext() {
     if (answered_.empty()) return;
     auto [chart, content] = std::move(answered_.front());
     answered_.pop_front();
+    keepColours(content, chart->content());
     chart->setContent(std::move(content));
     const metrics::Chart& it = std::ranges::find(entries_, chart, &Entry::widget)->chart;
     if (const qint64 step = chart->content().step; step > 1)
@@ -137,7 +156,7 @@ TimeChart::Content ChartSet::contentOf(const view::Selection& what, const view::
     if (!told || told->curves.empty()) return {.whyEmpty = tr("Nothing was measured in this time.")};
     TimeChart::Content content{.from = told->from_s, .step = told->step_s, .more = told->more};
     for (const auto& [series, values] : told->curves) {
-        int colour = static_cast<int>(content.curves.size());
+        int colour = -1;
         const auto& brokers = cluster_.bridge().brokers();
         // A broker has the colour of its AZ, where there are several.
         if (const auto own = brokers.find({series.broker}); own != brokers.end()) {
@@ -155,11 +174,17 @@ TimeChart::Content ChartSet::contentOf(const view::Selection& what, const view::
         if (mark.time >= static_cast<double>(told->from_s) && mark.time <= end &&
             (group.empty() || (ofGroups && (what.group.empty() || what.group == group))))
             content.marks.push_back(mark);
-    // A legend has room for six at least: of more, those that matter.
+    // The gravest are painted last, over those of the same moment.
+    std::ranges::stable_sort(content.marks, {}, [&c = style::colors()](const TimeChart::Mark& mark) {
+        return mark.colour == c.bad.shape ? 2 : mark.colour == c.warning.shape ? 1 : 0;
+    });
+    // A legend has room for six at least: of more, those that go on and are high.
     if (content.curves.size() > 6)
         std::ranges::stable_sort(content.curves, std::greater(), [](const TimeChart::Curve& curve) {
-            return std::accumulate(curve.values.begin(), curve.values.end(), 0.0,
-                                   [](double most, double value) { return std::fmax(most, value); });
+            return std::pair(
+                !std::isnan(curve.values.back()),
+                std::accumulate(curve.values.begin(), curve.values.end(), 0.0,
+                                [](double most, double value) { return std::fmax(most, value); }));
         });
     return content;
 }

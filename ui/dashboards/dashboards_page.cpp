@@ -169,6 +169,8 @@ void DashboardsPage::showBoard() {
         empty_->set(u"plus"_s, tr("This board is empty"), tr("Pick any of MSK's metrics for it."),
                     tr("Add chart…"));
     if (std::exchange(board_, board) == board) return;
+    if (scroll_->isAncestorOf(focusWidget()))
+        boards_->setFocus(); // it would go from chart to chart, and scroll along
     charts_->clear();
     for (std::size_t i = 0; i < board_.charts.size(); ++i) {
         TimeChart* chart = charts_->add(board_.charts[i], scroll_->widget());
@@ -312,8 +314,14 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
                    [=, this] { saveAs(this, stem + u".png"_s, boardPng(charts_->charts())); });
     menu.addAction(tr("Drawing (SVG)…"), this,
                    [=, this] { saveAs(this, stem + u".svg"_s, boardSvg(charts_->charts())); });
-    menu.addAction(tr("Values (CSV)…"), this,
-                   [=, this] { saveAs(this, stem + u".csv"_s, boardCsv(charts_->charts())); });
+    menu.addAction(tr("Values (CSV)…"), this, [=, this] {
+        for (const TimeChart* chart : charts_->charts())
+            if (chart->content().more > 0)
+                banner_->say(Banner::Kind::warning,
+                             tr("The file has the curves that are drawn: of “%1” %2 lower ones are left out.")
+                                 .arg(chart->title(), format::number(chart->content().more)));
+        saveAs(this, stem + u".csv"_s, boardCsv(charts_->charts()));
+    });
     menu.addSeparator();
     const bool isOpen = cluster_.bridge().cluster().watch.open_monitoring;
     const auto setOpen = [this](bool on) {
@@ -334,7 +342,7 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
             banner_->say(Banner::Kind::info, tr("Prometheus finds nothing while open monitoring is off."),
                          tr("Switch it on"), [setOpen] { setOpen(true); });
     });
-    menu.addAction(tr("Grafana dashboard…"), this, [this] {
+    menu.addAction(tr("Standard dashboard for Grafana…"), this, [this] {
         saveAs(this, u"grafana.json"_s,
                QByteArray::fromStdString(metrics::grafana_dashboard(cluster_.name().toStdString())));
     });

@@ -1,5 +1,6 @@
 #include "ui/dashboards/watch_panes.h"
 
+#include "ui/alarms/alarm_dialog.h"
 #include "ui/alarms/alarms_page.h"
 #include "ui/dashboards/dashboards_page.h"
 #include "ui/inspector/clients_page.h"
@@ -63,6 +64,13 @@ void addWatchPanes(PaneRegistry& registry) {
                           .order = 80,
                           .icon = u"log"_s,
                           .create = makePage<LogsPage>});
+    registry.add(ActionInfo{
+        .id = u"alarm.add"_s,
+        .title = WatchPanes::tr("Add an alarm…"),
+        .run = [](ClusterContext* cluster, QWidget* window) {
+            editAlarm(*cluster, {.what = {"SumOffsetLag", view::Dimension::group}, .threshold = 1000},
+                      window);
+        }});
     registry.add(
         ActionInfo{.id = u"rule.add"_s,
                    .title = WatchPanes::tr("Add a fault rule…"),

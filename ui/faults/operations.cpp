@@ -175,16 +175,12 @@ std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_
 
 ActionInfo addBrokerAction(const ClusterContext& cluster, const std::string& az) {
     const QString name = QString::fromStdString(az);
-    return ActionInfo{.id = u"broker.add."_s + name,
-                      .title = Operations::tr("Add a broker to AZ %1").arg(name),
-                      .shortTitle = Operations::tr("Add a broker"),
-                      .whyNot = [reason = whyNotBreak(cluster)](const ClusterContext*) { return reason; },
-                      .run =
-                          [az](ClusterContext* of, QWidget* window) {
-                              view::AddBroker command;
-                              command.az = az;
-                              submitTold(*of, command, window);
-                          }};
+    return ActionInfo{
+        .id = u"broker.add."_s + name,
+        .title = Operations::tr("Add a broker to AZ %1").arg(name),
+        .shortTitle = Operations::tr("Add a broker"),
+        .whyNot = [reason = whyNotBreak(cluster)](const ClusterContext*) { return reason; },
+        .run = [az](ClusterContext* of, QWidget* window) { submitTold(*of, view::AddBroker{az}, window); }};
 }
 
 void addOperations(PaneRegistry& registry) {

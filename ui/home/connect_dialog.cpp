@@ -40,10 +40,6 @@ bool asksLogin(view::ListenerKind kind) {
     return kind == view::ListenerKind::scram || kind == view::ListenerKind::sasl_plaintext;
 }
 
-bool isEncrypted(view::ListenerKind kind) {
-    return kind == view::ListenerKind::tls || kind == view::ListenerKind::scram;
-}
-
 QString titleOf(view::ClientLanguage language) {
     switch (language) {
     case view::ClientLanguage::java:
@@ -276,7 +272,8 @@ std::vector<ConnectDialog::Text> ConnectDialog::texts() const {
     }
     view::ClientAccess access;
     access.bootstrap = bootstrap().toStdString();
-    access.encrypted = isEncrypted(kind);
+    access.encrypted = view::encrypts(kind);
+    access.iam = kind == view::ListenerKind::iam;
     access.authority = cluster_.bridge().cluster().security.authority_file;
     if (!own_->isHidden()) access.certificate = typedPath(certificate_->text()).toStdString();
     if (asksLogin(kind)) {
@@ -313,6 +310,7 @@ void ConnectDialog::refresh() {
                      : tr("Only this machine reaches this listener. Change that under Security, Listeners."));
     servers_->setText(bootstrap());
     save_->setVisible(!examples);
+    try_->setVisible(listener() != view::ListenerKind::iam); // only a client has its credentials
     showTexts();
 }
 

@@ -9,6 +9,7 @@
 #include "ui/home/stat_strip.h"
 #include "ui/home/top_topics.h"
 #include "ui/models/problem_text.h"
+#include "ui/msk/cost_page.h"
 #include "ui/panes/dialogs.h"
 #include "ui/panes/reasons.h"
 #include "ui/partitions/reassign_dialog.h"
@@ -108,6 +109,12 @@ style::Tone toneOf(view::Verdict verdict) {
     return verdict < view::Verdict::no_controller ? style::Tone::warning : style::Tone::bad;
 }
 
+/// A forecast is no better than its largest unit.
+QString roughly(double seconds) {
+    const double unit = seconds >= 86'400 ? 86'400 : seconds >= 3600 ? 3600 : seconds >= 60 ? 60 : 1;
+    return format::durationMs(qRound64(seconds / unit) * qRound64(unit) * 1000);
+}
+
 QString capitalised(QString word) {
     if (!word.isEmpty()) word[0] = word[0].toUpper();
     return word;
@@ -192,6 +199,7 @@ void HomePage::build() {
     column->setSpacing(10);
     column->addWidget(canvas_);
     column->addWidget(buildTraffic(), 1);
+    column->addWidget(makeCostCard(cluster_, content));
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
@@ -249,9 +257,8 @@ QWidget* HomePage::buildTraffic() {
         constexpr double year = 365 * 86'400;
         const double left = timeToFull(disk->content()).value_or(year);
         const QString forecast = left >= year ? QString()
-                                 : left == 0
-                                     ? tr("a disk is full")
-                                     : tr("full in %1").arg(format::durationMs(qRound64(left) * 1000));
+                                 : left == 0  ? tr("a disk is full")
+                                              : tr("full in %1").arg(roughly(left));
         disk->setNote(forecast.isEmpty() && !disk->content().curves.empty() ? tr("not filling up")
                       : left > 0 && left < year ? tr("%1, without retention").arg(forecast)
                                                 : forecast);

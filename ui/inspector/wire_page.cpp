@@ -50,7 +50,7 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
     connect(question_, &RepeatedQuestion::reset, this, [this] {
         last_ = 0;
         held_ = false;
-        list_->table().clearSelection();
+        list_->table().selectionModel()->clear(); // the current line too, or its successor would be selected
         banner_->hide();
         if (lease_.isActive()) renew();
     });
@@ -278,10 +278,10 @@ void WirePage::showExportMenu() {
     menu->addAction(tr("The list as JSON lines…"), this, [this] {
         std::string text;
         for (const view::Exchange& it : exchanges_) text += tap::json_line(it);
-        saveAs(this, u"wire.jsonl"_s, QByteArray::fromStdString(text));
+        saveAs(this, u"wire.jsonl"_s, QByteArray::fromStdString(text), true);
     });
     menu->addAction(tr("The list for Wireshark (pcap)…"), this, [this] {
-        saveAs(this, u"wire.pcap"_s, QByteArray::fromStdString(tap::pcap(exchanges_)));
+        saveAs(this, u"wire.pcap"_s, QByteArray::fromStdString(tap::pcap(exchanges_)), true);
     });
     popUp(menu, export_->mapToGlobal(export_->rect().bottomLeft()));
 }

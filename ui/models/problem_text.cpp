@@ -84,8 +84,9 @@ void writeNode(const view::Problem& it, qint64 nowMs, ProblemText& out) {
         out.detail = Problems::tr("it takes no more records");
         break;
     case ProblemKind::disk_nearly_full:
-        out.title = Problems::tr("The disk of %1 is nearly full").arg(node);
-        out.detail = Problems::tr("shorten retention, or delete records");
+        out.title = Problems::tr("The disk of %1 is nearly full, or beyond its size").arg(node);
+        out.detail =
+            Problems::tr("grow its storage, or shorten retention; unlike on MSK it goes on taking records");
         break;
     case ProblemKind::disk_slow:
         out.title = Problems::tr("The disk of %1 is slow").arg(node);

@@ -149,6 +149,8 @@ QString loginSentence(const view::AccessRefused& it, const QString& who) {
         return SecurityText::tr("The password of %1 is wrong").arg(who);
     case view::RefusalCause::token_invalid:
         return SecurityText::tr("The token of %1 is not accepted: %2").arg(who, qt(it.detail));
+    case view::RefusalCause::iam_refused:
+        return SecurityText::tr("IAM does not let %1 in: %2").arg(who, qt(it.detail));
     case view::RefusalCause::login_expired:
         return SecurityText::tr("%1 did not log in again in time").arg(who);
     default:
@@ -168,6 +170,8 @@ QString listenerTitle(view::ListenerKind kind) {
         return SecurityText::tr("SCRAM over TLS");
     case view::ListenerKind::sasl_plaintext:
         return SecurityText::tr("SCRAM in plaintext");
+    case view::ListenerKind::iam:
+        return SecurityText::tr("IAM over TLS");
     }
     return {};
 }
@@ -187,6 +191,9 @@ QString listenerDemand(view::ListenerKind kind, view::ClientCertificate certific
         return SecurityText::tr("a user with a password, and trust in the cluster's authority");
     case view::ListenerKind::sasl_plaintext:
         return SecurityText::tr("a user with a password; records can be read on the way");
+    case view::ListenerKind::iam:
+        return SecurityText::tr(
+            "AWS credentials (any, unless Identities says otherwise), and trust in the cluster's authority");
     }
     return {};
 }
@@ -284,6 +291,7 @@ QString accessText(view::Operation operation, const view::ResourcePattern& resou
 QString principalText(const std::string& principal) {
     if (principal == "User:*") return SecurityText::tr("everybody");
     if (principal == "User:ANONYMOUS") return SecurityText::tr("who does not log in");
+    if (principal.starts_with("IAM:")) return qt(principal.substr(principal.rfind(':') + 1));
     return qt(principal.starts_with("User:") ? principal.substr(5) : principal);
 }
 
@@ -309,6 +317,10 @@ QString refusalSentence(const view::AccessRefused& it) {
         return it.acl ? SecurityText::tr("%1: the rule “%2” denies it").arg(sentence, aclText(*it.acl))
                       : sentence;
     }
+    if (it.cause == view::RefusalCause::policy_missing)
+        return SecurityText::tr("%1 may not %2: no policy allows %3").arg(who, triedText(it), qt(it.detail));
+    if (it.cause == view::RefusalCause::policy_denies)
+        return SecurityText::tr("%1 may not %2, which is denied: %3").arg(who, triedText(it), qt(it.detail));
     return it.cause < view::RefusalCause::login_missing ? doorSentence(it, who) : loginSentence(it, who);
 }
 
@@ -359,7 +371,8 @@ QString refusalRemedy(const view::AccessRefused& it) {
         return SecurityText::tr(
             "Set security.protocol to SASL_SSL in the client, with a user and a password.");
     case view::RefusalCause::mechanism_off:
-        return SecurityText::tr("Set sasl.mechanism to SCRAM-SHA-512 in the client.");
+        return SecurityText::tr("Set sasl.mechanism to %1 in the client.")
+            .arg(QLatin1StringView(it.listener == view::ListenerKind::iam ? "AWS_MSK_IAM" : "SCRAM-SHA-512"));
     case view::RefusalCause::user_unknown:
         return SecurityText::tr("Add the user, or correct the name in the client.");
     case view::RefusalCause::mechanism_other:
@@ -373,6 +386,13 @@ QString refusalRemedy(const view::AccessRefused& it) {
     case view::RefusalCause::login_broken:
         return SecurityText::tr(
             "Compare security.protocol and sasl.mechanism of the client with what Connect shows.");
+    case view::RefusalCause::iam_refused:
+        return SecurityText::tr("Compare its credentials and policies with those under Identities.");
+    case view::RefusalCause::policy_missing:
+        return SecurityText::tr(
+            "Allow that action in one of its policies, under Identities: no action implies another.");
+    case view::RefusalCause::policy_denies:
+        return SecurityText::tr("A statement that denies holds before all that allow.");
     case view::RefusalCause::acl_missing:
         return SecurityText::tr("Add a rule that allows it.");
     case view::RefusalCause::acl_denies:

@@ -516,6 +516,7 @@ QString failureSentence(const view::Failed& failed) {
     QString sentence = failed.detail.empty()
                            ? QString::fromUtf8(fallback.data(), static_cast<qsizetype>(fallback.size()))
                            : qt(failed.detail);
+    if (failed.code == kafka::ErrorCode::invalid_request) return sentence; // its name would add nothing
     while (sentence.endsWith(u'.')) sentence.chop(1);
     return QStringLiteral("%1 (%2)").arg(sentence,
                                          QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())));

@@ -1,5 +1,7 @@
 #include "ui/panes/cluster_context.h"
 
+#include <QFileInfo>
+
 #include "ui/bridge/group_lags.h"
 #include "ui/bridge/history.h"
 #include "ui/bridge/lag_history.h"
@@ -29,7 +31,12 @@ ClusterContext::~ClusterContext() {
 
 QString ClusterContext::name() const {
     const std::string& said = bridge_->cluster().name;
-    return QString::fromStdString(said.empty() ? layout_.name : said);
+    const QString name = QString::fromStdString(said.empty() ? layout_.name : said);
+    // One without a document has the name of its preset, as many others.
+    const QString folder = QFileInfo(dataDir_).completeBaseName();
+    return document_ != dataDir_ || folder.isEmpty() || folder == name
+               ? name
+               : QStringLiteral("%1 (%2)").arg(folder, name);
 }
 
 const view::ClusterLayout& ClusterContext::layout() const {

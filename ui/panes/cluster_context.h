@@ -2,6 +2,7 @@
 // One open cluster as panes see it: its bridge, its document, the navigator, and the actions of the window.
 // UI thread.
 
+#include "ui/bridge/account_link.h"
 #include "ui/bridge/desktop_keyring.h"
 #include "ui/bridge/session_bridge.h"
 #include "ui/panes/navigator.h"
@@ -47,6 +48,10 @@ public:
     bool isServed() const { return bridge_->cluster().capabilities.served; }
     bool endsWithWindow() const { return isActive() && !isServed(); }
 
+    /// The window's; without a window one that answers nothing.
+    AccountLink& account() { return *account_; }
+    void setAccount(AccountLink& account) { account_ = &account; }
+
     const DesktopKeyring& keyring() const { return keyring_; }
     void setKeyring(DesktopKeyring keyring) { keyring_ = std::move(keyring); }
     /// Encrypted on disk, and the session has not been given the master key.
@@ -73,6 +78,7 @@ private:
     QString dataDir_;
     view::ClusterLayout layout_;
     DesktopKeyring keyring_;
+    AccountLink* account_ = new AccountLink({}, this);
     Navigator& navigator_;
     std::unique_ptr<SessionBridge> bridge_;
 };

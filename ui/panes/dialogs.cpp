@@ -87,6 +87,7 @@ void askWhereToSave(QWidget* context, const QString& title, const QString& propo
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setNameFilters(filters);
+    if (filters.size() == 1) dialog->setDefaultSuffix(QFileInfo(proposal).suffix());
     dialog->selectFile(proposal);
     QObject::connect(
         dialog, &QFileDialog::fileSelected, context,
@@ -102,6 +103,12 @@ void askWhatToOpen(QWidget* context, const QString& title, const QStringList& fi
     dialog->setNameFilters(filters);
     QObject::connect(dialog, &QFileDialog::fileSelected, context, std::move(then));
     dialog->open();
+}
+
+QString saveFile(const QString& path, const QByteArray& content) {
+    QSaveFile file(path);
+    return file.open(QIODevice::WriteOnly) && file.write(content) >= 0 && file.commit() ? QString()
+                                                                                        : file.errorString();
 }
 
 QString savePrivately(const QString& path, const QByteArray& content) {

@@ -45,6 +45,8 @@ void askWhereToSave(QWidget* context, const QString& title, const QString& propo
 void askWhatToOpen(QWidget* context, const QString& title, const QStringList& filters,
                    std::function<void(const QString& path)> then);
 
+/// Writes it whole or not at all. Gives why it could not, or nothing.
+QString saveFile(const QString& path, const QByteArray& content);
 /// Writes a file that only its owner may read. Gives why it could not, or nothing.
 QString savePrivately(const QString& path, const QByteArray& content);
 

@@ -86,6 +86,15 @@ void FormDialog::askHere(const QString& deed, std::function<QString()> act) {
     openDialog(cluster_, this);
 }
 
+void FormDialog::askLater(const QString& deed,
+                          std::function<void(const std::function<void(const QString&)>&)> act) {
+    deed_ = endDialog(this, deed, QLatin1StringView("primary"), [this, act = std::move(act)] {
+        deed_->setEnabled(false);
+        act([this](const QString& problem) { conclude(problem); });
+    });
+    openDialog(cluster_, this);
+}
+
 void FormDialog::conclude(const QString& problem) {
     if (problem.isEmpty()) return accept();
     deed_->setEnabled(true);

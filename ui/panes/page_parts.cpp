@@ -87,18 +87,19 @@ void submitOrSay(ClusterContext& cluster, view::Command command, Banner* banner,
                             });
 }
 
-void saveAs(QWidget* context, const QString& proposal, const QByteArray& content) {
+void saveAs(QWidget* context, const QString& proposal, const QByteArray& content, bool isPrivate) {
     static QDir folder; // of the last one
     const QString suffix = QFileInfo(proposal).suffix();
-    askWhereToSave(context, PageParts::tr("Export"),
-                   folder.absoluteFilePath(QString(proposal).replace(u'/', u'-')),
-                   {u"%1 (*.%2)"_s.arg(suffix.toUpper(), suffix)},
-                   [context, content](const QString& path, const QString&) {
-                       folder = QFileInfo(path).dir();
-                       if (const QString why = savePrivately(path, content); !why.isEmpty())
-                           tell(context->window(), PageParts::tr("Export"),
-                                PageParts::tr("%1 was not written: %2").arg(path, why));
-                   });
+    askWhereToSave(
+        context, PageParts::tr("Export"), folder.absoluteFilePath(QString(proposal).replace(u'/', u'-')),
+        {u"%1 (*.%2)"_s.arg(suffix.toUpper(), suffix)},
+        [context, content, isPrivate](const QString& path, const QString&) {
+            folder = QFileInfo(path).dir();
+            if (const QString why = isPrivate ? savePrivately(path, content) : saveFile(path, content);
+                !why.isEmpty())
+                tell(context->window(), PageParts::tr("Export"),
+                     PageParts::tr("%1 was not written: %2").arg(path, why));
+        });
 }
 
 } // namespace ui

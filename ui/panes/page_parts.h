@@ -26,7 +26,8 @@ Choice::Items groupItems(const SessionBridge& bridge, const QString& all = {});
 /// A failure stands in the banner; else it is hidden and `then` is called.
 void submitOrSay(ClusterContext& cluster, view::Command command, Banner* banner,
                  std::function<void()> then = {});
-/// Asks where, writes it, and says when it cannot.
-void saveAs(QWidget* context, const QString& proposal, const QByteArray& content);
+/// Asks where, writes it, and says when it cannot. `isPrivate`: it holds records, and only its owner may read
+/// it.
+void saveAs(QWidget* context, const QString& proposal, const QByteArray& content, bool isPrivate = false);
 
 } // namespace ui

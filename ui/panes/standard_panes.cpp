@@ -6,6 +6,7 @@
 #include "ui/faults/fault_panes.h"
 #include "ui/groups/group_panes.h"
 #include "ui/home/home_panes.h"
+#include "ui/msk/msk_panes.h"
 #include "ui/partitions/partition_panes.h"
 #include "ui/quotas/quota_panes.h"
 #include "ui/records/record_panes.h"
@@ -31,6 +32,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addConfigurationPanes(registry);
     addWatchPanes(registry);
     addTimelinePanes(registry);
+    addMskPanes(registry);
 }
 
 } // namespace ui

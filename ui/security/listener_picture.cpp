@@ -23,10 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool encrypts(view::ListenerKind kind) {
-    return kind == view::ListenerKind::tls || kind == view::ListenerKind::scram;
-}
-
 int usualPort(view::ListenerKind kind) {
     switch (kind) {
     case view::ListenerKind::plaintext:
@@ -35,6 +31,8 @@ int usualPort(view::ListenerKind kind) {
         return 9094;
     case view::ListenerKind::scram:
         return 9096;
+    case view::ListenerKind::iam:
+        return 9098;
     case view::ListenerKind::sasl_plaintext:
         break;
     }

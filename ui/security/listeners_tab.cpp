@@ -27,11 +27,11 @@ QString ruleText(view::ListenerRule rule) {
         return ListenersTab::tr("No client could connect: leave one listener open.");
     case view::ListenerRule::network_needs_authentication:
         return ListenersTab::tr(
-            "The network comes in only by SCRAM over TLS, or with certificates that are required.");
+            "The network comes in only by SCRAM over TLS, by IAM, or with certificates that are required.");
     case view::ListenerRule::login_needs_in_cluster_tls:
-        return ListenersTab::tr("SCRAM and client certificates need TLS among the brokers, too.");
+        return ListenersTab::tr("SCRAM, IAM and client certificates need TLS among the brokers, too.");
     case view::ListenerRule::scram_excludes_plaintext:
-        return ListenersTab::tr("With SCRAM there is no plaintext listener: clients speak TLS only.");
+        return ListenersTab::tr("With SCRAM or IAM there is no plaintext listener: clients speak TLS only.");
     case view::ListenerRule::no_login_without_encryption:
         return ListenersTab::tr("There is no SCRAM without TLS.");
     case view::ListenerRule::certificates_need_tls_listener:

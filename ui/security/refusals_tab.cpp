@@ -45,6 +45,10 @@ Cure cureOf(const view::AccessRefused& refused) {
         return Cure::add_user;
     case Cause::password_wrong:
         return Cure::set_password;
+    case Cause::iam_refused:
+    case Cause::policy_missing:
+    case Cause::policy_denies:
+        return Cure::show_identities;
     case Cause::acl_missing:
         return refused.operation && refused.resource ? Cure::add_rule : Cure::none;
     case Cause::acl_denies:
@@ -70,6 +74,8 @@ QString deedOf(Cure cure) {
         return RefusalsTab::tr("Issue a certificate…");
     case Cure::show_certificates:
         return RefusalsTab::tr("Show certificates");
+    case Cure::show_identities:
+        return RefusalsTab::tr("Show identities");
     case Cure::add_rule:
         return RefusalsTab::tr("Allow it…");
     case Cure::remove_rule:
@@ -195,6 +201,7 @@ QString RefusalsTab::whyNot(Cure cure) const {
     case Cure::configuration:
         return cluster_.isRunning() ? QString()
                                     : tr("Start the cluster first: it has addresses while it runs.");
+    case Cure::show_identities:
     case Cure::none:
         break;
     }

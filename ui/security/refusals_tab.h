@@ -27,6 +27,7 @@ enum class Cure {
     add_user,
     set_password,
     show_certificates,
+    show_identities,
     issue_certificate,
     add_rule,
     remove_rule,

@@ -102,6 +102,8 @@ void SecurityPage::cure(Cure cure, const view::AccessRefused& refused) {
     case Cure::set_password:
         tabs_->setCurrentWidget(users_);
         return users_->changePassword(user);
+    case Cure::show_identities:
+        return cluster_.go(u"identities"_s);
     case Cure::show_certificates:
         return tabs_->setCurrentWidget(certificates_);
     case Cure::issue_certificate:

@@ -397,7 +397,7 @@ QString TimeChart::tipAt(const QPoint& at) const {
     if (content_.curves.empty() || at.y() < plot().top() - 8) return toolTip();
     if (at.y() > plot().bottom() + 4)
         return tr("Click a name to see its curve alone (Space). Drag over the curves to zoom.");
-    QStringList lines{format::absoluteTime(timeAt(at.x()) * 1000)};
+    QStringList lines{format::absoluteTime(crosshair_.value_or(timeAt(at.x())) * 1000)};
     for (const Curve& curve : content_.curves) lines << curve.name + u": "_s + valueOf(curve);
     for (const Mark& mark : content_.marks)
         if (std::fabs(xOf(mark.time) - at.x()) <= 5 && lines.size() < 24)

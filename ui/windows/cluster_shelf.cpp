@@ -11,7 +11,32 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 ClusterShelf::ClusterShelf(SessionFactory factory, Navigator& navigator, QObject* parent)
-    : QObject(parent), factory_(std::move(factory)), navigator_(navigator) {}
+    : QObject(parent), factory_(std::move(factory)), navigator_(navigator) {
+    connect(&account_, &AccountLink::wished, this, &ClusterShelf::host);
+    connect(&account_, &AccountLink::opened, this, [this] {
+        for (const auto& cluster : clusters_)
+            account_.adopt(cluster->document(), cluster->dataDir(), this, {});
+    });
+}
+
+void ClusterShelf::host(const AccountWish& wish) {
+    if (!wish.start) {
+        if (ClusterContext* deleted = find(wish.document)) close(*deleted);
+        return recent_.forget(wish.document);
+    }
+    ClusterContext* cluster = open(wish.document);
+    if (!cluster || cluster->isActive()) return;
+    cluster->go(u"home"_s);
+    if (wish.masterKey.isEmpty()) return cluster->start();
+    cluster->bridge().submit(view::UseMasterKey{{wish.masterKey.toStdString(), {}}, {}}, this,
+                             [this, cluster](const view::AnswerKind& answer) {
+                                 if (const auto* failed = std::get_if<view::Failed>(&answer))
+                                     emit refused(tr("%1 was not created").arg(cluster->name()),
+                                                  QString::fromStdString(failed->detail));
+                                 else
+                                     cluster->start();
+                             });
+}
 
 ClusterShelf::~ClusterShelf() = default;
 
@@ -111,6 +136,8 @@ ClusterContext* ClusterShelf::shelve(view::ClusterLayout layout, const QString& 
     ClusterContext* cluster = clusters_.back().get();
     cluster->setDocument(document);
     cluster->setKeyring(factory_.keyring);
+    cluster->setAccount(account_);
+    if (account_.isOpen()) account_.adopt(document, dataDir, this, {});
     connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, [this, cluster] {
         const view::ClusterLayout& now = cluster->layout();
         recent_.setShape(cluster->document(), static_cast<int>(now.azs.size()),

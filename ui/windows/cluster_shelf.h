@@ -33,6 +33,7 @@ public:
 
     const std::vector<std::unique_ptr<ClusterContext>>& clusters() const { return clusters_; }
     ClusterContext* find(const QString& key) const;
+    AccountLink& account() { return account_; }
     RecentClusters& recent() { return recent_; }
     /// Something runs in this process, or is on its way.
     bool anyActive() const;
@@ -55,7 +56,10 @@ signals:
 private:
     ClusterContext* shelve(view::ClusterLayout layout, const QString& document, const QString& dataDir);
 
+    void host(const AccountWish& wish);
+
     SessionFactory factory_;
+    AccountLink account_{factory_.account};
     Navigator& navigator_;
     RecentClusters recent_;
     std::vector<std::unique_ptr<ClusterContext>> clusters_;

@@ -195,6 +195,7 @@ void MainWindow::newCluster() {
         tree_->setFocus();
         if (start) cluster->start();
     });
+    connect(dialog, &NewClusterDialog::mskChosen, this, [this] { runAction(u"cluster.new_msk"_s, nullptr); });
     dialog->open();
 }
 

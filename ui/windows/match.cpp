@@ -10,9 +10,11 @@ using namespace Qt::StringLiterals;
 
 enum Fit { wholeWord, beginning, inside, ofKind };
 
-/// "Create topic…" is typed without its dots.
+/// "Create topic…" is typed without its dots, and "Bảng" without its accent.
 QString plain(const QString& text) {
-    QString made = text.toCaseFolded().simplified();
+    QString made =
+        text.toCaseFolded().simplified().normalized(QString::NormalizationForm_D).replace(u'đ', u'd');
+    made.removeIf([](QChar c) { return c.category() == QChar::Mark_NonSpacing; });
     while (made.endsWith(u'…') || made.endsWith(u'.')) made.chop(1);
     return made;
 }
@@ -42,7 +44,7 @@ std::optional<int> matchOf(const QString& titled, const QString& kind, const QSt
     int sum = phrase == wholeWord ? 3 : phrase == beginning ? 4 : 5;
     for (const QString& word : typed.split(u' ')) {
         const Fit fit = fitOf(title, word);
-        if (fit == ofKind && !kind.contains(word, Qt::CaseInsensitive)) return std::nullopt;
+        if (fit == ofKind && !plain(kind).contains(word)) return std::nullopt;
         sum += 3 * fit;
     }
     return sum;

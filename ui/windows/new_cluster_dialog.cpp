@@ -107,6 +107,16 @@ QWidget* NewClusterDialog::buildHead() {
         ++id;
     }
     row->addStretch(1);
+    auto* asOnMsk = new QPushButton(tr("As on MSK…"), head);
+    asOnMsk->setObjectName(u"asOnMsk"_s);
+    asOnMsk->setAutoDefault(false);
+    asOnMsk->setToolTip(tr("By type, version, storage and access control, with its price"));
+    style::setKind(asOnMsk, "link"_L1);
+    row->addWidget(asOnMsk);
+    connect(asOnMsk, &QPushButton::clicked, this, [this] {
+        reject();
+        emit mskChosen();
+    });
     connect(presets_, &QButtonGroup::idClicked, this, [this](int preset) {
         const std::string_view name = view::preset_names()[static_cast<std::size_t>(preset)];
         draft_.usePreset(QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())));

@@ -34,6 +34,8 @@ public:
     void refuse(const QString& sentence);
 
 signals:
+    /// In place of this one.
+    void mskChosen();
     void chosen(bool start);
 
 private:

@@ -1,5 +1,6 @@
 #include "ui/windows/window_actions.h"
 
+#include "ui/msk/msk_cluster_dialog.h"
 #include "ui/panes/page_parts.h"
 #include "ui/style/language.h"
 #include "ui/style/theme.h"
@@ -82,6 +83,19 @@ void addDocuments(PaneRegistry& registry, MainWindow& window) {
                             .shortcut = QKeySequence::New,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.newCluster(); }});
+    registry.add(ActionInfo{.id = u"cluster.new_msk"_s,
+                            .title = WindowActions::tr("New cluster as on MSK…"),
+                            .menu = u"cluster"_s,
+                            .needsCluster = false,
+                            .run = [&window](ClusterContext*, QWidget*) {
+                                (new MskClusterDialog(window.shelf().account(), &window))->open();
+                            }});
+    registry.add(ActionInfo{
+        .id = u"cluster.import"_s,
+        .title = WindowActions::tr("Import CloudFormation or Terraform…"),
+        .menu = u"cluster"_s,
+        .needsCluster = false,
+        .run = [&window](ClusterContext*, QWidget*) { importCluster(window.shelf().account(), &window); }});
     registry.add(ActionInfo{.id = u"cluster.open"_s,
                             .title = WindowActions::tr("Open…"),
                             .menu = u"cluster"_s,

@@ -54,7 +54,7 @@ FetchHandler::Read FetchHandler::read(Fetch& fetch, bool first_look) {
 ErrorCode FetchHandler::right_to_read(const Fetch& fetch, const replica::FetchItem& item,
                                       const metadata::TopicInfo* topic) const {
     node::AccessControl& access = broker_.access();
-    if (access.open()) return ErrorCode::none;
+    if (access.open(fetch.request)) return ErrorCode::none;
     if (fetch.follower != base::no_broker) {
         const ErrorCode right = access.to_cluster(fetch.request, wire::AclOperation::cluster_action);
         return right == ErrorCode::none ? right : ErrorCode::topic_authorization_failed;

@@ -23,7 +23,7 @@ constexpr std::int16_t describe_with_not_found = 6;
 /// Who may see a group may not for that see each topic that it reads.
 bool shows_hidden_topics(Broker& broker, const node::Request& request,
                          const wire::ConsumerGroupDescribeResponse::DescribedGroup& group) {
-    if (broker.access().open()) return false;
+    if (broker.access().open(request)) return false;
     const auto hidden = [&](const auto& topic) {
         return !broker.access().may_topic(request, Operation::describe, topic.topic_name);
     };

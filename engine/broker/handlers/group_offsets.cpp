@@ -85,7 +85,7 @@ using RefusedCommits = std::map<std::size_t, wire::OffsetCommitResponse::OffsetC
 RefusedCommits take_refused_commits(Broker& broker, const node::Request& request,
                                     wire::OffsetCommitRequest& body) {
     RefusedCommits refused;
-    if (broker.access().open()) return refused;
+    if (broker.access().open(request)) return refused;
     std::size_t place = 0;
     node::take_refused(body.topics, [&](const auto& topic) {
         const std::size_t at = place++;
@@ -115,7 +115,7 @@ using GroupOffsets = wire::OffsetFetchResponse::OffsetFetchResponseGroup;
 
 /// Who asks for all topics does not hear of those that he may not see.
 void hide_offsets(Broker& broker, const node::Request& request, bool all, GroupOffsets& answer) {
-    if (broker.access().open()) return;
+    if (broker.access().open(request)) return;
     std::erase_if(answer.topics, [&](auto& topic) {
         if (topic.name.empty()) return false;
         if (all) return !broker.access().may_topic(request, Operation::describe, topic.name);

@@ -24,7 +24,7 @@ public:
     RightsOfAsker(node::AccessControl& access, const node::Request& request)
         : access_(access), request_(request) {}
     /// Null while nobody is refused anything.
-    const Rights* if_any() const { return access_.open() ? nullptr : this; }
+    const Rights* if_any() const { return access_.open(request_) ? nullptr : this; }
 
     bool to_topic(Operation operation, const std::string& name) const override {
         return access_.may_topic(request_, operation, name);

@@ -82,7 +82,7 @@ void ProduceHandler::handle(node::Request request) {
 
 ErrorCode ProduceHandler::right_to_transaction(const node::Request& request,
                                                const wire::ProduceRequest& body) {
-    if (body.transactional_id && broker_.access().open()) return ErrorCode::none;
+    if (body.transactional_id && broker_.access().open(request)) return ErrorCode::none;
     if (!has_transactional_records(body)) return ErrorCode::none;
     // Nobody may write into a transaction without naming it.
     if (!body.transactional_id) return ErrorCode::transactional_id_authorization_failed;
@@ -92,7 +92,7 @@ ErrorCode ProduceHandler::right_to_transaction(const node::Request& request,
 ErrorCode ProduceHandler::right_to_write(const node::Request& request,
                                          const wire::ProduceRequest::TopicProduceData& topic) {
     node::AccessControl& access = broker_.access();
-    if (access.open()) return ErrorCode::none;
+    if (access.open(request)) return ErrorCode::none;
     if (request.version() < produce_with_topic_ids)
         return access.to_topic(request, wire::AclOperation::write, topic.name);
     const metadata::TopicInfo* known = broker_.image().topic(topic.topic_id);

@@ -42,7 +42,7 @@ void tell_refused(const wire::DeleteShareGroupOffsetsRequest::TopicRequest&, Err
 /// Who may see a share group may not for that see each topic that it reads.
 bool shows_hidden_topics(Broker& broker, const node::Request& request,
                          const wire::ShareGroupDescribeResponse::DescribedGroup& group) {
-    if (broker.access().open()) return false;
+    if (broker.access().open(request)) return false;
     return std::ranges::any_of(group.members, [&](const auto& member) {
         return std::ranges::any_of(member.assignment.topic_partitions, [&](const auto& topic) {
             return !broker.access().may_topic(request, Operation::describe, topic.topic_name);

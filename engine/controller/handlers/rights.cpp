@@ -1,6 +1,7 @@
 #include "controller/handlers/rights.h"
 
 #include "controller/controller.h"
+#include "controller/handlers/serverless.h"
 
 #include <set>
 
@@ -16,6 +17,30 @@ template <class Answer>
 void say_refused(Answer& answer, ErrorCode code) {
     answer.error_code = node::to_wire(code);
     answer.error_message = std::string(kafka::sentence(code));
+}
+
+/// Takes out of `items` those that Serverless has something against, and answers them.
+template <class Item, class Answer, class Against, class Name>
+void refuse_as_serverless(std::vector<Item>& items, std::vector<Answer>& answers, Against against,
+                          Name name) {
+    take_refused(items, [&](const Item& item) {
+        std::string sentence = against(item);
+        if (sentence.empty()) return true;
+        Answer& answer = answers.emplace_back();
+        name(answer, item);
+        answer.error_code = node::to_wire(ErrorCode::invalid_request);
+        answer.error_message = std::move(sentence);
+        return false;
+    });
+}
+
+/// Of people's topics.
+std::int64_t own_partitions(const metadata::ClusterImage& image) {
+    auto count = static_cast<std::int64_t>(image.partition_count());
+    for (const std::string_view name : {"__consumer_offsets", "__transaction_state", "__share_group_state"})
+        if (const metadata::TopicInfo* internal = image.topic(name))
+            count -= std::ssize(internal->partitions);
+    return count;
 }
 
 /// Who may create a topic need not know how it is configured.
@@ -45,7 +70,7 @@ ErrorCode right_to_alter(node::AccessControl& access, const node::Request& askin
 template <class Response, class Body, class Decide>
 Decision<Response> decide_on_configs(node::AccessControl& access, const node::Request& asking,
                                      const Body& body, Decide decide) {
-    if (access.open()) return decide(body);
+    if (access.open(asking)) return decide(body);
     Body allowed = body;
     std::vector<ErrorCode> codes;
     const auto refused = take_refused(allowed.resources, [&](const auto& resource) {
@@ -53,7 +78,23 @@ Decision<Response> decide_on_configs(node::AccessControl& access, const node::Re
         if (code != ErrorCode::none) codes.push_back(code);
         return code == ErrorCode::none;
     });
+    Response beyond;
+    const auto against = [](const auto& resource) {
+        std::string sentence;
+        for (const auto& config : resource.configs)
+            if (sentence.empty() &&
+                resource.resource_type == static_cast<std::int8_t>(metadata::ConfigResourceType::topic))
+                sentence = serverless::against_setting(config.name, config.value, false);
+        return sentence;
+    };
+    if (access.is_serverless(asking))
+        refuse_as_serverless(allowed.resources, beyond.responses, against,
+                             [](auto& answer, const auto& resource) {
+                                 answer.resource_type = resource.resource_type;
+                                 answer.resource_name = resource.resource_name;
+                             });
     Decision<Response> decision = decide(allowed);
+    for (auto& answer : beyond.responses) decision.response.responses.push_back(std::move(answer));
     for (std::size_t i = 0; i < refused.size(); ++i) {
         auto& answer = decision.response.responses.emplace_back();
         answer.resource_type = refused[i].resource_type;
@@ -92,13 +133,27 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
                                                    const wire::CreateTopicsRequest& body,
                                                    const metadata::MutationQuota& quota) {
     node::AccessControl& access = controller.access();
-    if (access.open()) return controller.core().create_topics(body, quota);
+    if (access.open(asking)) return controller.core().create_topics(body, quota);
     wire::CreateTopicsRequest allowed = body;
     const bool any = access.may_cluster(asking, Operation::create);
     const auto refused = take_refused(allowed.topics, [&](const auto& topic) {
         return any || access.to_topic(asking, Operation::create, topic.name) == ErrorCode::none;
     });
+    wire::CreateTopicsResponse beyond;
+    auto against = [count = own_partitions(controller.core().image())](const auto& topic) mutable {
+        const std::int64_t more =
+            std::max<std::int64_t>({1, topic.num_partitions, std::ssize(topic.assignments)});
+        std::string sentence = serverless::against_partitions(count + more);
+        for (const auto& config : topic.configs)
+            if (sentence.empty()) sentence = serverless::against_setting(config.name, config.value, true);
+        if (sentence.empty()) count += more;
+        return sentence;
+    };
+    if (access.is_serverless(asking))
+        refuse_as_serverless(allowed.topics, beyond.topics, against,
+                             [](auto& answer, const auto& topic) { answer.name = topic.name; });
     auto decision = controller.core().create_topics(allowed, quota);
+    for (auto& answer : beyond.topics) decision.response.topics.push_back(std::move(answer));
     for (auto& topic : decision.response.topics)
         if (topic.error_code == 0 && !access.may_topic(asking, Operation::describe_configs, topic.name))
             hide_configs(topic);
@@ -117,7 +172,7 @@ Decision<wire::DeleteTopicsResponse> delete_topics(Controller& controller, const
                                                    const metadata::MutationQuota& quota) {
     const std::int16_t version = asking.version();
     node::AccessControl& access = controller.access();
-    if (access.open() || access.may_cluster(asking, Operation::delete_))
+    if (access.open(asking) || access.may_cluster(asking, Operation::delete_))
         return controller.core().delete_topics(body, version, quota);
     wire::DeleteTopicsRequest allowed = body;
     wire::DeleteTopicsResponse refused;
@@ -136,12 +191,26 @@ Decision<wire::CreatePartitionsResponse> create_partitions(Controller& controlle
                                                            const wire::CreatePartitionsRequest& body,
                                                            const metadata::MutationQuota& quota) {
     node::AccessControl& access = controller.access();
-    if (access.open()) return controller.core().create_partitions(body, quota);
+    if (access.open(asking)) return controller.core().create_partitions(body, quota);
     wire::CreatePartitionsRequest allowed = body;
     const auto refused = take_refused(allowed.topics, [&](const auto& topic) {
         return access.to_topic(asking, Operation::alter, topic.name) == ErrorCode::none;
     });
+    wire::CreatePartitionsResponse beyond;
+    const metadata::ClusterImage& image = controller.core().image();
+    auto against = [&image, count = own_partitions(image)](const auto& topic) mutable {
+        const metadata::TopicInfo* known = image.topic(std::string_view(topic.name));
+        const std::int64_t more =
+            known ? std::max<std::int64_t>(0, topic.count - std::ssize(known->partitions)) : 0;
+        std::string sentence = serverless::against_partitions(count + more);
+        if (sentence.empty()) count += more;
+        return sentence;
+    };
+    if (access.is_serverless(asking))
+        refuse_as_serverless(allowed.topics, beyond.results, against,
+                             [](auto& answer, const auto& topic) { answer.name = topic.name; });
     auto decision = controller.core().create_partitions(allowed, quota);
+    for (auto& answer : beyond.results) decision.response.results.push_back(std::move(answer));
     for (const auto& topic : refused) {
         auto& answer = decision.response.results.emplace_back();
         answer.name = topic.name;

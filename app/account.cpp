@@ -1,0 +1,33 @@
+#include "app/account.h"
+
+#include "gateway/account.h"
+
+#include <QDir>
+#include <QStandardPaths>
+
+namespace app {
+
+ui::AccountPort engineAccount(QString folder) {
+    ui::AccountPort port;
+    port.wasUsed = !folder.isEmpty();
+    if (folder.isEmpty())
+        folder = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+                 QLatin1StringView("/riparium/account");
+    port.wasUsed = port.wasUsed || QDir(folder).exists();
+    port.open =
+        [folder](std::function<void(const ui::AccountWish&)> host) -> base::Result<ui::AccountPort::Call> {
+        gateway::AccountOptions options;
+        options.folder = folder.toStdString();
+        options.host = [host = std::move(host)](const gateway::HostWish& wish) {
+            host({wish.kind == gateway::HostWish::start, QString::fromStdString(wish.document),
+                  QString::fromStdString(wish.master_key)});
+        };
+        auto opened = gateway::Account::open(std::move(options));
+        if (!opened) return opened.error();
+        return ui::AccountPort::Call(
+            std::bind_front(&gateway::Account::call, std::shared_ptr(std::move(*opened))));
+    };
+    return port;
+}
+
+} // namespace app

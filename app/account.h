@@ -1,0 +1,11 @@
+// The engine's account behind the window's port.
+#pragma once
+
+#include "ui/bridge/account_link.h"
+
+namespace app {
+
+/// `folder` empty: the user's own, in their data folder.
+ui::AccountPort engineAccount(QString folder);
+
+} // namespace app

@@ -1,0 +1,127 @@
+// The work of an operation: stage by stage, the commands that the cluster still lacks.
+#include "gateway/keeper.h"
+
+#include "gateway/office.h"
+#include "gateway/operations.h"
+#include "msk/description.h"
+
+#include <algorithm>
+
+namespace gateway {
+namespace {
+
+/// Into the AZ that has the fewest, as MSK goes round them.
+std::deque<view::Command> missing_brokers(view::ClusterLayout layout, const JsonObject& wanted) {
+    std::deque<view::Command> commands;
+    while (static_cast<std::int64_t>(layout.broker_count()) < number_at(wanted, "numberOfBrokerNodes")) {
+        auto& az = *std::ranges::min_element(layout.azs, {},
+                                             [](const view::AzLayout& it) { return it.brokers.size(); });
+        az.brokers.emplace_back();
+        commands.emplace_back(view::AddBroker{az.name, msk::storage_bytes_of(wanted)});
+    }
+    return commands;
+}
+
+std::deque<view::Command> missing_storage(const view::ClusterLayout& layout, const JsonObject& wanted) {
+    std::deque<view::Command> commands;
+    for (const view::AzLayout& az : layout.azs)
+        for (const view::BrokerLayout& broker : az.brokers)
+            if (broker.storage_bytes < msk::storage_bytes_of(wanted))
+                commands.emplace_back(view::GrowStorage{broker.id, msk::storage_bytes_of(wanted)});
+    return commands;
+}
+
+} // namespace
+
+std::deque<view::Command> Keeper::settings_commands() {
+    const JsonObject& wanted = object_at(entry(), "work.settings");
+    const auto& now = rows_.cluster.layout.broker_config;
+    view::AlterConfig roll{.owner = {view::ConfigOwner::all_brokers, {}}, .at_start = true};
+    for (const auto& before : object_at(entry(), "settings"))
+        if (now.contains(before.key()) && !wanted.contains(before.key()))
+            roll.changes[before.key()] = std::nullopt;
+    for (const auto& setting : wanted)
+        if (const auto is = now.find(setting.key()); is == now.end() || setting.value() != is->second.c_str())
+            roll.changes[setting.key()] = std::string(setting.value().as_string());
+    if (roll.changes.empty()) return {};
+    restarted_ = true;
+    std::deque<view::Command> commands{roll};
+    // The metadata log has had this one since the first start, and holds before what brokers are started
+    // with.
+    constexpr const char* minimum = "min.insync.replicas";
+    if (const auto changed = roll.changes.find(minimum); changed != roll.changes.end())
+        commands.emplace_front(view::AlterConfig{
+            roll.owner,
+            {{minimum, changed->second.value_or(rows_.cluster.default_replication_factor > 2 ? "2" : "1")}}});
+    return commands;
+}
+
+std::deque<view::Command> Keeper::commands_of(Stage stage) {
+    const JsonObject &work = object_at(entry(), "work"), &wanted = object_at(work, "wanted");
+    const view::ClusterLayout& layout = rows_.cluster.layout;
+    if (stage == Stage::brokers) return missing_brokers(layout, wanted);
+    if (stage == Stage::storage && flag_at(work, "storage")) return missing_storage(layout, wanted);
+    if (stage == Stage::listeners && flag_at(work, "listeners")) {
+        view::ListenerPlan plan = msk::listeners_of(wanted);
+        if (plan.reach == view::ListenerReach::machine &&
+            layout.listeners.reach == view::ListenerReach::containers)
+            plan.reach = layout.listeners.reach; // MSK has no word for it
+        if (plan != layout.listeners) return {view::SwitchListeners{plan}};
+    }
+    if (stage == Stage::settings && work.contains("settings")) return settings_commands();
+    if (stage == Stage::watch && flag_at(work, "watch")) {
+        const JsonObject& bucket = object_at(wanted, "loggingInfo.brokerLogs.s3");
+        const std::string folder = fmt::format("{}/buckets/{}/{}", office_.options().folder.string(),
+                                               text_at(bucket, "bucket"), text_at(bucket, "prefix"));
+        const bool open = flag_at(wanted, msk::jmx_exporter_path) || flag_at(wanted, msk::node_exporter_path);
+        return {view::WatchCommand(view::SetOpenMonitoring{open}),
+                view::WatchCommand(view::DeliverLogs{flag_at(bucket, "enabled") ? folder : ""})};
+    }
+    if (stage == Stage::restart && work.contains("reboot")) {
+        const view::NodeRef broker{view::NodeKind::broker,
+                                   static_cast<std::int32_t>(number_at(work, "reboot"))};
+        return {view::StopNode{broker}, view::StartNode{broker}};
+    }
+    if (stage == Stage::restart && flag_at(work, "restart") && !restarted_) return {view::StartMaintenance()};
+    if (stage == Stage::settle) patience_ = office_.clock().now() + std::chrono::seconds(30);
+    return {};
+}
+
+void Keeper::operate() {
+    if (advance_operation(entry())) office_.keep_progress();
+    if (!stage_ && !is_due()) return;
+    while (commands_.empty() && stage_ != Stage::settle) {
+        stage_ = stage_ ? static_cast<Stage>(static_cast<int>(*stage_) + 1) : Stage::brokers;
+        commands_ = commands_of(*stage_);
+    }
+    if (commands_.empty()) {
+        const auto in_sync = [](const auto& one) {
+            return one.second.isr.size() >= one.second.replicas.size();
+        };
+        const bool settled =
+            !missing_broker() && !rows_.cluster.maintenance && std::ranges::all_of(rows_.partitions, in_sync);
+        // What is wrong by then is not the operation's: the cluster is HEALING.
+        if (settled || office_.clock().now() > patience_) finish({});
+        return;
+    }
+    busy_ = true;
+    ask(std::move(commands_.front()), [weak = weak_from_this()](const view::AnswerKind& answer) {
+        const auto self = weak.lock();
+        if (!self) return;
+        self->busy_ = false;
+        if (const auto* failed = std::get_if<view::Failed>(&answer)) self->finish(failed->detail);
+    });
+    commands_.pop_front();
+}
+
+void Keeper::finish(const std::string& failure) {
+    stage_.reset();
+    commands_.clear();
+    restarted_ = false;
+    if (text_at(entry(), "info.state") == "DELETING") return;
+    end_operation(entry(), failure, office_.now());
+    office_.keep_progress();
+    tell(nullptr); // another type has other limits
+}
+
+} // namespace gateway

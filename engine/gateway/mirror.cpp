@@ -1,0 +1,202 @@
+#include "gateway/mirror.h"
+
+#include "gateway/keeper.h"
+#include "gateway/office.h"
+#include "groups/topic_pattern.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+/// Where topics keep their names, it tells a record that has come from the other side from one to be copied.
+constexpr const char* origin_header = "__mskmr";
+
+std::string place_of(const view::TopicRow& topic, std::int32_t partition) {
+    return fmt::format("{}/{}", topic.id.text(), partition);
+}
+
+std::optional<std::vector<base::Byte>> copy_of(const std::optional<base::Buffer>& bytes) {
+    if (!bytes) return std::nullopt;
+    return std::vector<base::Byte>(bytes->bytes().begin(), bytes->bytes().end());
+}
+
+view::Compression compression_named(const std::string& name) {
+    return name == "GZIP"     ? view::Compression::gzip
+           : name == "SNAPPY" ? view::Compression::snappy
+           : name == "LZ4"    ? view::Compression::lz4
+           : name == "ZSTD"   ? view::Compression::zstd
+                              : view::Compression::none;
+}
+
+bool keeps_names(const JsonObject& replicator) {
+    return text_at(replicator, "flow.topicReplication.topicNameConfiguration.type") == "IDENTICAL";
+}
+
+} // namespace
+
+bool matches_any(const std::vector<std::string>& patterns, const std::string& name) {
+    bool matches = false;
+    for (const std::string& text : patterns) {
+        auto pattern = groups::TopicPattern::parse(text);
+        if (!pattern)
+            refuse("topicReplication",
+                   fmt::format("{} is no regular expression: {}", text, pattern.error().detail));
+        matches = matches || pattern->matches(name);
+    }
+    return matches;
+}
+
+Mirror::Mirror(Office& office, std::string arn)
+    : office_(office), arn_(std::move(arn)), positions_(object_at(*entry(), "positions")) {}
+
+JsonObject* Mirror::entry() const {
+    Json* found = office_.books("replicators").if_contains(arn_);
+    return found ? found->if_object() : nullptr;
+}
+
+std::optional<Mirror::Ends> Mirror::ends() const {
+    if (!entry()) return std::nullopt;
+    const Ends both{office_.keeper(text_at(*entry(), "flow.sourceKafkaClusterArn")),
+                    office_.keeper(text_at(*entry(), "flow.targetKafkaClusterArn"))};
+    return both.source && both.target && both.source->is_running() && both.target->is_running()
+               ? std::optional(both)
+               : std::nullopt;
+}
+
+bool Mirror::is_copied(const view::TopicRow& topic) const {
+    const JsonObject& how = object_at(*entry(), "flow.topicReplication");
+    if (topic.internal || topic.name.starts_with(text_at(*entry(), "targetAlias") + '.')) return false;
+    return (flag_at(how, "detectAndCopyNewTopics", true) || positions_.contains(place_of(topic, 0))) &&
+           matches_any(texts_at(how, "topicsToReplicate"), topic.name) &&
+           !matches_any(texts_at(how, "topicsToExclude"), topic.name);
+}
+
+std::string Mirror::name_at_target(const std::string& topic) const {
+    return keeps_names(*entry()) ? topic : text_at(*entry(), "sourceAlias") + '.' + topic;
+}
+
+void Mirror::begin(const Keeper& source) {
+    const bool earliest = text_at(*entry(), "flow.topicReplication.startingPosition.type") == "EARLIEST";
+    for (const auto& [key, partition] : source.rows().partitions)
+        if (const auto topic = source.rows().topics.find({key.topic}); topic != source.rows().topics.end())
+            positions_[place_of(topic->second, key.partition)] = earliest ? 0 : partition.high_watermark;
+    (*entry())["state"] = "RUNNING";
+    (*entry())["positions"] = positions_;
+    office_.keep_progress();
+}
+
+void Mirror::work() {
+    const auto both = ends();
+    if (busy_ || !both || office_.clock().now() < rests_until_) return;
+    if (text_at(*entry(), "state") == "CREATING") begin(*both->source);
+    const view::RowStore &source = both->source->rows(), &target = both->target->rows();
+    const view::PartitionRow* next = nullptr; // the first that is behind, after the one that had its turn
+    for (const auto& [name, topic] : source.topics) {
+        if (!is_copied(topic)) continue;
+        const auto copy = target.topics.find({name_at_target(topic.name)});
+        if (copy == target.topics.end()) return make_topic(*both, topic);
+        if (copy->second.partitions < topic.partitions)
+            return ask(*both->target, view::AddPartitions{copy->second.name, topic.partitions},
+                       [](const view::AnswerKind&) {});
+        for (auto it = source.partitions.lower_bound({topic.name, 0});
+             it != source.partitions.end() && it->first.topic == topic.name; ++it) {
+            const view::PartitionRow& row = it->second;
+            const std::int64_t at =
+                std::max(row.log_start_offset, number_at(positions_, place_of(topic, row.key.partition)));
+            if (row.leader >= 0 && at < row.last_stable_offset.value_or(row.high_watermark) &&
+                (!next || (next->key <= last_ && row.key > last_)))
+                next = &row;
+        }
+    }
+    if (!next) return;
+    last_ = next->key;
+    read(*both, *next, place_of(source.topics.at({last_.topic}), last_.partition));
+}
+
+void Mirror::make_topic(const Ends& both, const view::TopicRow& topic) {
+    const view::CreateTopic bare{name_at_target(topic.name), topic.partitions, -1, {}};
+    ask(*both.source, view::DescribeConfig{{view::ConfigOwner::topic, topic.name}},
+        [this, bare](const view::AnswerKind& answer) {
+            view::CreateTopic copy = bare;
+            for (const view::ConfigEntry& setting : std::get<view::ConfigAnswer>(answer).entries)
+                if (setting.source == view::ConfigSource::topic && setting.value &&
+                    setting.name != "min.insync.replicas" && !setting.name.ends_with("throttled.replicas") &&
+                    flag_at(*entry(), "flow.topicReplication.copyTopicConfigurations", true))
+                    copy.configs[setting.name] = *setting.value;
+            if (const auto still = ends())
+                ask(*still->target, std::move(copy), [](const view::AnswerKind&) {});
+        });
+}
+
+void Mirror::read(const Ends& both, const view::PartitionRow& partition, const std::string& place) {
+    const std::int64_t from = std::max(partition.log_start_offset, number_at(positions_, place));
+    const view::ScanRecords scan{.topic = partition.key.topic,
+                                 .partitions = {partition.key.partition},
+                                 .start = view::FromOffset{from},
+                                 .limit = 2000,
+                                 .read_committed = true};
+    const std::string name = name_at_target(scan.topic), here = text_at(*entry(), "sourceAlias"),
+                      there = text_at(*entry(), "targetAlias");
+    const std::int64_t end = partition.last_stable_offset.value_or(partition.high_watermark);
+    ask(*both.source, scan,
+        [=, this, copies = view::ProduceRecords(), next = from](const view::AnswerKind& answer) mutable {
+            const auto& page = std::get<view::RecordsAnswer>(answer);
+            for (const view::Record& record : page.records) {
+                next = record.offset + 1;
+                const auto from_there = [&](const view::Header& it) {
+                    return it.key == origin_header && it.value && base::as_text(*it.value) == there;
+                };
+                if (std::ranges::any_of(record.headers, from_there)) continue;
+                view::ProduceRecord& copy = copies.records.emplace_back(view::ProduceRecord{
+                    name, record.partition, copy_of(record.key), copy_of(record.value), record.headers,
+                    record.timestamp_ms, compression_named(text_at(*entry(), "flow.targetCompressionType"))});
+                if (keeps_names(*entry()))
+                    copy.headers.push_back(
+                        {origin_header, std::vector<base::Byte>(here.begin(), here.end())});
+            }
+            // Behind the last record there may be markers of transactions.
+            if (page.finished)
+                write(std::move(copies), place, page.next.empty() ? std::max(next, end) : next);
+        });
+}
+
+void Mirror::write(view::ProduceRecords records, const std::string& place, std::int64_t next) {
+    if (records.records.empty())
+        positions_[place] = next;
+    else if (const auto both = ends())
+        ask(*both->target, std::move(records),
+            [this, place, next](const view::AnswerKind&) { positions_[place] = next; });
+}
+
+void Mirror::ask(Keeper& keeper, view::Command command, std::function<void(const view::AnswerKind&)> then) {
+    busy_ = true;
+    // Shared: the keeper calls a copy for each page.
+    const auto shared = std::make_shared<decltype(then)>(std::move(then));
+    keeper.ask(std::move(command), [this, weak = weak_from_this(), shared](const view::AnswerKind& answer) {
+        if (weak.expired() || !entry()) return;
+        busy_ = !view::is_last(answer);
+        std::optional<view::Failed> failed;
+        if (const auto* whole = std::get_if<view::Failed>(&answer)) failed = *whole;
+        if (const auto* written = std::get_if<view::ProduceAnswer>(&answer)) failed = written->failure;
+        if (const auto* page = std::get_if<view::RecordsAnswer>(&answer)) failed = page->failure;
+        if (!failed) {
+            entry()->erase("trouble");
+            return (*shared)(answer);
+        }
+        // Rows come a moment after what they tell of.
+        const bool done_already = failed->code == kafka::ErrorCode::topic_already_exists ||
+                                  failed->code == kafka::ErrorCode::invalid_partitions;
+        rests_until_ = office_.clock().now() + std::chrono::milliseconds(done_already ? 20 : 1000);
+        if (!done_already) (*entry())["trouble"] = failed->detail;
+    });
+}
+
+void Mirror::keep_positions() {
+    if (!entry() || object_at(*entry(), "positions") == positions_) return;
+    (*entry())["positions"] = positions_;
+    office_.keep_progress();
+}
+
+} // namespace gateway

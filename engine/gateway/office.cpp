@@ -1,0 +1,251 @@
+#include "gateway/office.h"
+
+#include "base/log.h"
+#include "cluster/secrets.h"
+#include "gateway/keeper.h"
+#include "gateway/mirror.h"
+#include "gateway/operations.h"
+#include "gateway/protocols.h"
+#include "gateway/service.h"
+#include "gateway/shape.h"
+#include "storage/private_files.h"
+
+#include <algorithm>
+
+namespace gateway {
+namespace {
+
+constexpr const char* books_file = "account.json";
+constexpr std::int64_t books_version = 1;
+
+base::Error unusable(std::string sentence) {
+    return {kafka::ErrorCode::invalid_request, std::move(sentence)};
+}
+
+} // namespace
+
+Office::Office(AccountOptions options) : options_(std::move(options)) {}
+
+Office::~Office() {
+    loop_.stop();
+    if (unsaved_) (void)save();
+    // All at once: each takes a moment.
+    for (const auto& [arn, keeper] : keepers_) keeper->begin_to_stop();
+}
+
+base::Result<> Office::open() {
+    std::error_code error;
+    options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
+    const bool is_new = !disk_.exists(options_.folder);
+    if (const auto made = disk_.make_folder(options_.folder); !made) return made;
+    if (is_new) (void)storage::make_private_folder(options_.folder);
+    auto lock = disk_.lock(options_.folder / ".lock");
+    if (!lock)
+        return unusable(
+            fmt::format("Another Riparium answers for the account in {}, or it cannot be written to. "
+                        "Stop that one, or choose another folder.",
+                        options_.folder.string()));
+    lock_ = std::move(*lock);
+    if (const auto read = read_books(); !read) return read;
+    if (const auto ready = cluster::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
+    if (const auto listens = listen(); !listens) return listens;
+    if (const auto saved = save(); !saved) return saved;
+    const auto& key = *object_at(books("iam"), "root.keys").begin();
+    const std::string credentials = fmt::format(
+        "[default]\naws_access_key_id = {}\naws_secret_access_key = {}\n", std::string_view(key.key()),
+        text_at(books("iam"), "root.keys." + std::string(key.key())));
+    if (const auto written = storage::write_private_file(options_.folder / "credentials", credentials);
+        !written)
+        return written;
+    loop_.post([this] { each_second(); });
+    loop_.start();
+    return {};
+}
+
+base::Result<> Office::read_books() {
+    const auto file = options_.folder / books_file;
+    books_["version"] = books_version;
+    if (disk_.exists(file)) {
+        const auto bytes = storage::read_file(disk_, file, 1U << 30U);
+        if (!bytes) return bytes.error();
+        auto kept = base::parse_object(base::as_text(*bytes));
+        if (!kept || number_at(*kept, "version") != books_version)
+            return unusable(
+                fmt::format("{} is damaged, or of a newer Riparium. Nothing was changed; its clusters are in "
+                            "the folder beside it, and open by themselves.",
+                            file.string()));
+        books_ = std::move(*kept);
+    }
+    // From now on no section moves.
+    for (const char* section :
+         {"settings", "journal", "iam", "rates", "clusters", "configurations", "replicators", "connections",
+          "secrets", "keys", "authorities", "subnets", "securityGroups", "logGroups", "alarms"})
+        make_object_at(books_, section);
+    JsonObject& iam = books("iam");
+    if (object_at(iam, "root.keys").empty())
+        make_object_at(iam, "root.keys")["AKIA" + random_id(16)] = random_id(40);
+    if (text_at(iam, "sessionKey").empty()) iam["sessionKey"] = random_id(52);
+    change_settings(*this, options_.settings);
+    if (!is_local() && flag_at(iam, "anyCredentials", true))
+        return unusable("Beyond this machine not everybody may be the root: switch \"any credentials\" off.");
+    auto directory = iam::Directory::of(iam);
+    if (!directory) return unusable(fmt::format("{}: {}", file.string(), directory.error().detail));
+    directory_ = std::move(*directory);
+    return {};
+}
+
+base::Result<> Office::listen() {
+    const auto at = [this](std::uint16_t port) {
+        return net::HttpServer::open(loop_, {options_.address, port}, std::bind_front(&Office::serve, this));
+    };
+    const auto before = static_cast<std::uint16_t>(number_at(books("journal"), "port"));
+    auto server = at(options_.port.value_or(before > 0 ? before : AccountOptions::usual_port));
+    if (!server && !options_.port) {
+        if (before > 0)
+            base::log::warn("gateway", "{} The account is at another port from now on.",
+                            server.error().detail);
+        server = at(0);
+    }
+    if (!server) return server.error();
+    server_ = std::move(*server);
+    books("journal")["port"] = server_->port();
+    endpoint_ = "http://" + net::Endpoint(options_.address, server_->port()).text();
+    return {};
+}
+
+JsonObject& Office::books(std::string_view section) {
+    return books_.at(section).get_object();
+}
+
+base::Result<> Office::save() {
+    auto saved = storage::write_private_file(options_.folder / books_file, base::json_text(books_));
+    if (saved) unsaved_ = false;
+    return saved;
+}
+
+void Office::keep_progress() {
+    const bool told = std::exchange(unsaved_, true);
+    if (const auto saved = save(); !saved && !told) base::log::warn("gateway", "{}", saved.error().detail);
+}
+
+void Office::commit() {
+    auto directory = iam::Directory::of(books("iam"));
+    const auto saved = directory ? save() : directory.error();
+    if (!saved)
+        throw ApiError{
+            500, "InternalServerErrorException", "Nothing was changed: " + saved.error().detail, {}};
+    directory_ = std::move(*directory);
+}
+
+Keeper* Office::keeper(const std::string& arn) {
+    const auto found = keepers_.find(arn);
+    return found == keepers_.end() || !books("clusters").contains(arn) ? nullptr : found->second.get();
+}
+
+void Office::run(const std::shared_ptr<Call>& call, const std::function<JsonObject(Call&)>& step) {
+    std::optional<JsonObject> before;
+    JsonObject out;
+    std::optional<ApiError> error;
+    call->waits = false;
+    call->now = now();
+    try {
+        if (!call->operation->only_reads()) before = books_;
+        out = step(*call);
+        if (before && *before == books_) before.reset();
+        if (before) commit();
+    } catch (const ApiError& refusal) {
+        error = refusal;
+    } catch (const std::exception& failure) {
+        error = ApiError{500, "InternalServerErrorException", failure.what(), {}};
+    }
+    if (error && before) books_ = std::move(*before);
+    if (error || !before) {
+        if (!call->waits) call->answer(out, error ? &*error : nullptr);
+        return;
+    }
+    follow_books();
+    if (call->waits) return;
+    // Who has changed a policy or a password connects next: it is answered when the last cluster knows.
+    const std::shared_ptr<void> last(nullptr, [loop = &loop_, call, out](void*) {
+        if (loop->on_loop()) call->answer(out, nullptr);
+    });
+    for (const auto& [arn, keeper] : keepers_) keeper->tell(last);
+}
+
+void Office::serve(net::HttpServer::Request request, net::HttpServer::Answer answer) {
+    const auto call = std::make_shared<Call>(*this);
+    HttpRequest head{request.method, request.target, request.headers, {}, false, {}};
+    call->answer = [&it = *call, head = std::move(head), answer = std::move(answer)](const JsonObject& out,
+                                                                                     const ApiError* error) {
+        base::log::debug("gateway", "{} {}: {}", head.method, it.operation ? it.operation->name : head.target,
+                         error ? error->message : "done");
+        answer(page_of(head, it, out, error));
+    };
+    try {
+        read_call(request, *call);
+    } catch (const ApiError& error) {
+        return call->answer({}, &error);
+    }
+    run(call, call->operation->run);
+}
+
+void Office::call_as_owner(const std::string& service, const std::string& operation, const std::string& json,
+                           Account::Then then) {
+    const auto call = std::make_shared<Call>(*this);
+    call->caller = iam::root_arn;
+    call->by_owner = true;
+    call->answer = [then = std::move(then)](const JsonObject& out, const ApiError* error) {
+        then(!error,
+             base::json_text(error ? JsonObject{{"__type", error->type}, {"message", error->message}} : out));
+    };
+    try {
+        call->service = &service_named(service);
+        call->operation = &call->service->operation(operation);
+        call->in = conformed(base::parse_object(json).value_or(JsonObject()), call->operation->shape,
+                             call->service->invalid);
+    } catch (const ApiError& error) {
+        return call->answer({}, &error);
+    }
+    run(call, call->operation->run);
+}
+
+void Office::when_started(std::function<void()> then) {
+    on_started_ = std::move(then);
+    poke();
+}
+
+void Office::poke() {
+    if (std::exchange(poked_, true)) return;
+    loop_.post([this] {
+        poked_ = false;
+        follow_books();
+    });
+}
+
+void Office::follow_books() {
+    const auto follow = [this]<class Follower>(std::map<std::string, std::shared_ptr<Follower>>& all,
+                                               const JsonObject& section) {
+        std::erase_if(all, [&](const auto& one) { return !section.contains(one.first); });
+        for (const auto& entry : section)
+            if (auto& one = all[entry.key()]; !one) one = std::make_shared<Follower>(*this, entry.key());
+    };
+    follow(keepers_, books("clusters"));
+    follow(mirrors_, books("replicators"));
+    for (const auto& [arn, keeper] : keepers_) keeper->work();
+    for (const auto& [arn, mirror] : mirrors_) mirror->work();
+    if (on_started_ &&
+        std::ranges::none_of(keepers_, [](const auto& one) { return one.second->is_starting(); }))
+        std::exchange(on_started_, {})();
+    if (!second_.armed() && !keepers_.empty())
+        second_.set_after(std::chrono::seconds(1), [this] { each_second(); });
+}
+
+void Office::each_second() {
+    scale_storage(*this);
+    for (const auto& [arn, mirror] : mirrors_) mirror->keep_positions();
+    for (const auto& [arn, keeper] : keepers_) keeper->tell(nullptr); // again, where it has failed
+    if (unsaved_) keep_progress();
+    follow_books();
+}
+
+} // namespace gateway

@@ -1,0 +1,179 @@
+#include "gateway/protocols.h"
+
+#include "base/text.h"
+#include "base/utf8.h"
+#include "gateway/service.h"
+#include "gateway/shape.h"
+#include "iam/signature.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+/// Decoded bytes may be anything, and JSON is UTF-8.
+std::string as_utf8(std::string_view bytes) {
+    std::string text;
+    while (!bytes.empty()) base::append_utf8(text, base::take_utf8(bytes));
+    return text;
+}
+
+/// Puts the labels of the route into `labels`. SDKs send an ARN as one segment; by hand it has its slashes.
+bool follows_route(std::string_view route, std::string_view line, JsonObject& labels) {
+    const std::size_t open = route.find('{');
+    if (open == route.npos) return route == line;
+    if (!line.starts_with(route.substr(0, open))) return false;
+    line.remove_prefix(open);
+    std::size_t end = std::min(line.find('/'), line.size());
+    if (line.starts_with("arn:") && line.substr(0, end).find("%2F") == line.npos)
+        for (int slashes = line.find(":cluster-operation/") < end || line.find(":vpc-connection/") < end ? 3
+                                                                                                         : 2;
+             slashes > 0; --slashes)
+            end = std::min(line.find('/', end + 1), line.size());
+    const std::size_t close = route.find('}');
+    labels[route.substr(open + 1, close - open - 1)] = as_utf8(iam::percent_decoded(line.substr(0, end)));
+    return end > 0 && follows_route(route.substr(close + 1), line.substr(end), labels);
+}
+
+JsonObject json_body(const HttpRequest& request, const Call& call) {
+    auto body = base::parse_object(request.body.empty() ? "{}" : request.body);
+    if (!body)
+        refuse_as(call.service->name == "kafka" ? "BadRequestException" : "SerializationException",
+                  "The body is no JSON object.");
+    return std::move(*body);
+}
+
+JsonObject read_rest(const HttpRequest& request, Call& call) {
+    const std::size_t mark = std::min(request.target.find('?'), request.target.size());
+    const std::string line = request.method + ' ' + request.target.substr(0, mark);
+    for (const Operation& operation : call.service->operations) {
+        JsonObject labels;
+        if (!follows_route(operation.route, line, labels)) continue;
+        call.operation = &operation;
+        JsonObject given = json_body(request, call);
+        for (const auto& [name, value] :
+             iam::pairs_of(request.target.substr(std::min(mark + 1, request.target.size()))))
+            if (name == "tagKeys")
+                make_array_at(given, name).emplace_back(as_utf8(value));
+            else
+                given[name] = as_utf8(value);
+        base::merge(given, labels);
+        return given;
+    }
+    throw ApiError{404,
+                   "UnknownOperationException",
+                   fmt::format("Riparium does not answer {} of kafka.", as_utf8(line)),
+                   {}};
+}
+
+JsonObject read_form(const HttpRequest& request, Call& call) {
+    constexpr int deepest = 16;
+    JsonObject given;
+    for (const auto& [name, value] : iam::pairs_of(
+             request.body.empty() ? request.target.substr(request.target.find('?') + 1) : request.body))
+        if (std::ranges::count(name, '.') < deepest) make_at(given, name) = as_utf8(value);
+    try {
+        call.operation = &call.service->operation(text_at(given, "Action"));
+    } catch (const ApiError& unknown) {
+        refuse_as("InvalidAction", unknown.message);
+    }
+    return given;
+}
+
+std::string xml_of(const Json& value, std::string_view item) {
+    std::string xml;
+    if (value.is_object()) {
+        for (const auto& member : value.get_object())
+            xml +=
+                fmt::format("<{0}>{1}</{0}>", std::string_view(member.key()), xml_of(member.value(), item));
+    } else if (value.is_array()) {
+        for (const Json& one : value.get_array())
+            xml += fmt::format("<{0}>{1}</{0}>", item, xml_of(one, item));
+    } else if (value.is_string()) {
+        for (const char c : value.get_string()) {
+            const bool unwritable = c >= 0 && c < ' ' && c != '\n' && c != '\t';
+            xml += c == '<'   ? "&lt;"
+                   : c == '>' ? "&gt;"
+                   : c == '&' ? "&amp;"
+                              : std::string(1, unwritable ? '?' : c);
+        }
+    } else {
+        xml = value.is_double() ? fmt::format("{}", value.get_double()) : base::json_text(value);
+    }
+    return xml;
+}
+
+std::string xml_answer(const Call& call, JsonObject out, const ApiError* error) {
+    const bool ec2 = call.service && call.service->name == "ec2";
+    JsonObject whole;
+    if (error) {
+        const JsonObject told{{"Type", error->status < 500 ? "Sender" : "Receiver"},
+                              {"Code", error->type},
+                              {"Message", error->message}};
+        make_at(whole, ec2 ? "Response.Errors.Error" : "ErrorResponse.Error") = told;
+        make_at(whole, ec2 ? "Response.RequestID" : "ErrorResponse.RequestId") = call.id;
+        return xml_of(whole, {});
+    }
+    const std::string name(call.operation->name);
+    make_at(whole, ec2 ? name + "Response" : fmt::format("{0}Response.{0}Result", name)) = std::move(out);
+    make_at(whole, name + (ec2 ? "Response.requestId" : "Response.ResponseMetadata.RequestId")) = call.id;
+    return xml_of(whole, ec2 ? "item" : "member");
+}
+
+} // namespace
+
+bool is_form(const HttpRequest& request) {
+    return (request.target == "/" || request.target.starts_with("/?")) &&
+           iam::value_of(request.headers, "x-amz-target").empty();
+}
+
+void read_call(const HttpRequest& request, Call& call) {
+    if (request.too_large)
+        throw ApiError{413,
+                       "RequestEntityTooLargeException",
+                       fmt::format("Request must be smaller than {} bytes.", net::HttpServer::largest_body),
+                       {}};
+    authenticate(request, call);
+    if (!iam::value_of(request.headers, "smithy-protocol").empty())
+        throw ApiError{415, "UnsupportedMediaTypeException", "Riparium speaks JSON and Query, not CBOR.", {}};
+    JsonObject given;
+    if (const std::string target = iam::value_of(request.headers, "x-amz-target");
+        call.service->name == "kafka") {
+        given = read_rest(request, call);
+    } else if (target.empty()) {
+        given = read_form(request, call);
+    } else {
+        call.numeric_times = true;
+        call.operation = &call.service->operation(as_utf8(target.substr(target.rfind('.') + 1)));
+        given = json_body(request, call);
+    }
+    call.in = conformed(given, call.operation->shape, call.service->invalid);
+    authorize(call);
+}
+
+net::HttpServer::Page page_of(const HttpRequest& request, const Call& call, const JsonObject& out,
+                              const ApiError* error) {
+    net::HttpServer::Page page{
+        error ? error->status : 200, "application/json", {}, {{"x-amzn-RequestId", call.id}}};
+    if (error) page.headers.emplace_back("x-amzn-ErrorType", error->type);
+    if (is_form(request)) {
+        page.content_type = "text/xml";
+        page.body = xml_answer(call, out, error);
+        return page;
+    }
+    if (call.numeric_times) page.content_type = "application/x-amz-json-1.1";
+    if (!error && call.operation->route.find("/v1/tags/") != std::string_view::npos &&
+        !call.operation->only_reads()) {
+        page.status = 204;
+    } else if (!error) {
+        page.body = base::json_text(out);
+    } else {
+        JsonObject told{{"__type", error->type}, {"message", as_utf8(error->message)}};
+        if (!error->parameter.empty() && !call.numeric_times) told["invalidParameter"] = error->parameter;
+        page.body = base::json_text(told);
+    }
+    return page;
+}
+
+} // namespace gateway

@@ -1,0 +1,178 @@
+// kafka: replicators between two clusters of the account. The work: mirror.h.
+#include "gateway/mirror.h"
+#include "gateway/operations.h"
+#include "gateway/service.h"
+#include "iam/times.h"
+
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+JsonObject& replicator_of(const Call& call) {
+    JsonObject* found = call.find("replicators", call.text("replicatorArn"));
+    if (!found) not_found("replicatorArn", "The replicator does not exist.");
+    if (call.in.contains("currentVersion") &&
+        call.text("currentVersion") != text_at(*found, "currentVersion"))
+        refuse("currentVersion",
+               "The version of the replicator isn't current. Check the current version and try again.");
+    return *found;
+}
+
+/// "orders-1a2b3c4d": its name, and the beginning of its UUID.
+std::string alias_of(const std::string& cluster_arn) {
+    const std::size_t first = cluster_arn.find('/') + 1, last = cluster_arn.rfind('/');
+    return cluster_arn.substr(first, last - first) + '-' + cluster_arn.substr(last + 1, 8);
+}
+
+void check_patterns(const JsonObject& flow) {
+    for (const char* list : {"topicReplication.topicsToReplicate", "topicReplication.topicsToExclude"})
+        matches_any(texts_at(flow, list), {});
+}
+
+JsonObject create_replicator(Call& call) {
+    const std::string name = call.text("replicatorName");
+    check_name("replicatorName", name);
+    check_tags(object_at(call.in, "tags"));
+    for (const JsonObject* other : sorted(call.books("replicators")))
+        if (text_at(*other, "replicatorName") == name)
+            throw ApiError{409, "ConflictException", "A resource with this name already exists.",
+                           "replicatorName"};
+    JsonArray clusters = array_at(call.in, "kafkaClusters");
+    const JsonArray& flows = array_at(call.in, "replicationInfoList");
+    if (clusters.size() != 2 || flows.size() != 1)
+        refuse("kafkaClusters", "A replicator has two clusters and one replication info.");
+    const JsonObject& flow = flows[0].as_object();
+    const std::string source = text_at(flow, "sourceKafkaClusterArn"),
+                      target = text_at(flow, "targetKafkaClusterArn");
+    std::string unseen_source = source, unseen_target = target;
+    for (Json& one : clusters) {
+        const std::string arn = text_at(one.as_object(), "amazonMskCluster.mskClusterArn");
+        if (arn.empty())
+            refuse("kafkaClusters", "Riparium replicates between clusters of this account only.");
+        cluster_named(call, arn);
+        one.as_object()["kafkaClusterAlias"] = alias_of(arn);
+        if (arn == source)
+            unseen_source.clear();
+        else if (arn == target)
+            unseen_target.clear();
+    }
+    if (source.empty() || target.empty() || !unseen_source.empty() || !unseen_target.empty())
+        refuse("replicationInfoList", "Source and target must be the two clusters of kafkaClusters.");
+    check_patterns(flow);
+    const std::string arn = call.arn("kafka", fmt::format("replicator/{}/{}-1", name, random_uuid()));
+    JsonObject& kept = call.books("replicators")[arn].emplace_object() =
+        only(call.in, {"replicatorName", "serviceExecutionRoleArn", "tags", "logDelivery"});
+    base::merge(kept, {{"replicatorArn", arn},
+                       {"replicatorResourceArn", arn},
+                       {"isReplicatorReference", false},
+                       {"replicatorDescription", call.text("description")},
+                       {"creationTime", iam::iso_time(call.now)},
+                       {"currentVersion", 'K' + random_id(13)},
+                       {"kafkaClusters", clusters},
+                       {"flow", flow},
+                       {"sourceAlias", alias_of(source)},
+                       {"targetAlias", alias_of(target)},
+                       {"state", "CREATING"}});
+    return {{"replicatorArn", arn}, {"replicatorName", name}, {"replicatorState", "CREATING"}};
+}
+
+/// What both its description and its summary have.
+JsonObject replicator_facts(const Call& call, const JsonObject& kept) {
+    JsonObject facts = only(kept, {"creationTime", "currentVersion", "isReplicatorReference", "replicatorArn",
+                                   "replicatorName", "replicatorResourceArn"});
+    const bool whole = call.find("clusters", text_at(kept, "flow.sourceKafkaClusterArn")) &&
+                       call.find("clusters", text_at(kept, "flow.targetKafkaClusterArn"));
+    facts["replicatorState"] = whole ? text_at(kept, "state") : "FAILED";
+    return facts;
+}
+
+JsonObject aliases_of(const JsonObject& kept) {
+    return {{"sourceKafkaClusterAlias", kept.at("sourceAlias")},
+            {"targetKafkaClusterAlias", kept.at("targetAlias")}};
+}
+
+JsonObject describe_replicator(Call& call) {
+    const JsonObject& kept = replicator_of(call);
+    JsonObject out = replicator_facts(call, kept), flow = aliases_of(kept);
+    base::merge(out, only(kept, {"kafkaClusters", "replicatorDescription", "serviceExecutionRoleArn", "tags",
+                                 "logDelivery"}));
+    base::merge(flow, only(object_at(kept, "flow"),
+                           {"consumerGroupReplication", "targetCompressionType", "topicReplication"}));
+    make_array_at(out, "replicationInfoList").push_back(flow);
+    if (text_at(out, "replicatorState") == "FAILED")
+        out["stateInfo"] = {{"code", "Riparium.ClusterDeleted"},
+                            {"message", "One of its clusters has been deleted."}};
+    else if (kept.contains("trouble"))
+        out["stateInfo"] = {{"code", "Riparium.Retrying"}, {"message", kept.at("trouble")}};
+    else
+        out["stateInfo"] = {{"code", "Riparium.RecordsOnly"},
+                            {"message", "Topics and records are copied; consumer groups and ACLs are not."}};
+    return out;
+}
+
+JsonObject list_replicators(Call& call) {
+    JsonArray all;
+    for (const JsonObject* kept : sorted(call.books("replicators"))) {
+        if (!text_at(*kept, "replicatorName").starts_with(call.text("replicatorNameFilter"))) continue;
+        JsonObject summary = replicator_facts(call, *kept);
+        for (const Json& cluster : array_at(*kept, "kafkaClusters"))
+            make_array_at(summary, "kafkaClustersSummary")
+                .push_back(only(cluster.as_object(), {"amazonMskCluster", "kafkaClusterAlias"}));
+        make_array_at(summary, "replicationInfoSummaryList").push_back(aliases_of(*kept));
+        all.push_back(std::move(summary));
+    }
+    return call.page("replicators", all);
+}
+
+JsonObject update_replication(Call& call) {
+    JsonObject& kept = replicator_of(call);
+    for (const std::string end : {"sourceKafkaClusterArn", "targetKafkaClusterArn"})
+        if (call.text(end) != text_at(kept, "flow." + end))
+            refuse(end, "The replicator has no replication info between these clusters.");
+    check_patterns(call.in);
+    base::merge(make_object_at(kept, "flow"),
+                only(call.in, {"consumerGroupReplication", "topicReplication"}));
+    base::merge(kept, only(call.in, {"logDelivery"}));
+    kept["currentVersion"] = 'K' + random_id(13);
+    return {{"replicatorArn", call.text("replicatorArn")}, {"replicatorState", "UPDATING"}};
+}
+
+JsonObject delete_replicator(Call& call) {
+    replicator_of(call);
+    call.books("replicators").erase(call.text("replicatorArn"));
+    return {{"replicatorArn", call.text("replicatorArn")}, {"replicatorState", "DELETING"}};
+}
+
+} // namespace
+
+std::vector<Operation> replicator_operations() {
+    const std::string flow =
+        " sourceKafkaClusterArn targetKafkaClusterArn consumerGroupReplication:{consumerGroupsToExclude:[s] "
+        "consumerGroupsToReplicate*:[s] "
+        "detectAndCopyNewConsumerGroups:b synchroniseConsumerGroupOffsets:b} "
+        "topicReplication:{copyAccessControlListsForTopics:b "
+        "copyTopicConfigurations:b detectAndCopyNewTopics:b startingPosition:{type:LATEST|EARLIEST} "
+        "topicsToExclude:[s] topicsToReplicate*:[s] "
+        "topicNameConfiguration:{type:PREFIXED_WITH_SOURCE_CLUSTER_ALIAS|IDENTICAL}} ";
+    const std::string logs = " logDelivery:{replicatorLogDelivery:" + shapes::logs + "} ";
+    return {
+        {"CreateReplicator",
+         "replicatorName* description serviceExecutionRoleArn* tags:m "
+         "kafkaClusters*:[{amazonMskCluster:{mskClusterArn*} "
+         "vpcConfig:{securityGroupIds:[s] subnetIds*:[s]}}] "
+         "replicationInfoList*:[{targetCompressionType*:NONE|GZIP|SNAPPY|LZ4|ZSTD" +
+             flow + "}]" + logs,
+         create_replicator, "POST /replication/v1/replicators"},
+        {"DescribeReplicator", "replicatorArn*", describe_replicator,
+         "GET /replication/v1/replicators/{replicatorArn}"},
+        {"ListReplicators", "replicatorNameFilter" + shapes::page, list_replicators,
+         "GET /replication/v1/replicators"},
+        {"UpdateReplicationInfo", "replicatorArn* currentVersion*" + flow + logs, update_replication,
+         "PUT /replication/v1/replicators/{replicatorArn}/replication-info"},
+        {"DeleteReplicator", "replicatorArn* currentVersion", delete_replicator,
+         "DELETE /replication/v1/replicators/{replicatorArn}"},
+    };
+}
+
+} // namespace gateway

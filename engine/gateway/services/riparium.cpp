@@ -1,0 +1,204 @@
+// riparium: what AWS has no call for: the account's switches, clusters drawn by hand, advice on policies,
+// export and import. Cost: riparium_cost.cpp.
+#include "base/words.h"
+#include "cluster/document.h"
+#include "cluster/node_list.h"
+#include "gateway/keeper.h"
+#include "gateway/office.h"
+#include "gateway/operations.h"
+#include "gateway/service.h"
+#include "gateway/shape.h"
+#include "iam/advice.h"
+#include "iam/cluster_access.h"
+#include "msk/description.h"
+#include "msk/export.h"
+#include "msk/import.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+JsonObject get_account(Call& call) {
+    JsonObject out{{"endpoint", call.office.endpoint()},
+                   {"folder", call.office.options().folder.string()},
+                   {"anyCredentials", call.office.directory().any_credentials},
+                   {"notes", array_at(call.books("journal"), "notes")}};
+    for (const char* name : {"strict", "slow", "enforce", "skipCooldown"})
+        out[name] = call.office.setting(name);
+    for (const msk::BrokerType& type : msk::broker_types())
+        make_array_at(out, "instanceTypes")
+            .push_back(JsonObject{{"name", type.name},
+                                  {"vcpus", type.vcpus},
+                                  {"memoryGib", type.memory_gib},
+                                  {"partitions", type.recommended_partitions}});
+    for (const iam::ClusterAction& action : iam::cluster_actions())
+        make_array_at(out, "actions")
+            .push_back(JsonObject{{"name", action.name}, {"resource", iam::arn_word(action.resource)}});
+    return out;
+}
+
+JsonObject put_settings(Call& call) {
+    if (flag_at(call.in, "anyCredentials") && !call.office.is_local())
+        refuse_as("ValidationException", "Beyond this machine not everybody may be the root.");
+    change_settings(call.office, call.in);
+    return {};
+}
+
+/// The ARN of the cluster in a folder, which becomes one of the account if it is none.
+JsonObject adopt_cluster(Call& call) {
+    if (!call.by_owner) throw ApiError{403, "AccessDeniedException", "Only the window names folders.", {}};
+    const std::string folder = call.text("folder"), document = call.text("document");
+    std::vector<std::string> names;
+    for (const JsonObject* cluster : sorted(call.books("clusters"))) {
+        if (text_at(*cluster, "folder") == folder)
+            return {{"clusterArn", text_at(*cluster, "info.clusterArn")}};
+        names.push_back(text_at(*cluster, "info.clusterName"));
+    }
+    const auto layout =
+        document == folder ? cluster::layout_kept_in(folder) : cluster::load_document(document);
+    if (!layout) refuse_as("ValidationException", layout.error().detail);
+    std::string stem = layout->name.substr(0, 60);
+    std::ranges::replace(stem, '_', '-');
+    std::string name = stem;
+    for (int number = 2; std::ranges::count(names, name) > 0; ++number)
+        name = fmt::format("{}-{}", stem, number);
+    JsonObject request{{"kafkaVersion", msk::newest_version}};
+    make_at(request, msk::instance_type_path) = "kafka.m5.large";
+    for (std::size_t az = 0; az < layout->azs.size(); ++az)
+        make_array_at(request, msk::subnets_path).emplace_back(fmt::format("subnet-{:017}", az + 1));
+    JsonObject provisioned = msk::provisioned_of(std::move(request), call.region);
+    msk::follow(provisioned, *layout);
+    JsonObject& cluster = enter_cluster(call, name, false);
+    make_at(cluster, "info.provisioned") = std::move(provisioned);
+    make_at(cluster, "info.state") = "ACTIVE";
+    base::merge(cluster, {{"drawn", true}, {"folder", folder}, {"document", document}});
+    return {{"clusterArn", text_at(cluster, "info.clusterArn")}};
+}
+
+/// With their policies, and without a secret.
+JsonObject list_everybody(Call& call) {
+    JsonArray all;
+    for (const bool users : {true, false})
+        for (const auto& entry : object_at(call.books("iam"), users ? "users" : "roles")) {
+            JsonObject one = only(entry.value().as_object(), {"policies", "trust"});
+            base::merge(one, {{"name", entry.key()},
+                              {"kind", users ? "User" : "Role"},
+                              {"arn", users ? iam::user_arn(entry.key()) : iam::role_arn(entry.key())}});
+            for (const auto& key : object_at(entry.value().as_object(), "keys"))
+                make_array_at(one, "keys").emplace_back(key.key());
+            all.push_back(std::move(one));
+        }
+    return {{"identities", all}};
+}
+
+JsonObject check_policy(Call& call) {
+    const auto policy = iam::Policy::parse(call.text("policy"), iam::Policy::Kind::identity);
+    if (!policy) return {{"error", policy.error().detail}};
+    return {{"advice", base::array_of(iam::advice_on(*policy))}};
+}
+
+JsonObject policy_template(Call& call) {
+    constexpr std::string_view uses[] = {"producer", "consumer", "admin"};
+    return {{"policy", iam::policy_for(*base::from_word<iam::PolicyUse>(uses, call.text("use")),
+                                       text_at(cluster_of(call), "info.clusterArn"), call.text("topics", "*"),
+                                       call.text("groups", "*"))}};
+}
+
+msk::Properties own_settings(const view::AnswerKind& answer,
+                             std::initializer_list<view::ConfigSource> sources) {
+    msk::Properties settings;
+    for (const view::ConfigEntry& entry : std::get<view::ConfigAnswer>(answer).entries)
+        if (entry.value && std::ranges::count(sources, entry.source) > 0 &&
+            !entry.name.ends_with("throttled.replicas"))
+            settings[entry.name] = *entry.value;
+    return settings;
+}
+
+JsonObject export_cluster(Call& call) {
+    Keeper& keeper = running_keeper(call, cluster_of(call));
+    const JsonObject info = described(call.office, cluster_of(call));
+    msk::Blueprint plan{.request = msk::request_of(info)};
+    Call::Questions questions{{&keeper, view::DescribeUsers()},
+                              {&keeper, view::DescribeAcls()},
+                              {&keeper, view::DescribeConfig{{view::ConfigOwner::all_brokers, {}}}}};
+    const std::size_t first_topic = questions.size();
+    for (const auto& [key, topic] : keeper.rows().topics) {
+        if (topic.internal) continue;
+        plan.topics.push_back({topic.name, topic.partitions, topic.replication_factor, {}});
+        questions.emplace_back(&keeper, view::DescribeConfig{{view::ConfigOwner::topic, topic.name}});
+    }
+    plan.settings = keeper.rows().cluster.layout.broker_config;
+    return call.ask(std::move(questions), [plan, info, first_topic](Call& again,
+                                                                    const Call::Answers& answers) mutable {
+        for (const view::AnswerKind& answer : answers)
+            if (const auto* failed = std::get_if<view::Failed>(&answer))
+                throw ApiError{409, "ClusterConnectivityException", failed->detail, {}};
+        if (flag_at(plan.request, "provisioned.clientAuthentication.sasl.scram.enabled"))
+            for (const view::User& user : std::get<view::UsersAnswer>(answers[0]).users)
+                plan.users.push_back(user.name);
+        plan.acls = std::get<view::AclsAnswer>(answers[1]).acls;
+        for (const auto& [key, value] :
+             own_settings(answers[2], {view::ConfigSource::dynamic_default_broker}))
+            plan.settings[key] = value;
+        const msk::Properties defaults = msk::default_settings(info);
+        std::erase_if(plan.settings, [&](const auto& one) {
+            return info.contains("serverless") || !msk::is_settable(one.first) ||
+                   std::ranges::count(defaults, one) > 0;
+        });
+        for (std::size_t i = 0; i < plan.topics.size(); ++i)
+            plan.topics[i].configs = own_settings(answers[first_topic + i], {view::ConfigSource::topic});
+        JsonObject out{{"text", msk::export_text(
+                                    *base::from_word<msk::Tool>(msk::tool_words, again.text("tool")), plan)}};
+        if (const auto objection = info.contains("provisioned")
+                                       ? msk::objection_to(object_at(info, "provisioned"))
+                                       : std::nullopt)
+            out["objection"] = objection->sentence;
+        return out;
+    });
+}
+
+JsonObject import_cluster(Call& call) {
+    const auto imported = msk::import_text(call.text("text"));
+    if (!imported) refuse_as("ValidationException", imported.error().detail);
+    JsonObject request = conformed(imported->request, shapes::cluster, "ValidationException");
+    const auto is_taken = [&](const JsonObject* other) {
+        return text_at(*other, "info.clusterName") == text_at(request, "clusterName");
+    };
+    const std::string name = text_at(request, "clusterName");
+    for (int number = 2; std::ranges::any_of(sorted(call.books("clusters")), is_taken); ++number)
+        request["clusterName"] = fmt::format("{}-{}", name, number);
+    if (!imported->settings.empty() && request.contains("provisioned")) {
+        const std::string arn =
+            create_configuration(call, fmt::format("{}-{}", name.substr(0, 56), random_id(6)),
+                                 msk::print_properties(imported->settings));
+        make_at(request, "provisioned.configurationInfo") = {{"arn", arn}, {"revision", 1}};
+    }
+    const JsonObject& cluster = create_cluster(call, request);
+    for (const std::string& guess : imported->guesses) call.note(guess);
+    return {{"clusterArn", text_at(cluster, "info.clusterArn")},
+            {"document", cluster.at("document")},
+            {"guesses", base::array_of(imported->guesses)}};
+}
+
+} // namespace
+
+Service riparium_service() {
+    Service service{
+        "riparium",
+        "riparium",
+        "ValidationException",
+        {{"GetAccount", "", get_account},
+         {"PutSettings", "anyCredentials:b strict:b slow:b enforce:b skipCooldown:b", put_settings},
+         {"AdoptCluster", "folder* document*", adopt_cluster},
+         {"ListIdentities", "", list_everybody},
+         {"CheckPolicy", "policy*", check_policy},
+         {"GetPolicyTemplate", "clusterArn* use*:producer|consumer|admin topics groups", policy_template},
+         {"ExportCluster", "clusterArn* tool*:cloudformation|terraform|cli|boto3", export_cluster},
+         {"ImportCluster", "text*", import_cluster}}};
+    std::ranges::move(cost_operations(), std::back_inserter(service.operations));
+    return service;
+}
+
+} // namespace gateway

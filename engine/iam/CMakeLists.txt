@@ -1,0 +1,2 @@
+riparium_library(iam LINKS riparium_security)
+riparium_cold(riparium_iam)

@@ -1,0 +1,51 @@
+// Signature Version 4: what is signed of a request, and with which key. Pure; any thread. Source: AWS's
+// "Create a signed AWS API request"; reference msk.md 5.1; RFC 3986.
+#pragma once
+
+#include "base/bytes.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace iam {
+
+inline constexpr std::string_view signature_algorithm = "AWS4-HMAC-SHA256";
+
+using Pairs = std::vector<std::pair<std::string, std::string>>;
+
+/// All but letters, digits, "-._~" and `kept`.
+std::string percent_encoded(std::string_view text, std::string_view kept = {});
+/// A "%" without two hexadecimal digits stays as it is.
+std::string percent_decoded(std::string_view text);
+/// Of a query or a form, "a=1&b=x+y": decoded, in their order.
+Pairs pairs_of(std::string_view query);
+/// Of the first with this name; empty without one.
+std::string value_of(const Pairs& pairs, std::string_view name);
+
+std::string hex_of(base::Bytes bytes);
+std::string sha256_hex(std::string_view text);
+
+/// "AKIDEXAMPLE/20240102/us-east-1/kafka/aws4_request"
+struct Scope {
+    std::string access_key, date, region, service;
+};
+std::optional<Scope> scope_of(std::string_view credential);
+
+struct SignedRequest {
+    std::string method = "GET";
+    std::string path = "/"; ///< as it is sent
+    Pairs query;            ///< decoded, without the signature
+    Pairs headers;          ///< the signed ones, sorted, their names in lower case
+    std::string payload_hash = sha256_hex({});
+    std::string time; ///< "20240102T030405Z"
+    Scope scope;
+};
+std::string canonical_request(const SignedRequest& request);
+/// Hexadecimal.
+std::string signature_of(const SignedRequest& request, std::string_view secret);
+/// Takes as long wherever they differ.
+bool is_signed(const SignedRequest& request, std::string_view secret, std::string_view signature);
+
+} // namespace iam

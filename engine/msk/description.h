@@ -1,0 +1,54 @@
+// A cluster in the words of MSK's API, and the same as a layout. `provisioned` is that member of what
+// DescribeClusterV2 answers, `info` the whole of it. Pure; any thread. Source: reference msk.md 2.5, 4.2.
+#pragma once
+
+#include "base/json_members.h"
+#include "msk/catalogue.h"
+#include "view/layout.h"
+
+namespace msk {
+
+inline constexpr std::string_view instance_type_path = "brokerNodeGroupInfo.instanceType",
+                                  subnets_path = "brokerNodeGroupInfo.clientSubnets",
+                                  volume_size_path =
+                                      "brokerNodeGroupInfo.storageInfo.ebsStorageInfo.volumeSize",
+                                  throughput_path =
+                                      "brokerNodeGroupInfo.storageInfo.ebsStorageInfo.provisionedThroughput",
+                                  public_access_path =
+                                      "brokerNodeGroupInfo.connectivityInfo.publicAccess.type",
+                                  version_path = "currentBrokerSoftwareInfo.kafkaVersion",
+                                  key_path = "encryptionInfo.encryptionAtRest.dataVolumeKMSKeyId",
+                                  client_broker_path = "encryptionInfo.encryptionInTransit.clientBroker",
+                                  in_cluster_path = "encryptionInfo.encryptionInTransit.inCluster",
+                                  jmx_exporter_path = "openMonitoring.prometheus.jmxExporter.enabledInBroker",
+                                  node_exporter_path =
+                                      "openMonitoring.prometheus.nodeExporter.enabledInBroker";
+
+/// Of the `provisioned` of a CreateClusterV2, with MSK's defaults for what that leaves out.
+base::JsonObject provisioned_of(base::JsonObject request, std::string_view region);
+/// The CreateClusterV2 that would make it.
+base::JsonObject request_of(const base::JsonObject& info);
+
+/// Why MSK would not have such a cluster: `invalidParameter` and `message` of its answer.
+struct Objection {
+    std::string parameter, sentence;
+};
+std::optional<Objection> objection_to(const base::JsonObject& provisioned);
+
+view::ListenerPlan listeners_of(const base::JsonObject& provisioned);
+/// Of each broker. Express has no volumes; here its brokers show the largest.
+std::int64_t storage_bytes_of(const base::JsonObject& provisioned);
+/// Where MSK's differ from those of a cluster that is drawn by hand.
+Properties default_settings(const base::JsonObject& info);
+/// With the default settings. Serverless is three brokers that ask for IAM.
+view::ClusterLayout layout_of(const base::JsonObject& info);
+/// Takes over what has been changed by hand: brokers, storage, listeners.
+void follow(base::JsonObject& provisioned, const view::ClusterLayout& layout);
+
+/// Bytes a second that clients may write to one broker, and read from it; 0: not known.
+struct Throughput {
+    std::int64_t in = 0, out = 0;
+};
+Throughput throughput_of(const base::JsonObject& info);
+
+} // namespace msk

@@ -1,0 +1,123 @@
+// The signatures are those that AWS's own signers have made of the same keys at the same time.
+#include "iam/login.h"
+
+#include "iam/signature.h"
+#include "iam/times.h"
+#include "support/test_program.h"
+#include "wire/json.h"
+
+#include <fmt/format.h>
+
+namespace {
+
+constexpr std::string_view broker_name = "b-1.demo.a1b2c3.c2.kafka.us-east-1.amazonaws.com",
+                           java_signature =
+                               "a97afea6dcc5992469e6cd5a5442718799a96f18800243d7fb01ea487bdb9de1",
+                           token_signature =
+                               "d976a63334b2f60e682ba65032cd9e985cc525f9be809dba495984f866910124";
+const std::string example_secret = "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY";
+constexpr base::TimestampMs signed_at = 1'704'164'645'000; // 20240102T030405Z
+
+std::string as_java_sends(std::string_view signature, std::string_view host = broker_name) {
+    return fmt::format(R"({{"version":"2020_10_22","host":"{}","action":"kafka-cluster:Connect",)"
+                       R"("x-amz-algorithm":"AWS4-HMAC-SHA256","x-amz-date":"20240102T030405Z",)"
+                       R"("x-amz-credential":"AKIDEXAMPLE/20240102/us-east-1/kafka-cluster/aws4_request",)"
+                       R"("x-amz-signedheaders":"host","x-amz-expires":"900","x-amz-signature":"{}"}})",
+                       host, signature);
+}
+
+std::string as_a_token(std::string_view signature) {
+    std::string token = wire::base64(base::as_bytes(fmt::format(
+        "https://kafka.us-east-1.amazonaws.com/"
+        "?Action=kafka-cluster%3AConnect&X-Amz-Algorithm=AWS4-HMAC-SHA256"
+        "&X-Amz-Credential=AKIDEXAMPLE%2F20240102%2Fus-east-1%2Fkafka-cluster%2Faws4_request"
+        "&X-Amz-Date=20240102T030405Z&X-Amz-Expires=900&X-Amz-SignedHeaders=host&X-Amz-Signature={}"
+        "&User-Agent=signer%2F1.0",
+        signature)));
+    std::erase(token, '=');
+    return fmt::format("n,,\1auth=Bearer {}\1\1", token);
+}
+
+security::SaslAnswer log_in(std::string_view mechanism, const std::string& message, base::TimestampMs now,
+                            std::string_view allowed = "kafka-cluster:Connect") {
+    base::JsonObject document{{"anyCredentials", false}};
+    base::make_at(document, "users.alice.keys.AKIDEXAMPLE") = example_secret;
+    base::make_at(document, "users.alice.policies.own") =
+        fmt::format(R"({{"Statement": {{"Effect": "Allow", "Action": "{}", "Resource": "*"}}}})", allowed);
+    auto access = std::make_shared<iam::ClusterAccess>();
+    access->directory = *iam::Directory::of(document);
+    return iam::sasl_server(mechanism, {access, {std::string(broker_name)}, "127.0.0.1", "id"})
+        ->answer(base::as_bytes(message), now);
+}
+
+bool is_refused_since(const security::SaslAnswer& answer, std::string_view why) {
+    return !answer.login && answer.refusal->told == "[id]: Access denied" &&
+           answer.refusal->why.find(why) != std::string::npos;
+}
+
+} // namespace
+
+class IamLoginTest : public QObject {
+    Q_OBJECT
+private slots:
+    void a_session_token_is_signed_as_aws_signs_it() {
+        iam::SignedRequest request{.headers = {{"host", std::string(broker_name)}},
+                                   .time = "20240102T030405Z",
+                                   .scope = {"AKIDEXAMPLE", "20240102", "us-east-1", "kafka-cluster"}};
+        request.query = {{"X-Amz-SignedHeaders", "host"},
+                         {"X-Amz-Security-Token", "TOKEN/+=x"},
+                         {"X-Amz-Expires", "900"},
+                         {"X-Amz-Date", request.time},
+                         {"X-Amz-Credential", "AKIDEXAMPLE/20240102/us-east-1/kafka-cluster/aws4_request"},
+                         {"X-Amz-Algorithm", "AWS4-HMAC-SHA256"},
+                         {"Action", "kafka-cluster:Connect"}};
+        QVERIFY(iam::signature_of(request, example_secret) ==
+                "b1dfc5200e49b0dba41d27aa4112cbd08898f9dc9cf2dca63bd7c29f855056b0");
+        request.headers = {{"host", "kafka.us-east-1.amazonaws.com"}};
+        QVERIFY(iam::signature_of(request, example_secret) ==
+                "722995f9884ce75e84f2ab1c79e9f9973e0c5a56dd66a2218695c664f4688ed7");
+    }
+
+    void both_mechanisms_let_the_holder_of_the_key_in() {
+        const auto java = log_in(iam::msk_iam, as_java_sends(java_signature), signed_at);
+        QVERIFY(java.login && java.login->principal.name == iam::user_arn("alice"));
+        QVERIFY(base::as_text(java.reply) == R"({"version":"2020_10_22","request-id":"id"})");
+        const auto token = log_in(security::oauthbearer, as_a_token(token_signature), signed_at + 1000);
+        QVERIFY(token.login && token.reply.empty());
+        QCOMPARE(*token.login->until, signed_at + 900'000);
+    }
+
+    void the_client_is_told_access_denied_and_the_keeper_why() {
+        QVERIFY(is_refused_since(log_in(iam::msk_iam, as_java_sends(token_signature), signed_at), "secret"));
+        QVERIFY(
+            is_refused_since(log_in(security::oauthbearer, as_a_token(java_signature), signed_at), "secret"));
+        QVERIFY(is_refused_since(log_in(iam::msk_iam, as_java_sends(java_signature, "elsewhere"), signed_at),
+                                 "another host"));
+        for (const base::TimestampMs off : {-301'000, 901'000})
+            QVERIFY(is_refused_since(log_in(iam::msk_iam, as_java_sends(java_signature), signed_at + off),
+                                     "here it is"));
+        QVERIFY(is_refused_since(log_in(iam::msk_iam, as_java_sends(java_signature), signed_at, "kafka:*"),
+                                 "no policy allows kafka-cluster:Connect"));
+    }
+
+    void no_beginning_of_a_login_is_taken_for_one() {
+        for (const bool java : {true, false}) {
+            const std::string whole = java ? as_java_sends(java_signature) : as_a_token(token_signature);
+            for (std::size_t length = 0; length + 60 < whole.size(); ++length)
+                QVERIFY(
+                    !log_in(java ? iam::msk_iam : security::oauthbearer, whole.substr(0, length), signed_at)
+                         .login);
+        }
+    }
+
+    void moments_are_read_as_aws_writes_them() {
+        for (const char* text : {"20240102T030405Z", "2024-01-02T03:04:05.000Z", "2024-01-02T10:04:05+07:00"})
+            QVERIFY2(iam::time_of(text) == signed_at, text);
+        QVERIFY(iam::iso_time(signed_at + 678) == "2024-01-02T03:04:05.678Z");
+        for (const char* text : {"", "yesterday", "2024-13-02T03:04:05Z"})
+            QVERIFY2(!iam::time_of(text), text);
+    }
+};
+
+RIPARIUM_TEST(IamLoginTest)
+#include "iam_login_test.moc"

@@ -1,0 +1,128 @@
+#include "msk/description.h"
+
+#include "msk/cost.h"
+#include "msk/export.h"
+#include "msk/import.h"
+#include "support/test_program.h"
+
+#ifndef Q_MOC_RUN
+namespace {
+
+constexpr std::string_view with_variables = R"(
+variable "brokers" { default = 4 }
+resource "aws_msk_cluster" "it" {
+  cluster_name           = "${local.stage}-events" # computed
+  number_of_broker_nodes = var.brokers
+  broker_node_group_info { client_subnets = [aws_subnet.a.id, aws_subnet.b.id] }
+})";
+
+base::JsonObject usual_request() {
+    return *base::parse_object(R"({"clusterName": "orders", "tags": {"team": "a \"b\" c"}, "provisioned": {
+        "kafkaVersion": "3.9.x", "numberOfBrokerNodes": 6,
+        "brokerNodeGroupInfo": {"instanceType": "kafka.m7g.large", "clientSubnets": ["a", "b", "c"],
+                                "storageInfo": {"ebsStorageInfo": {"volumeSize": 42}}},
+        "clientAuthentication": {"sasl": {"iam": {"enabled": true}, "scram": {"enabled": true}}},
+        "enhancedMonitoring": "PER_BROKER"}})");
+}
+
+base::JsonObject described(const base::JsonObject& request) {
+    base::JsonObject info = request;
+    info["provisioned"] = msk::provisioned_of(base::object_at(request, "provisioned"), "us-east-1");
+    return info;
+}
+
+/// The parameter that MSK would name if this member had this value.
+std::string objected_to(std::string_view path, const base::Json& value) {
+    base::JsonObject provisioned = base::object_at(described(usual_request()), "provisioned");
+    base::make_at(provisioned, path) = value;
+    return msk::objection_to(provisioned).value_or(msk::Objection()).parameter;
+}
+
+} // namespace
+#endif
+
+class DescriptionTest : public QObject {
+    Q_OBJECT
+private slots:
+    void a_request_becomes_a_layout_and_a_layout_its_description() {
+        const base::JsonObject info = described(usual_request());
+        view::ClusterLayout layout = msk::layout_of(info);
+        QVERIFY(layout.azs.size() == 3 && layout.broker_count() == 6);
+        QCOMPARE(layout.azs[2].brokers[1].storage_bytes, 42LL << 30);
+        QVERIFY(layout.listeners.iam && layout.listeners.scram && !layout.listeners.tls &&
+                !layout.listeners.plaintext);
+        layout.listeners.plaintext = layout.listeners.tls = true;
+        base::JsonObject provisioned = base::object_at(info, "provisioned");
+        msk::follow(provisioned, layout);
+        QVERIFY(base::text_at(provisioned, msk::client_broker_path) == "TLS_PLAINTEXT");
+        QVERIFY(msk::listeners_of(provisioned) == layout.listeners);
+    }
+
+    void what_msk_would_not_make_is_objected_to_by_its_parameter() {
+        QVERIFY(objected_to("numberOfBrokerNodes", 9).empty());
+        QVERIFY(objected_to("numberOfBrokerNodes", 4) == "numberOfBrokerNodes");
+        QVERIFY(objected_to("numberOfBrokerNodes", -3) == "numberOfBrokerNodes");
+        QVERIFY(objected_to(msk::instance_type_path, "m5.large") == "instanceType");
+        QVERIFY(objected_to(msk::instance_type_path, "express.m7g.large") == "instanceType"); // has a volume
+        QVERIFY(objected_to(msk::version_path, "9") == "kafkaVersion");
+        QVERIFY(objected_to(msk::client_broker_path, "PLAINTEXT") == "encryptionInTransit");
+    }
+
+    void what_is_exported_is_imported_as_the_same_cluster() {
+        const base::JsonObject info = described(usual_request());
+        const msk::Blueprint blueprint{msk::request_of(info), {{"num.partitions", "7"}}, {{"t", 3, 3, {}}}};
+        for (const msk::Tool tool : {msk::Tool::cloudformation, msk::Tool::terraform}) {
+            const std::string text = msk::export_text(tool, blueprint);
+            const auto imported = msk::import_text(text);
+            QVERIFY2(imported && imported->guesses.empty(), text.c_str());
+            QVERIFY(imported->settings == blueprint.settings);
+            const base::JsonObject again = described(imported->request);
+            QVERIFY(msk::layout_of(again) == msk::layout_of(info));
+            for (const char* path : {"tags.team", "provisioned.enhancedMonitoring",
+                                     "provisioned.currentBrokerSoftwareInfo.kafkaVersion",
+                                     "provisioned.brokerNodeGroupInfo.instanceType"})
+                QVERIFY2(base::text_at(again, path) == base::text_at(info, path), path);
+            // Cut anywhere, it is a cluster or an error with a sentence.
+            for (std::size_t length = 0; length < text.size(); length += 7)
+                if (const auto part = msk::import_text(text.substr(0, length)); !part)
+                    QVERIFY(part.error().detail.ends_with('.'));
+        }
+    }
+
+    void what_a_text_leaves_open_is_said() {
+        const auto imported = msk::import_text(with_variables);
+        QVERIFY(imported && imported->guesses.size() == 1 &&
+                imported->guesses[0].starts_with("cluster_name"));
+        const view::ClusterLayout layout = msk::layout_of(described(imported->request));
+        QVERIFY(layout.azs.size() == 2 && layout.broker_count() == 4);
+    }
+
+    void a_text_that_nests_without_end_is_refused() {
+        QVERIFY(!msk::import_text("a: &a [*a]"));
+        QVERIFY(!msk::import_text(std::string(100'000, '[')));
+        QVERIFY(!msk::import_text("resource \"a\" \"b\" { c = " + std::string(100'000, '[')));
+    }
+
+    void without_a_rate_there_is_no_total() {
+        const msk::Usage usage{.instance_type = "kafka.m5.large", .brokers = 3, .azs = 3, .partitions = 100};
+        msk::Rates rates = msk::first_rates();
+        QCOMPARE(*msk::total_of(msk::serverless_month(usage, rates)), 730 * (0.75 + 100 * 0.0015));
+        QVERIFY(!msk::total_of(msk::provisioned_month(usage, rates)) && !msk::break_even(usage, rates));
+        rates["kafka.m5.large"] = 1;
+        QCOMPARE(*msk::total_of(msk::provisioned_month(usage, rates)), 3 * 730.0);
+    }
+
+    void at_the_break_even_both_cost_the_same() {
+        msk::Usage usage{.instance_type = "kafka.m5.large", .brokers = 3, .azs = 3, .partitions = 100};
+        msk::Rates rates = msk::first_rates();
+        rates.insert({{"kafka.m5.large", 1}, {"cross-az-gb", 0.02}});
+        usage.bytes_in = usage.bytes_out = *msk::break_even(usage, rates);
+        const double provisioned = *msk::total_of(msk::provisioned_month(usage, rates));
+        QCOMPARE(provisioned, *msk::total_of(msk::serverless_month(usage, rates)));
+        usage.follower_fetching = true;
+        QVERIFY(*msk::total_of(msk::provisioned_month(usage, rates)) < provisioned);
+    }
+};
+
+RIPARIUM_TEST(DescriptionTest)
+#include "description_test.moc"

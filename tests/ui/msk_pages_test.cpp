@@ -1,0 +1,156 @@
+// The pages of the account over the real engine: what a person does there, the API has, and the other way.
+
+#include "app/account.h"
+#include "app/sessions.h"
+#include "context.h"
+#include "support/test_program.h"
+#include "ui/msk/account_page.h"
+#include "ui/msk/configurations_tab.h"
+#include "ui/msk/msk_cluster_dialog.h"
+#include "ui/panes/form_dialog.h"
+#include "ui/panes/standard_panes.h"
+#include "ui/style/theme.h"
+#include "ui/widgets/copy_field.h"
+#include "ui/windows/main_window.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QSettings>
+#include <QTemporaryDir>
+
+using namespace Qt::StringLiterals;
+
+class MskPagesTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir dir_;
+    std::unique_ptr<ui::MainWindow> window_;
+    QString arn_;
+
+    template <class Look>
+    static bool soon(Look look) {
+        return QTest::qWaitFor(look, 30'000); // a loaded machine, not a slow engine
+    }
+    template <class T>
+    T* seen(const QString& name = {}) const {
+        for (T* it : window_->findChildren<T*>(name))
+            if (it->isVisible()) return it;
+        return nullptr;
+    }
+    bool says(const QString& words) const {
+        return std::ranges::any_of(window_->findChildren<QLabel*>(), [&](const QLabel* it) {
+            return it->isVisible() && it->text().contains(words);
+        });
+    }
+    bool press(const QString& name) const {
+        if (!soon([&] { return seen<QPushButton>(name) && seen<QPushButton>(name)->isEnabled(); }))
+            return false;
+        seen<QPushButton>(name)->click();
+        return true;
+    }
+    /// Types into the first line of the dialog, and presses Return.
+    void fillIn(const QString& text) const {
+        auto* line = seen<QDialog>()->findChild<QLineEdit*>();
+        line->setText(text);
+        QTest::keyClick(line, Qt::Key_Return);
+    }
+    QJsonObject call(const QString& operation, QJsonObject in = {}) {
+        std::optional<QJsonObject> answer;
+        QObject waiting;
+        in["clusterArn"_L1] = arn_;
+        window_->shelf().account().call(
+            operation, in, &waiting, [&](const QJsonObject& it) { answer = it; },
+            [&](const QString& why) {
+                answer = QJsonObject{{u"refused"_s, why}};
+            });
+        return soon([&] { return answer.has_value(); }) ? *answer : QJsonObject();
+    }
+    QJsonValue fact(const QString& path) {
+        return ui::valueAt(call(u"kafka:DescribeClusterV2"_s), u"clusterInfo."_s + path);
+    }
+
+private slots:
+    void initTestCase() {
+        QApplication::setOrganizationName(u"Riparium"_s);
+        QApplication::setApplicationName(u"msk-pages-test"_s);
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, dir_.path());
+        ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()));
+        ui::PaneRegistry registry;
+        ui::addStandardPanes(registry);
+        ui::SessionFactory sessions = app::engineSessions();
+        sessions.account = app::engineAccount(dir_.filePath(u"account"_s));
+        window_ = std::make_unique<ui::MainWindow>(std::move(sessions), std::move(registry));
+        window_->resize(1280, 800);
+        window_->show();
+    }
+
+    void the_wizard_refuses_as_msk_does_and_then_its_cluster_rises() {
+        (new ui::MskClusterDialog(window_->shelf().account(), window_.get()))->open();
+        QVERIFY(soon([&] { return says(u"rate not set"_s); }));
+        fillIn(u"no_underscore"_s);
+        QVERIFY(soon([&] { return says(u"must match"_s); }));
+        fillIn(u"orders"_s);
+        QVERIFY(soon([&] { return window_->currentCluster() && window_->currentCluster()->isRunning(); }));
+        arn_ = call(u"kafka:ListClusters"_s).value("clusterInfoList"_L1)[0]["clusterArn"_L1].toString();
+        QVERIFY(soon([&] { return fact(u"state"_s) == "ACTIVE"_L1; }));
+    }
+
+    void a_configuration_is_written_applied_and_exported() {
+        window_->currentCluster()->go(u"msk"_s, {u"configurations"_s});
+        QVERIFY(press(u"newConfiguration"_s));
+        fillIn(u"own"_s);
+        QVERIFY(press(u"applyConfiguration"_s));
+        QVERIFY(soon(
+            [&] { return fact(u"provisioned.currentBrokerSoftwareInfo.configurationRevision"_s) == 1; }));
+        window_->currentCluster()->go(u"msk"_s, {u"export"_s});
+        QVERIFY(soon([&] {
+            const auto* text = seen<ui::CopyField>(u"exported"_s);
+            return text && text->text().contains(u"num.partitions=6"_s);
+        }));
+        QCOMPARE(ui::differenceText(u"a=1\nb=2"_s, u"a=1\nb=3"_s), u"  a=1\n+ b=3\n− b=2"_s);
+    }
+
+    void an_identity_gets_a_policy_advice_and_credentials() {
+        window_->currentCluster()->go(u"identities"_s);
+        QVERIFY(press(u"addIdentity"_s));
+        fillIn(u"billing"_s);
+        QVERIFY(soon([&] { return says(u"No mistake is known"_s); }));
+        const QString policy =
+            u"{'Statement': {'Effect': 'Allow', 'Action': 'kafka:*', 'Resource': '*'}}"_s.replace(u'\'',
+                                                                                                  u'"');
+        seen<QPlainTextEdit>(u"policyText"_s)->setPlainText(policy);
+        QVERIFY(soon([&] { return says(u"is the control plane"_s); }));
+        QVERIFY(press(u"savePolicy"_s));
+        QVERIFY(soon([&] {
+            return call(u"riparium:ListIdentities"_s).value("identities"_L1)[0]["policies"_L1]["kafka"_L1] ==
+                   policy;
+        }));
+        QVERIFY(press(u"credentials"_s));
+        QVERIFY(soon([&] { return seen<ui::CopyField>(u"profile"_s); }));
+        QVERIFY(seen<ui::CopyField>(u"profile"_s)->text().contains(u"aws_access_key_id = ASIA"_s));
+        seen<QDialog>()->reject();
+    }
+
+    void a_total_is_shown_when_every_rate_is_set() {
+        window_->currentCluster()->go(u"cost"_s);
+        QVERIFY(soon([&] { return says(u"Provisioned: rate not set"_s); }));
+        for (const QString& item : {u"ebs-gib-month"_s, u"cross-az-gb"_s})
+            call(u"riparium:PutRate"_s, {{u"item"_s, item}, {u"rate"_s, 0}});
+        QVERIFY(press(u"setRate"_s));
+        fillIn(u"$0,1"_s);
+        QVERIFY(soon([&] { return says(u"Provisioned: $219.00"_s); }));
+    }
+
+    void a_cluster_that_the_api_deletes_leaves_the_window() {
+        const QString folder = window_->currentCluster()->dataDir();
+        call(u"kafka:DeleteCluster"_s);
+        QVERIFY(soon([&] { return window_->shelf().clusters().empty() && !QFile::exists(folder); }));
+    }
+
+    void cleanupTestCase() { window_.reset(); }
+};
+
+RIPARIUM_TEST(MskPagesTest)
+#include "msk_pages_test.moc"
