@@ -16,9 +16,11 @@ PEERS = pathlib.Path(__file__).resolve().parent / 'peers'
 FOLDER = PEERS.parents[2] / 'build/apache-kafka'
 JARS = FOLDER / VERSION
 JUNIT = 'junit'
+AWS = 'aws'
 WANTED = {  # folder: what it holds beside that which those need
     VERSION: [f'org.apache.kafka:{part}:{VERSION}' for part in ('kafka_2.13', 'kafka-tools', 'kafka-streams', 'connect-runtime', 'connect-file')],
     OLDER: [f'org.apache.kafka:kafka-clients:{OLDER}'],
+    AWS: ['software.amazon.msk:aws-msk-iam-auth:2.4.0', 'software.amazon.awssdk:kafka:2.50.2'],
     JUNIT: ['org.junit.platform:junit-platform-console-standalone:1.10.2']}
 
 HOSTS = []

@@ -40,8 +40,10 @@ def die_with_parent():
 class Server:
     """One process. `with Server('--preset', 'ha') as server:` gives a ready one and stops it at the end."""
 
+    command = 'serve'
+
     def __init__(self, *arguments, environment=None):
-        self.arguments = [CTL, 'serve', *arguments]
+        self.arguments = [CTL, self.command, *arguments]
         self.environment = environment
         self.log = tempfile.TemporaryFile()
         self.process = None

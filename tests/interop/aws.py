@@ -1,0 +1,159 @@
+"""A `ripariumctl account` under test, and today's boto3, whose service models judge every answer in JSON."""
+import configparser
+import json
+import os
+import sys
+import time
+
+import registries
+from by_hand import until
+from server import Folder, Server
+
+try:
+    WHEELS = registries.toolchain('aws')
+except registries.Unreachable as reason:
+    registries.skip_or_fail(reason)
+sys.path.insert(0, str(WHEELS))
+import boto3  # noqa: E402
+import botocore.config  # noqa: E402
+from botocore import auth, awsrequest, credentials, httpsession  # noqa: E402
+from botocore.exceptions import ClientError  # noqa: E402
+
+REGION = 'us-east-1'
+SUBNETS = [f'subnet-{number:017}' for number in (1, 2, 3)]
+PLAIN = {'EncryptionInfo': {'EncryptionInTransit': {'ClientBroker': 'PLAINTEXT', 'InCluster': False}}}
+TYPES = {'structure': dict, 'map': dict, 'list': list, 'string': str, 'blob': str, 'boolean': bool, 'integer': int, 'long': int,
+         'double': (int, float), 'timestamp': (str, int, float)}
+
+# Nothing of whoever runs the tests is read, and nothing leaves the machine.
+for name in [name for name in os.environ if name.startswith('AWS_') or name.lower().endswith('_proxy') and name != 'GOPROXY']:
+    del os.environ[name]
+os.environ.update(AWS_CONFIG_FILE=os.devnull, AWS_SHARED_CREDENTIALS_FILE=os.devnull, AWS_EC2_METADATA_DISABLED='true', AWS_REGION=REGION,
+                  AWS_DEFAULT_REGION=REGION)
+
+
+def check_shape(value, shape, where):
+    """SDKs pass over a member that they do not know: this does not."""
+    assert isinstance(value, TYPES[shape.type_name]), f'{where} is no {shape.type_name}: {value!r}'
+    if shape.type_name == 'structure':
+        members = {member.serialization.get('name', name): (name, member) for name, member in shape.members.items()}
+        for key, member in value.items():
+            assert key in members, f'{where} has no member {key}'
+            check_shape(member, members[key][1], f'{where}.{key}')
+        lacking = set(shape.required_members) - {members[key][0] for key in value}
+        assert not lacking, f'{where} lacks {lacking}'
+    elif shape.type_name in ('list', 'map'):
+        for one in value if shape.type_name == 'list' else value.values():
+            check_shape(one, shape.member if shape.type_name == 'list' else shape.value, where + '[]')
+    elif shape.type_name == 'string' and shape.enum:
+        assert value in shape.enum, f'{where} is none of {shape.enum}: {value}'
+
+
+def check_answer(http_response, parsed, model, **_):
+    if 'json' not in http_response.headers.get('content-type', '') or not http_response.content:
+        return
+    if http_response.status_code < 300 and model.output_shape:
+        check_shape(json.loads(http_response.content), model.output_shape, model.name)
+
+
+def keys_of(credentials):
+    """Of CreateAccessKey, AssumeRole or GetSessionToken, as the environment has them."""
+    names = {'AccessKeyId': 'AWS_ACCESS_KEY_ID', 'SecretAccessKey': 'AWS_SECRET_ACCESS_KEY', 'SessionToken': 'AWS_SESSION_TOKEN'}
+    return {variable: credentials[name] for name, variable in names.items() if name in credentials}
+
+
+def policy(*statements):
+    return json.dumps({'Version': '2012-10-17', 'Statement': [{'Effect': effect, 'Action': action, 'Resource': resource}
+                                                              for effect, action, resource in statements]})
+
+
+def refusal(call, *words, **parameters):
+    """(status, type, sentence)"""
+    try:
+        call(*words, **parameters)
+    except ClientError as error:
+        return error.response['ResponseMetadata']['HTTPStatusCode'], error.response['Error']['Code'], error.response['Error']['Message']
+    raise AssertionError(f'not refused: {words} {parameters}')
+
+
+def provisioned(brokers=2, volume=10, **more):
+    return {'KafkaVersion': '3.9.x.kraft', 'NumberOfBrokerNodes': brokers,
+            'BrokerNodeGroupInfo': {'InstanceType': 'kafka.m5.large', 'ClientSubnets': SUBNETS[:3 if brokers % 3 == 0 else 2],
+                                    'StorageInfo': {'EbsStorageInfo': {'VolumeSize': volume}}}, **more}
+
+
+class Account(Server):
+    command = 'account'
+
+    def __init__(self, folder, *arguments):
+        super().__init__('--data-dir', folder, '--port', '0', *arguments)
+        self.folder, self.authority = folder, f'{folder}/security/trusted.pem'
+        self.session = boto3.Session(region_name=REGION)
+        self.session.events.register('after-call', check_answer)
+
+    def start(self):
+        super().start()
+        kept = configparser.ConfigParser()
+        kept.read(f'{self.folder}/credentials')
+        self.endpoint, self.root = self.ready['endpoint'], {name.upper(): value for name, value in kept['default'].items()}
+        self.kafka = self.client('kafka')
+        return self
+
+    def client(self, service, keys=None):
+        return self.session.client(service, endpoint_url=self.endpoint, **{name.lower(): value for name, value in (keys or self.root).items()},
+                                   config=botocore.config.Config(retries={'total_max_attempts': 1}))
+
+    def environment_of(self, keys=None):
+        return {**os.environ, **(keys or self.root), 'AWS_ENDPOINT_URL': self.endpoint, 'PYTHONPATH': str(WHEELS)}
+
+    def own(self, operation, service='riparium', **parameters):
+        """What no SDK knows, or none would send."""
+        request = awsrequest.AWSRequest('POST', self.endpoint, {'X-Amz-Target': f'Riparium.{operation}'}, json.dumps(parameters))
+        auth.SigV4Auth(credentials.Credentials(*self.root.values()), service, REGION).add_auth(request)
+        answer = httpsession.URLLib3Session().send(request.prepare())
+        assert answer.status_code == 200, answer.text
+        return json.loads(answer.text)
+
+    def info(self, arn):
+        return self.kafka.describe_cluster_v2(ClusterArn=arn)['ClusterInfo']
+
+    def active(self, arn):
+        """Its description, when nothing is under way any more."""
+        info = until(lambda: (it := self.info(arn))['State'] in ('ACTIVE', 'FAILED') and it, f'{arn} is active')
+        assert info['State'] == 'ACTIVE', info['StateInfo']
+        return info
+
+    def create(self, name, **kind):
+        return self.active(self.kafka.create_cluster_v2(ClusterName=name, **kind)['ClusterArn'])['ClusterArn']
+
+    def brokers(self, arn, kind=''):
+        return self.kafka.get_bootstrap_brokers(ClusterArn=arn)['BootstrapBrokerString' + kind]
+
+    def data_dir(self, name):
+        return f'{self.folder}/clusters/{name}.data'
+
+
+def serve(test_class, *arguments):
+    """For setUpClass: one account for every test of the class."""
+    folder = Folder()
+    test_class.addClassCleanup(folder.__exit__)
+    test_class.account = Account(folder.path, *arguments).__enter__()
+    test_class.addClassCleanup(test_class.account.__exit__, None)
+    test_class.kafka = test_class.account.kafka
+
+
+def round_trip(bootstrap, topic, **settings):
+    """Writes a record with librdkafka and reads it. None, or the name of the error."""
+    import confluent_kafka
+    settings, told, value = {'bootstrap.servers': bootstrap, 'log_level': 0, **settings}, [], str(time.time()).encode()
+    producer = confluent_kafka.Producer({**settings, 'message.timeout.ms': 20000, 'error_cb': lambda error: told.append((error, None))})
+    producer.produce(topic, value, partition=0, on_delivery=lambda *result: told.append(result))
+    error, written = until(lambda: producer.poll(0.05) and told or told, 'an answer')[0]
+    if error:
+        return error.name()
+    consumer = confluent_kafka.Consumer({**settings, 'group.id': 'none', 'enable.auto.commit': False})
+    consumer.assign([confluent_kafka.TopicPartition(topic, 0, written.offset())])
+    read = consumer.poll(30)
+    consumer.close()
+    assert read.error() or read.value() == value
+    return read.error() and read.error().name()

@@ -1,0 +1,135 @@
+#!/usr/bin/env python3
+"""An account among those who do not mean well, and across its own death: AWS's answer, and nothing half done."""
+import datetime
+import http.client
+import os
+import pathlib
+import resource
+import socket
+import stat
+import subprocess
+import unittest
+from unittest import mock
+
+import aws
+from aws import Account, provisioned, refusal
+from by_hand import until
+from server import CTL, Folder
+
+
+class BadInput(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls, '--known-credentials', '--strict')
+        cls.arn = cls.account.create('kept', Provisioned=provisioned(**aws.PLAIN))
+        cls.port = int(cls.account.endpoint.rsplit(':', 1)[1])
+
+    def setUp(self):
+        books = pathlib.Path(self.account.folder, 'account.json')
+        before = books.read_text()
+        self.addCleanup(lambda: self.assertEqual(books.read_text(), before))
+
+    def by_hand(self, method, path, body=None, **headers):
+        line = http.client.HTTPConnection('127.0.0.1', self.port, timeout=30)
+        line.request(method, path, body, headers)
+        answer = line.getresponse()
+        line.close()
+        return answer.status, answer.getheader('x-amzn-ErrorType')
+
+    def test_who_is_not_who_they_say_is_turned_away(self):
+        for keys, wanted in ({**self.account.root, 'AWS_SECRET_ACCESS_KEY': 'guess'}, 'InvalidSignatureException'), \
+                ({'AWS_ACCESS_KEY_ID': 'AKIANOBODY', 'AWS_SECRET_ACCESS_KEY': 'x'}, 'UnrecognizedClientException'):
+            self.assertEqual(refusal(self.account.client('kafka', keys).delete_cluster, ClusterArn=self.arn)[:2], (403, wanted))
+        self.assertEqual(self.by_hand('GET', '/v1/clusters'), (403, 'MissingAuthenticationTokenException'))
+        self.assertEqual(self.by_hand('GET', '/v1/clusters', Authorization='AWS4-HMAC-SHA256 Credential='), (403, 'IncompleteSignatureException'))
+        self.assertEqual(self.by_hand('GET', '/v1/clusters', Host='evil.example'), (403, 'ForbiddenException'))
+
+    def test_a_skewed_clock_is_named(self):
+        for minutes, words in (-6, 'Signature expired'), (6, 'Signature not yet current'):
+            with mock.patch('botocore.auth.get_current_datetime', lambda: datetime.datetime.utcnow() + datetime.timedelta(minutes=minutes)):
+                self.assertIn(words, refusal(self.kafka.list_clusters)[2])
+
+    def test_an_unknown_action_or_service_says_so(self):
+        self.assertEqual(refusal(self.account.client('iam').list_groups)[:2], (400, 'InvalidAction'))
+        self.assertIn('ScheduleKeyDeletion', refusal(self.account.client('kms').schedule_key_deletion, KeyId='x')[2])
+        self.assertIn('dynamodb', refusal(self.account.client('dynamodb').list_tables)[2])
+
+    def test_arns_of_nothing_and_of_others(self):
+        for arn, wanted in (self.arn + '0', 404), (self.arn.replace('000000000000', '123456789012'), 403), ('kept', 400):
+            self.assertEqual(refusal(self.kafka.describe_cluster, ClusterArn=arn)[0], wanted)
+
+    def test_what_cannot_be_made_is_not_begun(self):
+        unknown = provisioned()
+        unknown['BrokerNodeGroupInfo']['ClientSubnets'] = ['subnet-1', 'subnet-2']
+        for name, request, words in ('kept', provisioned(), 'already exists'), ('../up', provisioned(), 'must match'), \
+                ('odd', provisioned(5), 'multiple of'), ('strict', unknown, "'subnet-1' does not exist"):
+            self.assertIn(words, refusal(self.kafka.create_cluster, ClusterName=name, **request)[2])
+        for text in b'log.dirs=/', b'num.partitions=many', b'\xff\x00':
+            self.assertEqual(refusal(self.kafka.create_configuration, Name='bad', ServerProperties=text)[:2], (400, 'BadRequestException'))
+        self.assertEqual(sorted(os.listdir(f'{self.account.folder}/clusters')), ['kept.data', 'kept.riparium'])
+
+    def test_what_cannot_be_changed_is_not(self):
+        now = {'ClusterArn': self.arn, 'CurrentVersion': self.account.info(self.arn)['CurrentVersion']}
+        self.assertIn("isn't current", refusal(self.kafka.update_broker_count, **{**now, 'CurrentVersion': 'K1'}, TargetNumberOfBrokerNodes=4)[2])
+        self.assertIn('multiple', refusal(self.kafka.update_broker_count, **now, TargetNumberOfBrokerNodes=3)[2])
+        self.assertIn('decreased', refusal(self.kafka.update_storage, **now, VolumeSizeGB=5)[2])
+        self.assertEqual(refusal(self.kafka.create_topic, ClusterArn=self.arn, TopicName='wide', PartitionCount=1, ReplicationFactor=3)[0], 400)
+
+    def test_too_much_and_garbage_leave_it_answering(self):
+        self.assertEqual(refusal(self.kafka.create_configuration, Name='big', ServerProperties=b'#' * 12_000_000)[0], 413)
+        for garbage in os.urandom(5000), b'GET /' + b'a' * 100_000, b'POST / HTTP/1.1\r\nContent-Length: -1\r\n\r\n':
+            with socket.create_connection(('127.0.0.1', self.port)) as line:
+                line.sendall(garbage)
+        self.account.active(self.arn)
+
+    def test_ten_thousand_half_open_connections_keep_nobody_out(self):
+        most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+        lines = []
+        for _ in range(min(10_000, most - 200)):
+            lines.append(socket.create_connection(('127.0.0.1', self.port), 30))
+            lines[-1].send(b'GET /v1/clu')
+        self.assertTrue(self.account.client('kafka').list_clusters()['ClusterInfoList'])
+        for line in lines:
+            line.close()
+        self.assertIsNone(self.account.active(self.arn).get('StateInfo'))
+
+    def test_it_is_this_machines_and_this_users_alone(self):
+        self.assertTrue(self.account.endpoint.startswith('http://127.0.0.1:'))
+        for name in 'account.json', 'credentials':
+            self.assertEqual(stat.S_IMODE(os.stat(f'{self.account.folder}/{name}').st_mode), 0o600)
+        for words, said in (('--expose-unencrypted-on', '0.0.0.0'), '--known-credentials'), ((), 'Another Riparium'):
+            done = subprocess.run([CTL, 'account', '--data-dir', self.account.folder, *words], capture_output=True, text=True, timeout=30, check=False)
+            self.assertIn(said, done.stderr)
+
+
+class Lives(unittest.TestCase):
+    def test_an_update_that_was_killed_is_finished_and_nothing_is_lost(self):
+        with Folder() as folder:
+            account = Account(folder).start()
+            arn = account.create('lasts', Provisioned=provisioned(**aws.PLAIN))
+            account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+            brokers, now = account.brokers(arn), {'ClusterArn': arn, 'CurrentVersion': account.info(arn)['CurrentVersion']}
+            self.assertIsNone(aws.round_trip(brokers, 'orders'))
+            account.kafka.update_broker_count(**now, TargetNumberOfBrokerNodes=6)
+            self.assertIn('UPDATING', refusal(account.kafka.update_storage, **now, VolumeSizeGB=20)[2])
+            account.kill()
+            with Account(folder) as account:
+                self.assertEqual(account.active(arn)['Provisioned']['NumberOfBrokerNodes'], 6)
+                self.assertEqual(account.kafka.describe_topic(ClusterArn=arn, TopicName='orders')['PartitionCount'], 1)
+                self.assertIsNone(aws.round_trip(brokers, 'orders'))
+            with self.assertRaises(ConnectionRefusedError):
+                socket.create_connection(brokers.split(',')[0].split(':'))
+
+    def test_as_slow_as_aws_it_stays_creating_until_that_is_switched_off(self):
+        with Folder() as folder, Account(folder, '--slow') as account:
+            arn = account.kafka.create_cluster(ClusterName='slow', **provisioned(**aws.PLAIN))['ClusterArn']
+            until(lambda: subprocess.run([CTL, '--data-dir', account.data_dir('slow'), 'status'], capture_output=True, check=False)
+                         .returncode == 0, 'its brokers run')
+            self.assertIn('CREATING', refusal(account.kafka.get_bootstrap_brokers, ClusterArn=arn)[2])
+            account.own('PutSettings', slow=False)
+            account.active(arn)
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')

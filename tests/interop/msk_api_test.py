@@ -1,0 +1,39 @@
+#!/usr/bin/env python3
+"""Today's boto3 against an account: every operation, and a script as tutorials have it."""
+import pathlib
+import subprocess
+import sys
+import unittest
+import urllib.request
+
+import aws
+from msk_contract import MskContract
+from registries import PEERS
+
+
+class Boto3(MskContract, unittest.TestCase):
+    pass
+
+
+class Tutorial(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+
+    def test_a_script_for_aws_runs_as_it_is_and_ends_with_its_record(self):
+        environment = self.account.environment_of({'AWS_ACCESS_KEY_ID': 'any', 'AWS_SECRET_ACCESS_KEY': 'will do'})
+        done = subprocess.run([sys.executable, PEERS / 'tutorial.py'], env={**environment, 'SSL_CERT_FILE': self.account.authority},
+                              capture_output=True, text=True, timeout=200, check=False)
+        self.assertEqual(done.stdout.splitlines(), ['demo: hello', 'demo-serverless: hello'], done.stderr)
+        self.assertIn('subnet-0a1b2c3d is taken for a subnet in use1-az1', str(self.account.own('GetAccount')['notes']))
+        arn = self.kafka.list_clusters()['ClusterInfoList'][0]['ClusterArn']
+        host = self.kafka.list_nodes(ClusterArn=arn)['NodeInfoList'][0]['BrokerNodeInfo']['Endpoints'][0]
+        with urllib.request.urlopen(f'http://{host}:11001/metrics', timeout=30) as page:
+            self.assertIn(b'kafka_server_', page.read())
+        self.assertTrue(self.account.client('logs').filter_log_events(logGroupName='/msk/demo')['events'])
+        self.assertEqual(self.account.stop(), 0)
+        self.assertTrue(list(pathlib.Path(self.account.folder, 'buckets/my-msk-logs/demo').rglob('*.gz')))
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')

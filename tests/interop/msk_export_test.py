@@ -1,0 +1,82 @@
+#!/usr/bin/env python3
+"""What is exported pleases the real tools; the scripts, run against another account, make the same cluster."""
+import base64
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import unittest
+
+import aws
+import registries
+from by_hand import owner
+from server import Folder
+
+ODD = "it's \"$(odd)\" ${x} `y`"
+
+
+class Export(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+        configuration = cls.kafka.create_configuration(Name='own', ServerProperties=b'num.partitions=5')['Arn']
+        request = aws.provisioned(ConfigurationInfo={'Arn': configuration, 'Revision': 1}, ClientAuthentication={'Sasl': {'Scram': {'Enabled': True}}})
+        request['BrokerNodeGroupInfo']['SecurityGroups'] = ['sg-1']
+        cls.arn = cls.account.create('drawn', Provisioned=request, Tags={'note': ODD})
+        cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='orders.v1', PartitionCount=4, ReplicationFactor=2,
+                               Configs=base64.b64encode(b'cleanup.policy=compact').decode())
+        secret = cls.account.client('secretsmanager').create_secret(Name='AmazonMSK_a', SecretString=json.dumps({'username': 'a', 'password': 'kept'}))
+        cls.kafka.batch_associate_scram_secret(ClusterArn=cls.arn, SecretArnList=[secret['ARN']])
+        owner(cls.account.data_dir('drawn'), 'acl', 'allow', '--principal', 'a', '--operation', 'write', '--topic', 'orders.v1')
+        cls.serverless = cls.account.create('less', Serverless={'VpcConfigs': [{'SubnetIds': aws.SUBNETS}],
+                                                                'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})
+
+    def exported(self, tool, arn):
+        text = self.account.own('ExportCluster', clusterArn=arn, tool=tool)['text']
+        self.assertNotIn('kept', text)
+        file = pathlib.Path(self.account.folder, tool)
+        file.write_text(text)
+        return file
+
+    def run_tool(self, *command, **options):
+        done = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False, **options)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        return done.stdout
+
+    def lint(self, code, file):
+        return self.run_tool(sys.executable, '-c', code, file, env={**os.environ, 'PYTHONPATH': str(registries.toolchain('linters'))})
+
+    def test_cfn_lint_has_nothing_to_say(self):
+        for arn in self.arn, self.serverless:
+            self.lint('from cfnlint.runner import main; main()', self.exported('cloudformation', arn))
+
+    def test_an_hcl_parser_finds_the_resources(self):
+        for arn, wanted in (self.arn, ('aws_msk_cluster', 'aws_msk_configuration', 'orders.v1')), (self.serverless, ('aws_msk_serverless_cluster',)):
+            read = self.lint('import hcl2, sys; print(hcl2.load(open(sys.argv[1]))["resource"])', self.exported('terraform', arn))
+            self.assertEqual([one for one in wanted if one not in read], [])
+
+    def test_the_scripts_make_the_same_cluster(self):
+        for tool, program, listed in ('boto3', sys.executable, ','.join), ('cli', 'sh', json.dumps):
+            with self.subTest(tool), Folder() as folder, aws.Account(folder) as other:
+                environment = {**other.environment_of(), 'SUBNETS': listed(aws.SUBNETS[:2]), 'SECURITY_GROUPS': listed(['sg-1']),
+                               'PATH': f'{aws.WHEELS}/bin:{os.environ["PATH"]}'}
+                self.run_tool(program, self.exported(tool, self.arn), env=environment, cwd=folder)
+                arn = other.kafka.list_clusters()['ClusterInfoList'][0]['ClusterArn']
+                self.assertEqual(other.info(arn)['Tags'], {'note': ODD})
+                self.assertIn(b'cleanup.policy=compact', base64.b64decode(other.kafka.describe_topic(ClusterArn=arn, TopicName='orders.v1')['Configs']))
+                self.assertEqual(len(other.kafka.list_scram_secrets(ClusterArn=arn)['SecretArnList']), 1)
+
+    def test_what_the_cli_describes_is_imported(self):
+        text = self.run_tool(aws.WHEELS / 'bin/aws', 'kafka', 'describe-cluster-v2', '--cluster-arn', self.arn, env=self.account.environment_of())
+        info = self.account.active(self.account.own('ImportCluster', text=text)['clusterArn'])
+        self.assertEqual((info['ClusterName'], info['Tags'], info['Provisioned']['NumberOfBrokerNodes']), ('drawn-2', {'note': ODD}, 2))
+        self.assertTrue(self.account.brokers(info['ClusterArn'], 'SaslScram'))
+
+
+if __name__ == '__main__':
+    try:
+        registries.toolchain('linters')
+    except registries.Unreachable as reason:
+        registries.skip_or_fail(reason)
+    unittest.main(warnings='ignore')

@@ -1,0 +1,175 @@
+#!/usr/bin/env python3
+"""The IAM listener with AWS's own signers, and what each action of a policy opens and closes. Go's signers: msk_sdks_test.py."""
+import json
+import os
+import pathlib
+import re
+import struct
+import subprocess
+import unittest
+from unittest import mock
+
+import apache_kafka
+import aws
+import registries
+from aws import policy
+from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
+from by_hand import Line, owner, short_text, until
+from kafka.protocol import admin, commit, fetch, group, metadata, offset, produce
+
+NOT_AUTHORIZED = {29, 30, 31, 53}
+KAFKAJS = """const admin = new (require('kafkajs').Kafka)({ ...require(process.argv[1]), logLevel: 0 }).admin()
+admin.connect().then(() => admin.listTopics()).then(console.log, error => console.log(error.message)).finally(process.exit)"""
+# By action: the kind of its resource, and requests about the one named "t". What kafka-python lacks is (key, version, body).
+PROBES = {
+    'DescribeCluster': ('cluster', [admin.DescribeAclsRequest[1](1, None, 1, None, None, 1, 1)]),
+    'AlterCluster': ('cluster', [admin.DeleteAclsRequest[1]([(2, 'none', 1, None, None, 1, 1)])]),
+    'DescribeClusterDynamicConfiguration': ('cluster', [admin.DescribeConfigsRequest[1]([(4, '', None)], False)]),
+    'AlterClusterDynamicConfiguration': ('cluster', [admin.AlterConfigsRequest[0]([(4, '', [])], True)]),
+    'WriteDataIdempotently': ('cluster', [(22, 0, struct.pack('>hi', -1, 1000))]),
+    'CreateTopic': ('topic', [admin.CreateTopicsRequest[2]([('t', 1, 1, [], [])], 1000, True)]),
+    'DescribeTopic': ('topic', [metadata.MetadataRequest[1](['t']), offset.OffsetRequest[1](-1, [('t', [(0, -1)])]),
+                                commit.OffsetFetchRequest[1]('g', [('t', [0])])]),
+    'AlterTopic': ('topic', [admin.CreatePartitionsRequest[0]([('t', (9, None))], 1000, True)]),
+    'DescribeTopicDynamicConfiguration': ('topic', [admin.DescribeConfigsRequest[1]([(2, 't', None)], False)]),
+    'AlterTopicDynamicConfiguration': ('topic', [admin.AlterConfigsRequest[0]([(2, 't', [])], True)]),
+    'ReadData': ('topic', [fetch.FetchRequest[4](-1, 0, 0, 1000, 0, [('t', [(0, 0, 1000)])]),
+                           commit.OffsetCommitRequest[2]('g', -1, '', -1, [('t', [(0, 0, '')])])]),
+    'WriteData': ('topic', [produce.ProduceRequest[3](None, 1, 1000, [('t', [(0, b'')])])]),
+    'DescribeGroup': ('group', [commit.GroupCoordinatorRequest[0]('t'), admin.DescribeGroupsRequest[0](['t'])]),
+    'AlterGroup': ('group', [group.JoinGroupRequest[2]('t', 1, 1, '', 'consumer', []), group.SyncGroupRequest[0]('t', 1, 'm', []),
+                             group.HeartbeatRequest[0]('t', 1, 'm'), group.LeaveGroupRequest[0]('t', 'm')]),
+    'DeleteGroup': ('group', [admin.DeleteGroupsRequest[0](['t'])]),
+    'DescribeTransactionalId': ('transactional-id', [(10, 1, short_text(b't') + b'\1')]),
+    'AlterTransactionalId': ('transactional-id', [(22, 0, short_text(b't') + struct.pack('>i', 1000)),
+                                                  (26, 0, short_text(b't') + struct.pack('>qhb', 1, 0, 0))]),
+    'DeleteTopic': ('topic', [admin.DeleteTopicsRequest[1](['t'], 1000)])}
+
+
+def answer_to(line, request):
+    return request.RESPONSE_TYPE.decode(line.ask(request.API_KEY, request.API_VERSION, request.encode()))
+
+
+def is_refused(line, probe):
+    if isinstance(probe, tuple):
+        return struct.unpack_from('>h', line.ask(*probe), 4)[0] in NOT_AUTHORIZED
+    return bool(NOT_AUTHORIZED & set(map(int, re.findall(r'error_code=(\d+)', repr(answer_to(line, probe))))))
+
+
+class WithIam:
+    """A cluster that asks for IAM, with the topic `seen` and the user alice."""
+
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls, '--known-credentials')
+        cls.arn = cls.account.create('guarded', Provisioned=aws.provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
+        cls.brokers, cls.data_dir = cls.account.brokers(cls.arn, 'SaslIam'), cls.account.data_dir('guarded')
+        cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='seen', PartitionCount=1, ReplicationFactor=2)
+        cls.iam = cls.account.client('iam')
+        cls.iam.create_user(UserName='alice')
+        cls.alice = aws.keys_of(cls.iam.create_access_key(UserName='alice')['AccessKey'])
+
+    def give(self, *statements):
+        self.iam.put_user_policy(UserName='alice', PolicyName='own', PolicyDocument=policy(*statements))
+
+    def said_by(self, *command, **more):
+        def attempt(environment):
+            done = subprocess.run(command, env={**environment, **more}, capture_output=True, text=True, timeout=90, check=False)
+            return done.stdout + done.stderr
+        return attempt
+
+    def check_signer(self, attempt, refused='Access denied'):
+        """`attempt` gives what a client says that is started with this environment."""
+        self.give(('Allow', 'kafka-cluster:*', '*'))
+        session = aws.keys_of(self.account.client('sts', self.alice).get_session_token()['Credentials'])
+        for keys in self.alice, session:
+            self.assertIn('seen', attempt(self.account.environment_of(keys)))
+        self.assertIn(refused, attempt(self.account.environment_of({**self.alice, 'AWS_SECRET_ACCESS_KEY': 'a guess'})))
+
+
+class Iam(WithIam, unittest.TestCase):
+    def enter(self, keys, broker=None):
+        """None: it is refused."""
+        with mock.patch.dict(os.environ, keys):
+            token = MSKAuthTokenProvider.generate_auth_token(aws.REGION)[0]
+        line = Line(broker or self.brokers, self.account.authority)
+        self.addCleanup(line.__exit__)
+        return line if line.log_in(b'OAUTHBEARER', f'n,,\1auth=Bearer {token}\1\1'.encode()) else None
+
+    def config(self, language):
+        return owner(self.data_dir, 'client-config', '--for', language, '--iam', '--out', f'{self.account.folder}/{language}').split()[-1]
+
+    def test_javas_signer(self):
+        if reason := apache_kafka.missing() or apache_kafka.missing(apache_kafka.AWS):
+            registries.skip_or_fail(reason)
+        command = apache_kafka.java('org.apache.kafka.tools.TopicCommand', '--bootstrap-server', self.brokers, '--list', '--command-config',
+                                    self.config('java'))
+        command[command.index('-cp') + 1] += f':{apache_kafka.FOLDER / apache_kafka.AWS}/*'
+        self.check_signer(self.said_by(*command))
+
+    def test_javascripts_signer(self):
+        program, environment = registries.node()
+        self.check_signer(self.said_by(program, '-e', KAFKAJS, self.config('node'), NODE_PATH=environment['NODE_PATH']))
+
+    def test_pythons_signer_with_both_of_its_clients(self):
+        for language, lists in ('python', 'import kafka; print(kafka.KafkaConsumer(**config).topics())'), \
+                ('confluent', 'import confluent_kafka as c; p = c.Producer(config); p.poll(0); print(p.list_topics(timeout=3).topics)'):
+            code = pathlib.Path(self.config(language)).read_text() + lists
+            with self.subTest(language):
+                self.check_signer(self.said_by('/usr/bin/python3', '-c', code), 'Error' if language == 'python' else 'Access denied')
+
+    def test_each_action_is_needed_on_its_resource_and_a_denial_wins(self):
+        self.kafka.create_topic(ClusterArn=self.arn, TopicName='t', PartitionCount=1, ReplicationFactor=2)
+        self.give(('Allow', 'kafka-cluster:*', '*'))
+        line = self.enter(self.alice)
+        found = until(lambda: (it := answer_to(line, commit.GroupCoordinatorRequest[0]('g'))).error_code == 0 and it, 'a coordinator')
+        line = self.enter(self.alice, f'{found.host}:{found.port}')
+        until(lambda: answer_to(line, commit.OffsetFetchRequest[2]('g', None)).error_code == 0, 'it has loaded')
+        others = lambda action: ('Allow', [f'kafka-cluster:{it}' for it in PROBES if it != action], '*')
+        for action, (kind, probes) in PROBES.items():
+            own = self.arn if kind == 'cluster' else self.arn.replace(':cluster/', f':{kind}/') + '/t'
+            name = f'kafka-cluster:{action}'
+            for statements, refused in (([], True), ([('Allow', name, own + 'x')], True), ([('Allow', '*', '*'), ('Deny', name, own)], True),
+                                        ([('Allow', name, own), ('Deny', name, own + 'x')], False)):
+                self.give(others(action), *statements)
+                for probe in probes:
+                    with self.subTest(action=action, statements=statements, probe=probe):
+                        self.assertEqual(is_refused(line, probe), refused)
+
+    def test_the_owner_learns_why_and_the_simulator_agrees(self):
+        self.give(('Allow', 'kafka:*', '*'))
+        self.assertIsNone(self.enter(self.alice))
+        until(lambda: 'no policy allows kafka-cluster:Connect' in pathlib.Path(self.data_dir, 'audit.jsonl').read_text(), 'the reason')
+        told = self.iam.simulate_principal_policy(PolicySourceArn='arn:aws:iam::000000000000:user/alice', ResourceArns=[self.arn],
+                                                  ActionNames=['kafka-cluster:Connect', 'kafka:DescribeCluster'])['EvaluationResults']
+        self.assertEqual([one['EvalDecision'] for one in told], ['implicitDeny', 'allowed'])
+        self.assertTrue(self.account.client('kafka', self.alice).list_clusters()['ClusterInfoList'])
+        self.assertEqual(aws.refusal(self.account.client('iam', self.alice).create_user, UserName='mallory')[:2], (403, 'AccessDenied'))
+
+    def test_a_role_is_assumed_by_whom_it_trusts_and_its_session_ends(self):
+        trust = lambda whom: json.dumps({'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': whom}}})
+        role = self.iam.create_role(RoleName='app', AssumeRolePolicyDocument=trust('arn:aws:iam::000000000000:user/bob'))['Role']['Arn']
+        self.iam.put_role_policy(RoleName='app', PolicyName='own', PolicyDocument=policy(('Allow', 'kafka-cluster:Connect', self.arn)))
+        self.give(('Allow', 'sts:AssumeRole', '*'))
+        sts = self.account.client('sts', self.alice)
+        self.assertEqual(aws.refusal(sts.assume_role, RoleArn=role, RoleSessionName='one')[1], 'AccessDenied')
+        self.iam.update_assume_role_policy(RoleName='app', PolicyDocument=trust('arn:aws:iam::000000000000:user/alice'))
+        keys = aws.keys_of(sts.assume_role(RoleArn=role, RoleSessionName='one')['Credentials'])
+        self.assertEqual(self.account.client('sts', keys).get_caller_identity()['Arn'], 'arn:aws:sts::000000000000:assumed-role/app/one')
+        self.assertTrue(self.enter(keys))
+        brief = aws.keys_of(self.account.own('GetSessionToken', 'sts', DurationSeconds=3)['Credentials'])
+        line = self.enter(brief)
+        until(lambda: line.metadata() is None, 'the end of its session')
+        self.assertIsNone(self.enter(brief))
+
+    def test_the_clusters_policy_lets_in_whom_it_names(self):
+        self.give(('Allow', 'sts:AssumeRole', '*'))
+        self.kafka.put_cluster_policy(ClusterArn=self.arn, Policy=json.dumps({'Statement': {
+            'Effect': 'Allow', 'Principal': {'AWS': 'arn:aws:iam::000000000000:user/alice'}, 'Action': 'kafka-cluster:Connect', 'Resource': self.arn}}))
+        self.assertTrue(self.enter(self.alice))
+        self.kafka.delete_cluster_policy(ClusterArn=self.arn)
+        self.assertIsNone(self.enter(self.alice))
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')

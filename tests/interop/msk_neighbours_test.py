@@ -1,0 +1,129 @@
+#!/usr/bin/env python3
+"""The services that scripts around MSK call, over one real cluster."""
+import datetime
+import json
+import pathlib
+import subprocess
+import unittest
+
+import aws
+import confluent_kafka
+from aws import refusal
+from by_hand import owner, until
+
+
+class Neighbours(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls, '--skip-cooldown')
+        client = cls.account.client
+        cls.key = client('kms').create_key()['KeyMetadata']['Arn']
+        client('kms').create_alias(AliasName='alias/msk', TargetKeyId=cls.key)
+        cls.authority = client('acm-pca').create_certificate_authority(
+            CertificateAuthorityType='ROOT', CertificateAuthorityConfiguration={
+                'KeyAlgorithm': 'RSA_2048', 'SigningAlgorithm': 'SHA256WITHRSA', 'Subject': {'CommonName': 'own'}})['CertificateAuthorityArn']
+        client('logs').create_log_group(logGroupName='brokers')
+        cls.arn = cls.account.create('near', Provisioned=aws.provisioned(
+            volume=1, EnhancedMonitoring='PER_TOPIC_PER_BROKER', LoggingInfo={'BrokerLogs': {'CloudWatchLogs': {'Enabled': True, 'LogGroup': 'brokers'}}},
+            EncryptionInfo={'EncryptionAtRest': {'DataVolumeKMSKeyId': 'alias/msk'}, 'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT'}},
+            ClientAuthentication={'Sasl': {'Scram': {'Enabled': True}}, 'Tls': {'CertificateAuthorityArnList': [cls.authority]},
+                                  'Unauthenticated': {'Enabled': True}}))
+        cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+
+    def write(self, count, value):
+        producer = confluent_kafka.Producer({'bootstrap.servers': self.account.brokers(self.arn)})
+        for _ in range(count):
+            producer.produce('orders', value)
+        self.assertEqual(producer.flush(60), 0)
+
+    def test_a_key_encrypts_the_volumes(self):
+        self.assertEqual(self.account.info(self.arn)['Provisioned']['EncryptionInfo']['EncryptionAtRest']['DataVolumeKMSKeyId'], self.key)
+        self.write(1, b'for nobody to read')
+        logs = list(pathlib.Path(self.account.data_dir('near')).rglob('orders-0/*.log'))
+        self.assertTrue(logs)
+        self.assertFalse([log for log in logs if b'for nobody to read' in log.read_bytes()])
+
+    def test_a_changed_secret_is_a_changed_password(self):
+        secrets = self.account.client('secretsmanager')
+        login = lambda password: json.dumps({'username': 'bob', 'password': password})
+        good, bad = (secrets.create_secret(Name=name, KmsKeyId=self.key, SecretString=login('old'))['ARN'] for name in ('AmazonMSK_bob', 'bob'))
+        left = self.kafka.batch_associate_scram_secret(ClusterArn=self.arn, SecretArnList=[bad, good])['UnprocessedScramSecrets']
+        self.assertEqual([(one['SecretArn'], 'AmazonMSK_' in one['ErrorMessage']) for one in left], [(bad, True)])
+        secrets.put_secret_value(SecretId='AmazonMSK_bob', SecretString=login('new'))
+        self.assertEqual(secrets.get_secret_value(SecretId=good)['SecretString'], login('new'))
+        self.assertEqual(len(secrets.list_secrets()['SecretList']), 2)
+        enters = lambda password: aws.round_trip(self.account.brokers(self.arn, 'SaslScram'), 'orders', **{
+            'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'bob', 'sasl.password': password,
+            'ssl.ca.location': self.account.authority}) is None
+        until(lambda: enters('new'), 'the new password holds')
+        self.assertFalse(enters('old'))
+
+    def test_a_certificate_of_the_authority_names_its_client(self):
+        pca, folder = self.account.client('acm-pca'), pathlib.Path(self.account.folder)
+        request = subprocess.run(['openssl', 'req', '-new', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=app', '-keyout', folder / 'app.key'],
+                                 capture_output=True, check=True).stdout
+        ask = {'CertificateAuthorityArn': self.authority, 'SigningAlgorithm': 'SHA256WITHRSA', 'Validity': {'Value': 3, 'Type': 'DAYS'}}
+        self.assertEqual(refusal(pca.issue_certificate, Csr=b'no request', **ask)[1], 'MalformedCSRException')
+        issued = pca.issue_certificate(Csr=request, **ask)['CertificateArn']
+        (folder / 'app.pem').write_text(pca.get_certificate(CertificateAuthorityArn=self.authority, CertificateArn=issued)['Certificate'])
+        self.kafka.create_topic(ClusterArn=self.arn, TopicName='own', PartitionCount=1, ReplicationFactor=2)
+        owner(self.account.data_dir('near'), 'acl', 'allow', '--principal', 'CN=app', '--operation', 'all', '--topic', 'own')
+        brokers, tls = self.account.brokers(self.arn, 'Tls'), {'security.protocol': 'SSL', 'ssl.ca.location': self.account.authority}
+        until(lambda: aws.round_trip(brokers, 'own', **tls) == 'TOPIC_AUTHORIZATION_FAILED', 'others are kept out')
+        self.assertIsNone(aws.round_trip(brokers, 'own', **tls, **{'ssl.certificate.location': folder / 'app.pem', 'ssl.key.location': folder / 'app.key'}))
+
+    def test_cloudwatch_has_what_the_cluster_measures_and_judges(self):
+        watch, now = self.account.client('cloudwatch'), datetime.datetime.now(datetime.timezone.utc)
+        metric = {'Namespace': 'AWS/Kafka', 'MetricName': 'ActiveControllerCount', 'Dimensions': [{'Name': 'Cluster Name', 'Value': 'near'}]}
+        times = {'StartTime': now - datetime.timedelta(minutes=5), 'EndTime': now + datetime.timedelta(minutes=5)}
+        points = until(lambda: watch.get_metric_statistics(**metric, **times, Period=60, Statistics=['Maximum'])['Datapoints'], 'a value')
+        self.assertEqual(points[-1]['Maximum'], 1)
+        data = watch.get_metric_data(MetricDataQueries=[{'Id': 'a', 'MetricStat': {'Metric': metric, 'Period': 60, 'Stat': 'Maximum'}}], **times)
+        self.assertEqual(data['MetricDataResults'][0]['Values'][0], 1)
+        self.assertIn(metric, watch.list_metrics(MetricName=metric['MetricName'])['Metrics'])
+        watch.put_metric_alarm(AlarmName='led', **metric, Period=1, Statistic='Maximum', EvaluationPeriods=1, Threshold=0,
+                               ComparisonOperator='GreaterThanThreshold')
+        until(lambda: watch.describe_alarms(StateValue='ALARM')['MetricAlarms'], 'it rings')
+        self.assertIn('led', owner(self.account.data_dir('near'), 'alarm', 'list'))
+        watch.delete_alarms(AlarmNames=['led'])
+        self.assertFalse(watch.describe_alarms()['MetricAlarms'])
+
+    def test_logs_are_filtered(self):
+        found = lambda pattern: self.account.client('logs').filter_log_events(logGroupName='brokers', filterPattern=pattern)['events']
+        self.assertTrue(found('INFO')[0]['logStreamName'].startswith('near-'))
+        self.assertFalse(found('INFO "no such words"'))
+
+    def test_storage_grows_by_its_policy(self):
+        scaling = self.account.client('application-autoscaling')
+        target = {'ServiceNamespace': 'kafka', 'ResourceId': self.arn, 'ScalableDimension': 'kafka:broker-storage:VolumeSize'}
+        scaling.register_scalable_target(**target, MinCapacity=1, MaxCapacity=8)
+        scaling.put_scaling_policy(**target, PolicyName='grows', PolicyType='TargetTrackingScaling', TargetTrackingScalingPolicyConfiguration={
+            'TargetValue': 2, 'PredefinedMetricSpecification': {'PredefinedMetricType': 'KafkaBrokerStorageUtilization'}})
+        self.assertEqual(scaling.describe_scaling_policies(ServiceNamespace='kafka')['ScalingPolicies'][0]['PolicyName'], 'grows')
+        self.assertEqual(scaling.describe_scalable_targets(ServiceNamespace='kafka')['ScalableTargets'][0]['MaxCapacity'], 8)
+        size = lambda: self.account.info(self.arn)['Provisioned']['BrokerNodeGroupInfo']['StorageInfo']['EbsStorageInfo']['VolumeSize']
+        self.assertEqual(size(), 1)
+        self.write(300, bytes(100_000))
+        until(lambda: size() == 8, 'it has grown')
+
+    def test_the_cost_is_of_measured_traffic_and_of_given_rates_only(self):
+        self.write(100, bytes(10_000))
+        cost = until(lambda: (it := self.account.own('GetCost', clusterArn=self.arn, seconds=60))['bytesIn'] > 0 and it, 'traffic')
+        self.assertIsNone(cost['provisioned']['total'])
+        self.assertGreater(cost['serverless']['total'], 730 * 0.75)
+        for item, rate in ('kafka.m5.large', 0.5), ('ebs-gib-month', 0), ('cross-az-gb', 0):
+            self.account.own('PutRate', item=item, rate=rate)
+        self.assertEqual(self.account.own('GetCost', clusterArn=self.arn)['provisioned']['total'], 730)
+
+    def test_the_network_and_the_caller_are_described(self):
+        ec2 = self.account.client('ec2')
+        self.assertEqual([one['SubnetId'] for one in ec2.describe_subnets()['Subnets']], aws.SUBNETS)
+        found = ec2.describe_subnets(Filters=[{'Name': 'availability-zone', 'Values': ['*b']}])['Subnets']
+        self.assertEqual([one['AvailabilityZoneId'] for one in found], ['use1-az2'])
+        self.assertEqual(ec2.describe_security_groups()['SecurityGroups'][0]['GroupName'], 'default')
+        self.assertEqual(refusal(ec2.describe_subnets, SubnetIds=['subnet-1'])[1], 'InvalidSubnetID.NotFound')
+        self.assertEqual(self.account.client('sts').get_caller_identity()['Arn'], 'arn:aws:iam::000000000000:root')
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')

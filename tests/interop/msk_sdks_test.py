@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+"""Every operation through the other SDKs and the CLI, and IAM through the two signers of Go."""
+import base64
+import json
+import subprocess
+import sys
+import unittest
+from urllib.parse import quote_plus, unquote_plus
+
+import apache_kafka
+import aws
+import msk_iam_test
+import registries
+from msk_contract import MskContract
+from peer import Missing, Peer
+
+
+class Through(MskContract):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.peer = Peer(*cls.command(), env={**cls.account.environment_of(), 'PYTHONPATH': ''})
+        cls.addClassCleanup(cls.peer.close)
+
+    def send(self, operation, parameters):
+        text = json.dumps(parameters, default=lambda blob: base64.b64encode(blob).decode())
+        try:
+            return json.loads(unquote_plus(self.peer.ask(operation, quote_plus(text))[0]))
+        except Missing:  # it is younger than the SDK
+            return super().send(operation, parameters)
+
+
+class Go(Through, unittest.TestCase):
+    command = staticmethod(lambda: [registries.go_program('go-aws')])
+
+
+class Java(Through, unittest.TestCase):
+    command = staticmethod(lambda: ['java', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.FOLDER / apache_kafka.AWS}/*:{apache_kafka.JARS}/*',
+                                    registries.PEERS / 'java-aws/Sdk.java'])
+
+
+class DebiansBoto3(Through, unittest.TestCase):
+    command = staticmethod(lambda: [sys.executable, registries.PEERS / 'debian_boto3.py'])
+
+
+class Cli(MskContract, unittest.TestCase):
+    def send(self, operation, parameters):
+        done = subprocess.run([aws.WHEELS / 'bin/aws', 'kafka', aws.botocore.xform_name(operation, '-'), '--no-paginate', '--cli-input-json',
+                               json.dumps(parameters, default=bytes.decode)], env=self.account.environment_of(), capture_output=True, text=True,
+                              timeout=60, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout or '{}')
+
+
+class GoSigners(msk_iam_test.WithIam, unittest.TestCase):
+    def test_awss_and_franz_gos(self):
+        program = registries.go_program('go-aws')
+        for signer in 'signer', 'franz-go':
+            with self.subTest(signer):
+                self.check_signer(self.said_by(program, signer, self.brokers, self.account.authority))
+
+
+if __name__ == '__main__':
+    try:
+        registries.go_program('go-aws')
+    except registries.Unreachable as reason:
+        registries.skip_or_fail(reason)
+    if reason := apache_kafka.missing() or apache_kafka.missing(apache_kafka.AWS):
+        registries.skip_or_fail(reason)
+    unittest.main(warnings='ignore')
