@@ -9,15 +9,16 @@ namespace app {
 
 ui::AccountPort engineAccount(QString folder) {
     ui::AccountPort port;
-    port.wasUsed = !folder.isEmpty();
+    const bool named = !folder.isEmpty();
     if (folder.isEmpty())
         folder = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                  QLatin1StringView("/riparium/account");
-    port.wasUsed = port.wasUsed || QDir(folder).exists();
-    port.open =
-        [folder](std::function<void(const ui::AccountWish&)> host) -> base::Result<ui::AccountPort::Call> {
+    port.wasUsed = named || QDir(folder).exists();
+    port.open = [folder, named](
+                    std::function<void(const ui::AccountWish&)> host) -> base::Result<ui::AccountPort::Call> {
         gateway::AccountOptions options;
         options.folder = folder.toStdString();
+        options.host_starts_all = named;
         options.host = [host = std::move(host)](const gateway::HostWish& wish) {
             host({wish.kind == gateway::HostWish::start, QString::fromStdString(wish.document),
                   QString::fromStdString(wish.master_key)});

@@ -5,7 +5,7 @@
 
 namespace app {
 
-/// `folder` empty: the user's own, in their data folder.
+/// `folder` empty: the user's own, in their data folder. The clusters of a named one are all started.
 ui::AccountPort engineAccount(QString folder);
 
 } // namespace app

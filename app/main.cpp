@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "cluster/document.h"
 #include "ui/bridge/log_source.h"
+#include "ui/panes/dialogs.h"
 #include "ui/style/language.h"
 #include "ui/style/theme.h"
 #include "ui/windows/main_window.h"
@@ -112,5 +113,9 @@ int main(int argc, char** argv) {
         QMetaObject::invokeMethod(
             &shell, [&shell, arguments] { shell.window().openDocument(arguments.document, arguments.start); },
             Qt::QueuedConnection);
+    if (!arguments.account.isEmpty())
+        shell.window().shelf().account().call(
+            u"riparium:GetAccount"_s, {}, &shell, {},
+            [&shell](const QString& why) { ui::tell(&shell.window(), u"Amazon MSK"_s, why); });
     return QApplication::exec();
 }

@@ -25,11 +25,13 @@ int account(const Call& call) {
             return usage_error("--port wants a number from 0 to 65535.");
     }
     options.address = call.value("--expose-unencrypted-on").value_or(options.address);
-    options.settings = {{"anyCredentials", !call.has("--known-credentials")},
-                        {"strict", call.has("--strict")},
+    options.settings = {{"strict", call.has("--strict")},
                         {"slow", call.has("--slow")},
                         {"enforce", call.has("--enforce")},
                         {"skipCooldown", call.has("--skip-cooldown")}};
+    // An account that was locked stays so.
+    if (call.has("--known-credentials") || call.has("--any-credentials"))
+        options.settings["anyCredentials"] = !call.has("--known-credentials");
     if (call.has("--expose-unencrypted-on") && !call.has("--known-credentials"))
         return usage_error(
             "--expose-unencrypted-on wants --known-credentials too: else everybody there would be the root.");
@@ -45,8 +47,6 @@ int account(const Call& call) {
     pthread_sigmask(SIG_BLOCK, &ends, nullptr);
     const auto opened = gateway::Account::open(std::move(options));
     if (!opened) return failed(opened.error().detail);
-    if (!call.has("--known-credentials"))
-        base::log::info("app", "any credentials will do: who has none of this account is its root");
     (*opened)->when_started([endpoint = (*opened)->endpoint()] {
         put(base::json_text(base::JsonObject{{"endpoint", endpoint}}) + '\n');
     });

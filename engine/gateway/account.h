@@ -37,6 +37,7 @@ struct AccountOptions {
     base::JsonObject settings; ///< to change, as PutSettings has them
     /// Called on `gateway`. Empty: the account hosts its clusters itself, and starts them all.
     std::function<void(const HostWish&)> host;
+    bool host_starts_all = false; ///< and not only those that have work to be done
 };
 
 class Account {

@@ -45,6 +45,18 @@ std::string Call::arn(std::string_view service_name, std::string_view resource) 
     return fmt::format("arn:aws:{}:{}:{}:{}", service_name, region, iam::account_id, resource);
 }
 
+bool Call::sees(std::string_view resource_arn) const {
+    return by_owner || resource_arn.starts_with(fmt::format("arn:aws:kafka:{}:", region));
+}
+
+std::vector<const JsonObject*> Call::clusters() const {
+    std::vector<const JsonObject*> all = sorted(books("clusters"));
+    std::erase_if(all, [this](const JsonObject* it) {
+        return !flag_at(*it, "drawn") && !sees(text_at(*it, "info.clusterArn"));
+    });
+    return all;
+}
+
 bool Call::is_strict() const {
     return office.setting("strict");
 }

@@ -70,6 +70,10 @@ public:
     Json time(base::TimestampMs ms) const;
     /// Of something in the caller's region.
     std::string arn(std::string_view service_name, std::string_view resource) const;
+    /// Whether it is in the caller's region; the owner is in all.
+    bool sees(std::string_view resource_arn) const;
+    /// Those of its region, and those that were drawn by hand, which are in none.
+    std::vector<const JsonObject*> clusters() const;
     /// Ids that exist on AWS only are refused, instead of being taken for ones of this machine.
     bool is_strict() const;
     /// Says what was taken for what.

@@ -113,8 +113,8 @@ void Keeper::begin() {
     const base::Result<> laid = creates ? lay_out() : base::Result<>();
     const auto layout = laid ? cluster::load_document(wish.document) : laid.error();
     if (creates && !layout) finish(layout.error().detail);
-    hosts_ = layout && !flag_at(entry(), "drawn") && !office_.options().host && state != "DELETING" &&
-             state != "FAILED";
+    const bool should_run = layout && !flag_at(entry(), "drawn") && state != "DELETING" && state != "FAILED";
+    hosts_ = should_run && !office_.options().host;
     if (hosts_)
         session_ = std::make_unique<cluster::EmbeddedCluster>(
             *layout, cluster::EmbeddedOptions{
@@ -127,7 +127,8 @@ void Keeper::begin() {
     session_->set_wake([&loop = office_.loop(), take] { loop.post(take); });
     office_.loop().post(take);
     patience_ = office_.clock().now() + std::chrono::minutes(1);
-    if (creates && layout && office_.options().host) office_.options().host(wish);
+    if (should_run && !hosts_ && (office_.options().host_starts_all || entry().contains("work")))
+        office_.options().host(wish);
     if (!hosts_) return;
     starting_ = true;
     ask(view::StartCluster(), [weak = weak_from_this()](const view::AnswerKind&) {
@@ -196,6 +197,7 @@ void Keeper::remove() {
 std::string Keeper::account_document() const {
     const JsonObject& info = object_at(entry(), "info");
     JsonObject document{{"arn", arn_},
+                        {"account", office_.options().folder.string()},
                         {"iam", office_.books("iam")},
                         {"policy", text_at(entry(), "policy")},
                         {"serverless", info.contains("serverless")}};

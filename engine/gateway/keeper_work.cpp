@@ -59,7 +59,13 @@ std::deque<view::Command> Keeper::settings_commands() {
 std::deque<view::Command> Keeper::commands_of(Stage stage) {
     const JsonObject &work = object_at(entry(), "work"), &wanted = object_at(work, "wanted");
     const view::ClusterLayout& layout = rows_.cluster.layout;
-    if (stage == Stage::brokers) return missing_brokers(layout, wanted);
+    if (stage == Stage::brokers) {
+        std::deque<view::Command> commands = missing_brokers(layout, wanted);
+        for (const Json& id : array_at(work, "leaving"))
+            if (rows_.brokers.contains({id.to_number<std::int32_t>()}))
+                commands.emplace_back(view::RemoveBroker{id.to_number<std::int32_t>()});
+        return commands;
+    }
     if (stage == Stage::storage && flag_at(work, "storage")) return missing_storage(layout, wanted);
     if (stage == Stage::listeners && flag_at(work, "listeners")) {
         view::ListenerPlan plan = msk::listeners_of(wanted);

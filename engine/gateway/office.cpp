@@ -57,6 +57,8 @@ base::Result<> Office::open() {
     if (const auto written = storage::write_private_file(options_.folder / "credentials", credentials);
         !written)
         return written;
+    if (directory_.any_credentials)
+        base::log::info("gateway", "any credentials will do: who has none of this account is its root");
     loop_.post([this] { each_second(); });
     loop_.start();
     return {};

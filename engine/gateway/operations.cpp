@@ -52,7 +52,11 @@ JsonObject& cluster_named(const Call& call, const std::string& arn, bool has_not
 }
 
 JsonObject& cluster_of(const Call& call, bool has_not_found) {
-    return cluster_named(call, call.text("clusterArn"), has_not_found);
+    JsonObject& cluster = cluster_named(call, call.text("clusterArn"), has_not_found);
+    if (!flag_at(cluster, "drawn") && !call.sees(call.text("clusterArn")))
+        refuse("clusterArn",
+               fmt::format("The cluster is not in {}, the region of this request.", call.region));
+    return cluster;
 }
 
 JsonObject described(Office& office, const JsonObject& cluster) {

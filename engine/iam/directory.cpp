@@ -31,6 +31,7 @@ base::Result<Directory> Directory::of(const base::JsonObject& document) {
     };
     for (const auto& key : object_at(document, "root.keys"))
         directory.keys_[key.key()] = {std::string(root_arn), text_of(key.value()), std::nullopt};
+    for (const std::string& key : base::texts_at(document, "deletedKeys")) directory.keys_[key] = {};
     for (const bool users : {true, false})
         for (const auto& entry : object_at(document, users ? "users" : "roles")) {
             if (!entry.value().is_object()) continue;
@@ -39,7 +40,11 @@ base::Result<Directory> Directory::of(const base::JsonObject& document) {
             Identity& identity = directory.identities_[arn];
             for (const auto& key : object_at(told, "keys"))
                 directory.keys_[key.key()] = {arn, text_of(key.value()), std::nullopt};
-            for (const auto& text : object_at(told, "policies")) {
+            base::JsonObject texts = object_at(told, "policies");
+            for (const std::string& name : base::texts_at(told, "attached"))
+                if (const base::Json* managed = object_at(document, "policies").if_contains(name))
+                    texts["policy/" + name] = *managed;
+            for (const auto& text : texts) {
                 auto policy = Policy::parse(text_of(text.value()), Policy::Kind::identity);
                 if (!policy) return policy.error();
                 identity.policies[text.key()] = std::move(*policy);
@@ -67,6 +72,7 @@ Credentials Directory::session(const std::string& arn, std::string access_key,
 boost::system::result<Directory::Holder, Directory::Flaw>
 Directory::holder_of(const std::string& access_key, const std::string& token, base::TimestampMs now) const {
     if (const auto known = keys_.find(access_key); known != keys_.end()) {
+        if (known->second.arn.empty()) return Flaw::unknown_key; // and not one of "any credentials"
         if (!token.empty()) return Flaw::unknown_token;
         return known->second;
     }

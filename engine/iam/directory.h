@@ -3,7 +3,8 @@
 //
 //   { "anyCredentials": true, "sessionKey": "...", "root": { "keys": {...} },
 //     "users": { "alice": { "keys": { "AKIA...": "secret" }, "policies": { "writes": "{...}" } } },
-//     "roles": { "app": { "trust": "{...}", "policies": {} } } }
+//     "roles": { "app": { "trust": "{...}", "policies": {}, "attached": ["reads"] } },
+//     "policies": { "reads": "{...}" }, "deletedKeys": ["AKIA..."] }
 #pragma once
 
 #include "base/json_members.h"

@@ -82,6 +82,9 @@ private:
                       : std::ranges::count(place_.hosts, shown.host) == 0)
             return fmt::format("it was signed for another host, {}", shown.host);
         const ClusterAccess& access = *place_.access;
+        if (access.arn != ClusterAccess().arn &&
+            !access.arn.starts_with("arn:aws:kafka:" + scope->region + ':'))
+            return fmt::format("it was signed for {}, and the cluster is {}", scope->region, access.arn);
         const auto holder = access.directory.holder_of(scope->access_key, said("X-Amz-Security-Token"), now);
         if (!holder)
             return fmt::format(fmt::runtime(holder.error() == Directory::Flaw::unknown_key

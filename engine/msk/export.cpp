@@ -192,10 +192,18 @@ std::vector<std::string> acl_commands(const Blueprint& blueprint) {
 }
 
 std::string export_text(Tool tool, const Blueprint& blueprint) {
-    return tool == Tool::cloudformation ? cloudformation_text(blueprint)
-           : tool == Tool::terraform    ? terraform_text(blueprint)
-           : tool == Tool::cli          ? cli_text(blueprint)
-                                        : boto3_text(blueprint);
+    std::string text = tool == Tool::cloudformation ? cloudformation_text(blueprint)
+                       : tool == Tool::terraform    ? terraform_text(blueprint)
+                       : tool == Tool::cli          ? cli_text(blueprint)
+                                                    : boto3_text(blueprint);
+    const auto is_used = [](const auto& place) {
+        return place.value().is_object() && base::flag_at(place.value().get_object(), "enabled");
+    };
+    if (std::ranges::any_of(base::object_at(blueprint.request, "provisioned.loggingInfo.brokerLogs"),
+                            is_used))
+        text += "\n# The log group, bucket or stream that brokers deliver their logs to is not made here: it "
+                "must exist.\n";
+    return text;
 }
 
 } // namespace msk

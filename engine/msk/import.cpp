@@ -7,6 +7,7 @@
 
 #include <boost/json/parse.hpp>
 #include <fmt/format.h>
+#include <set>
 #include <yaml-cpp/yaml.h>
 
 namespace msk {
@@ -46,18 +47,20 @@ Json json_of(const YAML::Node& node, int& room, int depth = 0) {
 /// Puts defaults where parameters and variables stand, and takes out what would have to be computed.
 class Resolver {
 public:
-    Resolver(const JsonObject& declared, const char* default_key, std::vector<std::string>& guesses)
-        : declared_(declared), default_key_(default_key), guesses_(guesses) {}
+    /// `known`: by the name in a Ref, or by "${var.name}".
+    Resolver(JsonObject known, bool interpolates, std::vector<std::string>& guesses)
+        : known_(std::move(known)), interpolates_(interpolates), guesses_(guesses) {}
 
     Json resolved(const Json& value, std::string_view key) const {
         if (const auto name = reference_in(value)) {
-            if (const Json* known = object_at(declared_, *name).if_contains(default_key_)) return *known;
+            if (const Json* known = known_.if_contains(*name); known && !reference_in(*known)) return *known;
             const std::string what = base::lower_case(key);
             // What is of AWS's own has no meaning here anyway.
             if (what.find("subnet") == what.npos && what.find("group") == what.npos &&
                 what.find("arn") == what.npos && what != "revision")
-                guesses_.push_back(
-                    fmt::format("{} is computed or has no default: a usual value was taken.", key));
+                guesses_.push_back(fmt::format("{} = {} is computed or has no default: it was left out, and "
+                                               "the Summary shows what holds instead.",
+                                               key, base::json_text(value)));
             return {};
         }
         if (value.is_array()) {
@@ -78,21 +81,34 @@ public:
 
 private:
     /// Empty: it is computed.
-    static std::optional<std::string> reference_in(const Json& value) {
-        if (value.is_string() && value.get_string().find("${") != boost::json::string::npos) {
-            const std::string text(value.get_string());
-            return text.starts_with("${var.") ? text.substr(6, text.size() - 7) : "";
-        }
+    std::optional<std::string> reference_in(const Json& value) const {
+        if (interpolates_ && value.is_string() && value.get_string().find("${") != boost::json::string::npos)
+            return std::string(value.get_string());
         if (!value.is_object() || value.get_object().size() != 1) return std::nullopt;
         const auto key = value.get_object().begin()->key();
         return key == "Ref" || key.starts_with("Fn::") ? std::optional(text_at(value.get_object(), "Ref"))
                                                        : std::nullopt;
     }
 
-    const JsonObject& declared_;
-    const char* default_key_;
+    JsonObject known_;
+    bool interpolates_;
     std::vector<std::string>& guesses_;
 };
+
+/// Of parameters or variables, under their names in this `form`.
+JsonObject defaults_of(const JsonObject& declared, const char* key, std::string_view form) {
+    JsonObject known;
+    for (const auto& one : declared)
+        if (const Json* value = one.value().is_object() ? one.value().get_object().if_contains(key) : nullptr)
+            known[fmt::format(fmt::runtime(form), std::string_view(one.key()))] = *value;
+    return known;
+}
+
+void say_left_out(Imported& imported, const std::set<std::string>& types) {
+    if (!types.empty())
+        imported.guesses.push_back(fmt::format(
+            "Only the cluster and its configuration are imported, not: {}.", fmt::join(types, ", ")));
+}
 
 /// From a cluster whose members stand side by side, as in version 1 of the API.
 void take_flat(Imported& imported, const JsonObject& flat, bool serverless) {
@@ -106,20 +122,26 @@ void take_flat(Imported& imported, const JsonObject& flat, bool serverless) {
                                     "encryptionInfo", "enhancedMonitoring", "openMonitoring", "loggingInfo",
                                     "storageMode", "kafkaVersion"});
     if (const Json* version = base::value_at(flat, version_path)) provisioned["kafkaVersion"] = *version;
-    if (provisioned.contains("encryptionInfo"))
-        base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest");
+    if (provisioned.contains("encryptionInfo") &&
+        base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0)
+        imported.guesses.emplace_back("Its key at rest is AWS's: here the volumes are not encrypted.");
     base::make_object_at(provisioned, "brokerNodeGroupInfo")
         .erase("connectivityInfo"); // no import opens a port to others
 }
 
 std::string take_template(Imported& imported, const JsonObject& root) {
-    const Resolver resolver(object_at(root, "Parameters"), "Default", imported.guesses);
+    const Resolver resolver(defaults_of(object_at(root, "Parameters"), "Default", "{}"), false,
+                            imported.guesses);
     std::string properties;
+    std::set<std::string> others;
     for (const auto& entry : object_at(root, "Resources")) {
         if (!entry.value().is_object()) continue;
         const std::string type = text_at(entry.value().get_object(), "Type");
         const bool is_cluster = type == "AWS::MSK::Cluster" || type == "AWS::MSK::ServerlessCluster";
-        if (type != "AWS::MSK::Configuration" && !(is_cluster && imported.request.empty())) continue;
+        if (type != "AWS::MSK::Configuration" && !(is_cluster && imported.request.empty())) {
+            others.insert(type);
+            continue;
+        }
         const Json said =
             camel_case(resolver.resolved(object_at(entry.value().get_object(), "Properties"), "Properties"));
         if (!said.is_object()) continue;
@@ -128,11 +150,20 @@ std::string take_template(Imported& imported, const JsonObject& root) {
         else
             properties = text_at(said.get_object(), "serverProperties");
     }
+    say_left_out(imported, others);
     return properties;
 }
 
 std::string take_terraform(Imported& imported, const JsonObject& root) {
-    const Resolver resolver(object_at(root, "variable"), "default", imported.guesses);
+    JsonObject known = defaults_of(object_at(root, "variable"), "default", "${{var.{}}}");
+    for (const auto& local : object_at(root, "locals"))
+        known[fmt::format("${{local.{}}}", std::string_view(local.key()))] = local.value();
+    const Resolver resolver(std::move(known), true, imported.guesses);
+    std::set<std::string> others;
+    for (const auto& type : object_at(root, "resource")) others.emplace(type.key());
+    for (const char* taken : {"aws_msk_cluster", "aws_msk_serverless_cluster", "aws_msk_configuration"})
+        others.erase(taken);
+    say_left_out(imported, others);
     const auto first = [&](const std::string& type) {
         const JsonObject& all = object_at(root, "resource." + type);
         const Json one = all.empty() ? Json() : resolver.resolved(all.begin()->value(), type);

@@ -31,6 +31,7 @@ sasl.mechanism=OAUTHBEARER
 
 constexpr std::string_view python_by_iam =
     R"(# pip install aws-msk-iam-sasl-signer-python; from kafka import KafkaProducer; KafkaProducer(**config)
+import os
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 try:
     from kafka.sasl.oauth import AbstractTokenProvider
@@ -39,7 +40,7 @@ except ImportError:  # before kafka-python 2.1
 
 class Signer(AbstractTokenProvider):
     def token(self):
-        return MSKAuthTokenProvider.generate_auth_token("us-east-1")[0]
+        return MSKAuthTokenProvider.generate_auth_token(os.environ.get("AWS_REGION", "us-east-1"))[0]
 
 config = {{
     "bootstrap_servers": "{servers}".split(","),
@@ -52,10 +53,11 @@ config = {{
 
 constexpr std::string_view confluent_by_iam =
     R"(# pip install aws-msk-iam-sasl-signer-python; from confluent_kafka import Producer; Producer(config)
+import os
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 
 def sign(_):
-    token, until_ms = MSKAuthTokenProvider.generate_auth_token("us-east-1")
+    token, until_ms = MSKAuthTokenProvider.generate_auth_token(os.environ.get("AWS_REGION", "us-east-1"))
     return token, until_ms / 1000
 
 config = {{
@@ -77,7 +79,7 @@ module.exports = {{
   ssl: {{ ca: readFileSync({quoted}) }},
   sasl: {{
     mechanism: 'oauthbearer',
-    oauthBearerProvider: async () => ({{ value: (await generateAuthToken({{ region: 'us-east-1' }})).token }}),
+    oauthBearerProvider: async () => ({{ value: (await generateAuthToken({{ region: process.env.AWS_REGION ?? 'us-east-1' }})).token }}),
   }},
 }}
 )";

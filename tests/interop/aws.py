@@ -99,8 +99,8 @@ class Account(Server):
         self.kafka = self.client('kafka')
         return self
 
-    def client(self, service, keys=None):
-        return self.session.client(service, endpoint_url=self.endpoint, **{name.lower(): value for name, value in (keys or self.root).items()},
+    def client(self, service, keys=None, region=REGION):
+        return self.session.client(service, region, endpoint_url=self.endpoint, **{name.lower(): value for name, value in (keys or self.root).items()},
                                    config=botocore.config.Config(retries={'total_max_attempts': 1}))
 
     def environment_of(self, keys=None):
@@ -128,6 +128,10 @@ class Account(Server):
 
     def brokers(self, arn, kind=''):
         return self.kafka.get_bootstrap_brokers(ClusterArn=arn)['BootstrapBrokerString' + kind]
+
+    def secret(self, name, user, password):
+        key = self.client('kms').create_key()['KeyMetadata']['Arn']
+        return self.client('secretsmanager').create_secret(Name=name, KmsKeyId=key, SecretString=json.dumps({'username': user, 'password': password}))['ARN']
 
     def data_dir(self, name):
         return f'{self.folder}/clusters/{name}.data'

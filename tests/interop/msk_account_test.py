@@ -58,6 +58,11 @@ class BadInput(unittest.TestCase):
         for arn, wanted in (self.arn + '0', 404), (self.arn.replace('000000000000', '123456789012'), 403), ('kept', 400):
             self.assertEqual(refusal(self.kafka.describe_cluster, ClusterArn=arn)[0], wanted)
 
+    def test_another_region_has_none_of_it(self):
+        elsewhere = self.account.client('kafka', region='eu-west-1')
+        self.assertEqual(elsewhere.list_clusters_v2()['ClusterInfoList'], [])
+        self.assertIn('not in eu-west-1', refusal(elsewhere.delete_cluster, ClusterArn=self.arn)[2])
+
     def test_what_cannot_be_made_is_not_begun(self):
         unknown = provisioned()
         unknown['BrokerNodeGroupInfo']['ClientSubnets'] = ['subnet-1', 'subnet-2']
@@ -72,6 +77,7 @@ class BadInput(unittest.TestCase):
         now = {'ClusterArn': self.arn, 'CurrentVersion': self.account.info(self.arn)['CurrentVersion']}
         self.assertIn("isn't current", refusal(self.kafka.update_broker_count, **{**now, 'CurrentVersion': 'K1'}, TargetNumberOfBrokerNodes=4)[2])
         self.assertIn('multiple', refusal(self.kafka.update_broker_count, **now, TargetNumberOfBrokerNodes=3)[2])
+        self.assertIn('at least 10 GiB', refusal(self.kafka.update_storage, **now, VolumeSizeGB=11)[2])
         self.assertIn('decreased', refusal(self.kafka.update_storage, **now, VolumeSizeGB=5)[2])
         self.assertEqual(refusal(self.kafka.create_topic, ClusterArn=self.arn, TopicName='wide', PartitionCount=1, ReplicationFactor=3)[0], 400)
 
@@ -120,6 +126,27 @@ class Lives(unittest.TestCase):
                 self.assertIsNone(aws.round_trip(brokers, 'orders'))
             with self.assertRaises(ConnectionRefusedError):
                 socket.create_connection(brokers.split(',')[0].split(':'))
+
+    def test_storage_waits_six_hours_and_a_busy_broker_stays(self):
+        with Folder() as folder, Account(folder) as account:
+            arn = account.create('waits', Provisioned=provisioned(4, **aws.PLAIN))
+            now = lambda: {'ClusterArn': arn, 'CurrentVersion': account.active(arn)['CurrentVersion']}
+            account.kafka.update_storage(**now(), VolumeSizeGB=20)
+            self.assertIn('six hours', refusal(account.kafka.update_storage, **now(), VolumeSizeGB=30)[2])
+            account.kafka.create_topic(ClusterArn=arn, TopicName='wide', PartitionCount=1, ReplicationFactor=4)
+            self.assertIn('Move the partitions', refusal(account.kafka.update_broker_count, **now(), TargetNumberOfBrokerNodes=2)[2])
+
+    def test_a_deleted_key_is_nobodys_root_and_a_locked_account_stays_locked(self):
+        with Folder() as folder:
+            with Account(folder) as account:
+                iam = account.client('iam')
+                iam.create_user(UserName='gone')
+                key = iam.create_access_key(UserName='gone')['AccessKey']
+                iam.delete_access_key(UserName='gone', AccessKeyId=key['AccessKeyId'])
+                self.assertEqual(refusal(account.client('sts', aws.keys_of(key)).get_caller_identity)[1], 'InvalidClientTokenId')
+            for words in ['--known-credentials'], []:
+                with Account(folder, *words) as account:
+                    self.assertEqual(refusal(account.client('kafka', {'AWS_ACCESS_KEY_ID': 'a', 'AWS_SECRET_ACCESS_KEY': 'b'}).list_clusters)[0], 403)
 
     def test_as_slow_as_aws_it_stays_creating_until_that_is_switched_off(self):
         with Folder() as folder, Account(folder, '--slow') as account:

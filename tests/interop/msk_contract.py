@@ -19,7 +19,7 @@ class MskContract:
 
     @classmethod
     def setUpClass(cls):
-        aws.serve(cls, '--known-credentials')
+        aws.serve(cls, '--known-credentials', '--skip-cooldown')
         cls.called = set()
 
     def send(self, operation, parameters):
@@ -111,6 +111,7 @@ class MskContract:
         self.assertEqual(self.call('DeleteCluster', ClusterArn=target)['State'], 'DELETING')
 
     def test_5_it_grows(self):
+        self.assertEqual(self.update('UpdateBrokerCount', TargetNumberOfBrokerNodes=6)['NumberOfBrokerNodes'], 6)
         self.assertEqual(self.update('UpdateBrokerCount', TargetNumberOfBrokerNodes=4)['NumberOfBrokerNodes'], 4)
         nodes = [one['BrokerNodeInfo'] for one in self.on('ListNodes')['NodeInfoList'] if one.get('BrokerNodeInfo')]
         self.assertEqual({(one['BrokerId'], one['Endpoints'][0]) for one in nodes},
@@ -139,8 +140,7 @@ class MskContract:
 
     def test_7_a_secret_is_a_user(self):
         self.update('UpdateSecurity', ClientAuthentication={'Sasl': {'Scram': {'Enabled': True}}})
-        secret = self.account.client('secretsmanager').create_secret(
-            Name='AmazonMSK_alice', SecretString=json.dumps({'username': 'alice', 'password': 'a secret'}))['ARN']
+        secret = self.account.secret('AmazonMSK_alice', 'alice', 'a secret')
         self.assertFalse(self.on('BatchAssociateScramSecret', SecretArnList=[secret]).get('UnprocessedScramSecrets'))
         self.assertEqual(self.on('ListScramSecrets')['SecretArnList'], [secret])
         login = {'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'alice', 'sasl.password': 'a secret',

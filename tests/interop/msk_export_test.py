@@ -26,8 +26,7 @@ class Export(unittest.TestCase):
         cls.arn = cls.account.create('drawn', Provisioned=request, Tags={'note': ODD})
         cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='orders.v1', PartitionCount=4, ReplicationFactor=2,
                                Configs=base64.b64encode(b'cleanup.policy=compact').decode())
-        secret = cls.account.client('secretsmanager').create_secret(Name='AmazonMSK_a', SecretString=json.dumps({'username': 'a', 'password': 'kept'}))
-        cls.kafka.batch_associate_scram_secret(ClusterArn=cls.arn, SecretArnList=[secret['ARN']])
+        cls.kafka.batch_associate_scram_secret(ClusterArn=cls.arn, SecretArnList=[cls.account.secret('AmazonMSK_a', 'a', 'kept')])
         owner(cls.account.data_dir('drawn'), 'acl', 'allow', '--principal', 'a', '--operation', 'write', '--topic', 'orders.v1')
         cls.serverless = cls.account.create('less', Serverless={'VpcConfigs': [{'SubnetIds': aws.SUBNETS}],
                                                                 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})

@@ -88,10 +88,10 @@ class WithIam:
 
 
 class Iam(WithIam, unittest.TestCase):
-    def enter(self, keys, broker=None):
+    def enter(self, keys, broker=None, region=aws.REGION):
         """None: it is refused."""
         with mock.patch.dict(os.environ, keys):
-            token = MSKAuthTokenProvider.generate_auth_token(aws.REGION)[0]
+            token = MSKAuthTokenProvider.generate_auth_token(region)[0]
         line = Line(broker or self.brokers, self.account.authority)
         self.addCleanup(line.__exit__)
         return line if line.log_in(b'OAUTHBEARER', f'n,,\1auth=Bearer {token}\1\1'.encode()) else None
@@ -149,7 +149,8 @@ class Iam(WithIam, unittest.TestCase):
     def test_a_role_is_assumed_by_whom_it_trusts_and_its_session_ends(self):
         trust = lambda whom: json.dumps({'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': whom}}})
         role = self.iam.create_role(RoleName='app', AssumeRolePolicyDocument=trust('arn:aws:iam::000000000000:user/bob'))['Role']['Arn']
-        self.iam.put_role_policy(RoleName='app', PolicyName='own', PolicyDocument=policy(('Allow', 'kafka-cluster:Connect', self.arn)))
+        managed = self.iam.create_policy(PolicyName='enters', PolicyDocument=policy(('Allow', 'kafka-cluster:Connect', self.arn)))['Policy']['Arn']
+        self.iam.attach_role_policy(RoleName='app', PolicyArn=managed)
         self.give(('Allow', 'sts:AssumeRole', '*'))
         sts = self.account.client('sts', self.alice)
         self.assertEqual(aws.refusal(sts.assume_role, RoleArn=role, RoleSessionName='one')[1], 'AccessDenied')
@@ -157,10 +158,23 @@ class Iam(WithIam, unittest.TestCase):
         keys = aws.keys_of(sts.assume_role(RoleArn=role, RoleSessionName='one')['Credentials'])
         self.assertEqual(self.account.client('sts', keys).get_caller_identity()['Arn'], 'arn:aws:sts::000000000000:assumed-role/app/one')
         self.assertTrue(self.enter(keys))
+        self.assertIsNone(self.enter(keys, region='eu-west-1'))
+        self.assertEqual(aws.refusal(self.iam.delete_policy, PolicyArn=managed)[1], 'DeleteConflict')
+        self.iam.detach_role_policy(RoleName='app', PolicyArn=managed)
+        self.assertIsNone(self.enter(keys))
         brief = aws.keys_of(self.account.own('GetSessionToken', 'sts', DurationSeconds=3)['Credentials'])
         line = self.enter(brief)
         until(lambda: line.metadata() is None, 'the end of its session')
         self.assertIsNone(self.enter(brief))
+
+    def test_serverless_keeps_three_copies_and_its_own_settings(self):
+        arn = self.account.create('less', Serverless={'VpcConfigs': [{'SubnetIds': aws.SUBNETS}], 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})
+        line = self.enter(self.account.root, self.account.brokers(arn, 'SaslIam'))
+        wishes = [('one', 1, 1, [], []), ('wide', 2401, 3, [], []), ('tuned', 1, 3, [], [('segment.ms', '60000')])]
+        told = answer_to(line, admin.CreateTopicsRequest[2](wishes, 30000, False)).topic_errors
+        self.assertEqual({name for name, code, why in told if code and 'Serverless' in why}, {'wide', 'tuned'})
+        partitions = until(lambda: answer_to(line, metadata.MetadataRequest[1](['one'])).topics[0][3], 'the topic')
+        self.assertEqual(len(partitions[0][3]), 3)
 
     def test_the_clusters_policy_lets_in_whom_it_names(self):
         self.give(('Allow', 'sts:AssumeRole', '*'))

@@ -143,6 +143,14 @@ private slots:
         QVERIFY(soon([&] { return says(u"Provisioned: $219.00"_s); }));
     }
 
+    void another_account_does_not_take_the_cluster_and_its_policies() {
+        ui::AccountLink other(app::engineAccount(dir_.filePath(u"other"_s)));
+        QString refusal;
+        other.adopt(window_->currentCluster()->document(), window_->currentCluster()->dataDir(), this, {},
+                    [&](const QString& why) { refusal = why; });
+        QVERIFY(soon([&] { return refusal.endsWith(u"--account "_s + dir_.filePath(u"account"_s)); }));
+    }
+
     void a_cluster_that_the_api_deletes_leaves_the_window() {
         const QString folder = window_->currentCluster()->dataDir();
         call(u"kafka:DeleteCluster"_s);

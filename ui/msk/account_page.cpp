@@ -32,10 +32,18 @@ void AccountPage::poll() {
         if (const QString before = std::exchange(trouble_, {});
             !before.isEmpty() && banner_->sentence() == before)
             banner_->hide();
+        for (QWidget* part : std::exchange(idle_, {})) part->setEnabled(true);
         refresh();
     };
-    cluster_.account().adopt(cluster_.document(), cluster_.dataDir(), this, known,
-                             [this](const QString& why) { showTrouble(why); });
+    const auto unknown = [this](const QString& why) {
+        showTrouble(why);
+        for (QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+            if (part->isEnabled() && part != banner_) {
+                part->setEnabled(false);
+                idle_ << part;
+            }
+    };
+    cluster_.account().adopt(cluster_.document(), cluster_.dataDir(), this, known, unknown);
 }
 
 void AccountPage::showTrouble(const QString& sentence) {

@@ -44,6 +44,7 @@ private:
     ClusterContext& cluster_;
     Banner* banner_;
     QString arn_, trouble_;
+    QList<QWidget*> idle_; ///< disabled while the account does not know the cluster
     QTimer clock_;
 };
 

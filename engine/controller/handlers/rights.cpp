@@ -149,9 +149,11 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
         if (sentence.empty()) count += more;
         return sentence;
     };
-    if (access.is_serverless(asking))
+    if (access.is_serverless(asking)) {
         refuse_as_serverless(allowed.topics, beyond.topics, against,
                              [](auto& answer, const auto& topic) { answer.name = topic.name; });
+        for (auto& topic : allowed.topics) topic.replication_factor = -1; // it is Serverless that decides
+    }
     auto decision = controller.core().create_topics(allowed, quota);
     for (auto& answer : beyond.topics) decision.response.topics.push_back(std::move(answer));
     for (auto& topic : decision.response.topics)

@@ -44,7 +44,7 @@ Asked asked_by(const Call& call, const JsonObject& metric) {
     }
     if (text_at(metric, "Namespace") != msk_namespace || !metrics::problem_of(asked.what).empty())
         return asked;
-    for (const JsonObject* cluster : sorted(call.books("clusters")))
+    for (const JsonObject* cluster : call.clusters())
         if (text_at(*cluster, "info.clusterName") == dimension_of(metric, "Cluster Name") &&
             metrics::find_metric(asked.what.metric)->level_with(!asked.what.topic.empty()) <=
                 level_of(*cluster))
@@ -184,7 +184,7 @@ JsonObject metric_of(const std::string& cluster, const view::Series& series) {
 JsonObject list_metrics(Call& call) {
     Call::Questions questions;
     std::vector<std::string> names;
-    for (const JsonObject* cluster : sorted(call.books("clusters")))
+    for (const JsonObject* cluster : call.clusters())
         if (Keeper* keeper = call.office.keeper(text_at(*cluster, "info.clusterArn"));
             keeper && call.text("Namespace", msk_namespace) == msk_namespace) {
             questions.emplace_back(keeper, view::WatchCommand(view::ReadLatest{level_of(*cluster)}));

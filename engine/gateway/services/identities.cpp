@@ -76,10 +76,13 @@ JsonObject create_identity(Call& call) {
 
 JsonObject delete_identity(Call& call) {
     const JsonObject& identity = identity_of(call);
-    if (!call.by_owner && (!object_at(identity, "keys").empty() || !object_at(identity, "policies").empty()))
+    if (!call.by_owner && (!object_at(identity, "keys").empty() || !object_at(identity, "policies").empty() ||
+                           !array_at(identity, "attached").empty()))
         throw ApiError{
             409, "DeleteConflict", "Cannot delete entity, must delete policies and access keys first.", {}};
+    const JsonObject keys = object_at(identity, "keys");
     identities_of(call).erase(call.text(kind_of(call) + "Name"));
+    for (const auto& key : keys) make_array_at(call.books("iam"), "deletedKeys").emplace_back(key.key());
     return {};
 }
 
@@ -117,6 +120,68 @@ JsonObject list_inline_policies(Call& call) {
     return {{"PolicyNames", names}, {"IsTruncated", false}};
 }
 
+// Managed policies have one version, and AWS's own are not here.
+
+const std::string managed_prefix = fmt::format("arn:aws:iam::{}:policy/", iam::account_id);
+
+std::string managed_name(const Call& call) {
+    const std::string arn = call.text("PolicyArn"),
+                      name = arn.substr(std::min(arn.size(), managed_prefix.size()));
+    if (!arn.starts_with(managed_prefix) || !object_at(call.books("iam"), "policies").contains(name))
+        no_such_entity("policy", arn);
+    return name;
+}
+
+JsonObject managed_facts(const std::string& name) {
+    return {{"PolicyName", name},
+            {"Arn", managed_prefix + name},
+            {"DefaultVersionId", "v1"},
+            {"IsAttachable", true}};
+}
+
+JsonObject create_managed(Call& call) {
+    const std::string name = call.text("PolicyName");
+    check_iam_name(name);
+    const std::string document = checked_policy(call, "PolicyDocument", iam::Policy::Kind::identity);
+    if (!make_object_at(call.books("iam"), "policies").emplace(name, document).second)
+        throw ApiError{
+            409, "EntityAlreadyExists", fmt::format("A policy called {} already exists.", name), {}};
+    return {{"Policy", managed_facts(name)}};
+}
+
+JsonObject delete_managed(Call& call) {
+    const std::string name = managed_name(call);
+    for (const char* kind : {"users", "roles"})
+        for (const JsonObject* identity : sorted(object_at(call.books("iam"), kind)))
+            if (std::ranges::count(texts_at(*identity, "attached"), name) > 0)
+                throw ApiError{409, "DeleteConflict", "Cannot delete a policy attached to entities.", {}};
+    make_object_at(call.books("iam"), "policies").erase(name);
+    return {};
+}
+
+JsonObject list_managed(Call& call) {
+    JsonArray all;
+    for (const auto& one : object_at(call.books("iam"), "policies")) all.push_back(managed_facts(one.key()));
+    return {{"Policies", all}, {"IsTruncated", false}};
+}
+
+template <bool attach>
+JsonObject attach_managed(Call& call) {
+    const std::string name = managed_name(call);
+    std::vector<std::string> names = texts_at(identity_of(call), "attached");
+    if (std::erase(names, name) == 0 && !attach) no_such_entity("attached policy", name);
+    if (attach) names.push_back(name);
+    identity_of(call)["attached"] = base::array_of(names);
+    return {};
+}
+
+JsonObject list_attached(Call& call) {
+    JsonArray all;
+    for (const std::string& name : texts_at(identity_of(call), "attached"))
+        all.push_back(JsonObject{{"PolicyName", name}, {"PolicyArn", managed_prefix + name}});
+    return {{"AttachedPolicies", all}, {"IsTruncated", false}};
+}
+
 JsonObject update_trust(Call& call) {
     const std::string document = checked_policy(call, "PolicyDocument", iam::Policy::Kind::trust);
     identity_of(call)["trust"] = document;
@@ -146,6 +211,7 @@ JsonObject list_access_keys(Call& call) {
 JsonObject delete_access_key(Call& call) {
     if (make_object_at(identity_of(call), "keys").erase(call.text("AccessKeyId")) == 0)
         no_such_entity("access key", call.text("AccessKeyId"));
+    make_array_at(call.books("iam"), "deletedKeys").emplace_back(call.text("AccessKeyId"));
     return {};
 }
 
@@ -247,6 +313,15 @@ Service iam_service() {
              {"GetRolePolicy", "RoleName* PolicyName*", get_inline_policy},
              {"DeleteRolePolicy", "RoleName* PolicyName*", delete_inline_policy},
              {"ListRolePolicies", "RoleName*", list_inline_policies},
+             {"CreatePolicy", "PolicyName* PolicyDocument*", create_managed},
+             {"DeletePolicy", "PolicyArn*", delete_managed},
+             {"ListPolicies", "", list_managed},
+             {"AttachUserPolicy", "UserName* PolicyArn*", attach_managed<true>},
+             {"AttachRolePolicy", "RoleName* PolicyArn*", attach_managed<true>},
+             {"DetachUserPolicy", "UserName* PolicyArn*", attach_managed<false>},
+             {"DetachRolePolicy", "RoleName* PolicyArn*", attach_managed<false>},
+             {"ListAttachedUserPolicies", "UserName*", list_attached},
+             {"ListAttachedRolePolicies", "RoleName*", list_attached},
              {"SimulatePrincipalPolicy", "PolicySourceArn* ActionNames*:[s] ResourceArns:[s] ResourcePolicy",
               simulate}}};
 }

@@ -25,14 +25,11 @@ std::string against_secret(const Call& call, const std::string& arn,
         return "The provided secret is already associated with this cluster.";
     if (!text_at(*secret, "Name").starts_with("AmazonMSK_"))
         return "The name of the secret must begin with AmazonMSK_.";
-    if (!secret->contains("KmsKeyId") && call.is_strict())
-        return "The secret must be encrypted with a customer managed key.";
+    if (!secret->contains("KmsKeyId")) return "The secret must be encrypted with a customer managed key.";
     if (user_in(secret).empty()) return R"(The secret must be JSON: {"username": "...", "password": "..."}.)";
     for (const std::string& other : associated)
         if (user_in(call.find("secrets", other)) == user_in(secret))
             return "Another secret of this cluster has this username.";
-    if (!secret->contains("KmsKeyId"))
-        call.note(fmt::format("{} has no key of yours: AWS would not take it.", text_at(*secret, "Name")));
     return associated.size() < 1000 ? "" : "A cluster has at most 1000 users.";
 }
 

@@ -111,7 +111,7 @@ template <bool v2>
 JsonObject list_clusters(Call& call) {
     const std::string type = v2 ? call.text("clusterTypeFilter", "ALL") : "PROVISIONED";
     JsonArray all;
-    for (const JsonObject* cluster : sorted(call.books("clusters"))) {
+    for (const JsonObject* cluster : call.clusters()) {
         JsonObject info = described(call.office, *cluster);
         if (text_at(info, "clusterName").starts_with(call.text("clusterNameFilter")) &&
             (type == "ALL" || type == text_at(info, "clusterType")))
@@ -240,7 +240,7 @@ JsonObject& create_cluster(Call& call, const JsonObject& request) {
     check_tags(object_at(request, "tags"));
     if (request.contains("provisioned") == request.contains("serverless"))
         refuse("provisioned", "Specify either provisioned or serverless, and not both.");
-    for (const JsonObject* other : sorted(call.books("clusters")))
+    for (const JsonObject* other : call.clusters())
         if (text_at(*other, "info.clusterName") == name)
             throw ApiError{409, "ConflictException", "A resource with this name already exists.",
                            "clusterName"};
@@ -248,7 +248,11 @@ JsonObject& create_cluster(Call& call, const JsonObject& request) {
     make_at(cluster, "info.tags") = object_at(request, "tags");
     // What somebody has left under this name is not ours to take.
     auto place = call.office.options().folder / "clusters" / name;
-    if (std::error_code error; exists(place.parent_path() / (name + ".riparium"), error) ||
+    const auto is_there = [&](const JsonObject* other) {
+        return text_at(*other, "folder") == place.string() + ".data";
+    };
+    if (std::error_code error; std::ranges::any_of(sorted(call.books("clusters")), is_there) ||
+                               exists(place.parent_path() / (name + ".riparium"), error) ||
                                exists(place.parent_path() / (name + ".data"), error))
         place += '-' + random_id(6);
     cluster["document"] = place.string() + ".riparium";

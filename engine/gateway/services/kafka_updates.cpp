@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
 
 namespace gateway {
 namespace {
@@ -63,18 +64,42 @@ private:
     Call& call_;
 };
 
+/// As on MSK only those without a partition of the user's go, and the AZs stay even.
+JsonArray leaving_brokers(const view::RowStore& rows, std::int64_t target) {
+    std::set<std::int32_t> busy;
+    for (const auto& [key, partition] : rows.partitions)
+        if (!key.topic.starts_with("__")) busy.insert(partition.replicas.begin(), partition.replicas.end());
+    JsonArray leaving;
+    for (const view::AzLayout& az : rows.cluster.layout.azs) {
+        std::int64_t surplus = std::ssize(az.brokers) - target / std::ssize(rows.cluster.layout.azs);
+        for (auto broker = az.brokers.rbegin(); broker != az.brokers.rend() && surplus > 0; ++broker)
+            if (!busy.contains(broker->id)) leaving.emplace_back(broker->id), --surplus;
+        if (surplus > 0)
+            refuse("targetNumberOfBrokerNodes",
+                   fmt::format("Only brokers without partitions are removed, and AZ {} has too few of them. "
+                               "Move the partitions first.",
+                               az.name));
+    }
+    return leaving;
+}
+
 JsonObject update_count(Call& call) {
     Update update(call, false);
     const std::int64_t target = call.number("targetNumberOfBrokerNodes"),
                        zones = std::ssize(array_at(update.is, msk::subnets_path));
-    if (target <= update.brokers() || target > 30 || target % std::max<std::int64_t>(1, zones) != 0)
-        refuse(
-            "targetNumberOfBrokerNodes",
-            fmt::format("The target number of broker nodes must be more than {}, at most 30, and a multiple "
-                        "of the number of Availability Zones, {}.",
-                        update.brokers(), zones));
+    if (target < 1 || target > 30 || target % std::max<std::int64_t>(1, zones) != 0)
+        refuse("targetNumberOfBrokerNodes",
+               fmt::format("The target number of broker nodes must be at most 30, and a multiple "
+                           "of the number of Availability Zones, {}.",
+                           zones));
     update.wanted["numberOfBrokerNodes"] = target;
-    return update.begin("INCREASE_BROKER_COUNT", "ADD_BROKERS", {{"minutes", 15}}, {"numberOfBrokerNodes"});
+    if (target >= update.brokers())
+        return update.begin("INCREASE_BROKER_COUNT", "ADD_BROKERS", {{"minutes", 15}},
+                            {"numberOfBrokerNodes"});
+    const view::RowStore& rows = running_keeper(call, update.cluster).rows();
+    return update.begin("DECREASE_BROKER_COUNT", "REMOVE_BROKERS",
+                        {{"minutes", 15}, {"leaving", leaving_brokers(rows, target)}},
+                        {"numberOfBrokerNodes"});
 }
 
 /// `asked` has volumeSizeGB, provisionedThroughput or storageMode.
@@ -84,9 +109,11 @@ JsonObject grow(Call& call, Update& update, const JsonObject& asked, const char*
     if (size == 0) refuse("clusterArn", "The storage of Express brokers is managed: it cannot be updated.");
     if (target < size)
         refuse("volumeSizeGB", fmt::format("Storage cannot be decreased: each broker has {} GiB.", size));
-    if (target > size && call.is_strict() && !may_grow(call.office, update.cluster))
-        refuse("volumeSizeGB",
-               "The storage of this cluster is optimizing: wait six hours between two increases.");
+    if (target > size && target < size + 10)
+        refuse("volumeSizeGB", "Storage must be increased by at least 10 GiB.");
+    if (target > size && !may_grow(call.office, update.cluster))
+        refuse("volumeSizeGB", "The storage of this cluster is optimizing: wait six hours between two "
+                               "increases (here: --skip-cooldown, or Skip the six hours).");
     if (target > size) update.cluster["grownAt"] = call.now;
     Change change = storage_change(update.is, target);
     change.type = type;
@@ -201,7 +228,8 @@ JsonObject update_connectivity(Call& call) {
     base::merge(make_object_at(update.wanted, path), object_at(call.in, "connectivityInfo"));
     const view::ListenerPlan plan = msk::listeners_of(update.wanted);
     const view::SecurityRow& security = running_keeper(call, update.cluster).rows().cluster.security;
-    if (plan.reach == view::ListenerReach::network && (plan.scram || plan.tls) && security.open_without_acl)
+    if (plan.reach == view::ListenerReach::network && (plan.scram || plan.tls) && security.open_without_acl &&
+        !msk::objection_to(update.wanted))
         refuse("publicAccess", "To turn on public access with SCRAM or certificates, set "
                                "allow.everyone.if.no.acl.found to false.");
     JsonObject target = only(call.in, {"zookeeperAccess"});

@@ -1,6 +1,7 @@
 // riparium: what AWS has no call for: the account's switches, clusters drawn by hand, advice on policies,
 // export and import. Cost: riparium_cost.cpp.
 #include "base/words.h"
+#include "cluster/data_dir.h"
 #include "cluster/document.h"
 #include "cluster/node_list.h"
 #include "gateway/keeper.h"
@@ -13,6 +14,7 @@
 #include "msk/description.h"
 #include "msk/export.h"
 #include "msk/import.h"
+#include "storage/private_files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -46,6 +48,19 @@ JsonObject put_settings(Call& call) {
     return {};
 }
 
+/// Taking it would put our identities and policies in the place of its own.
+void refuse_that_of_another(const Call& call, const std::filesystem::path& folder) {
+    const auto kept = storage::read_private_file(folder / cluster::account_file);
+    const std::filesystem::path other =
+        text_at(base::parse_object(kept ? *kept : "").value_or(JsonObject()), "account");
+    if (std::error_code error;
+        !other.empty() && exists(other, error) && !equivalent(other, call.office.options().folder, error))
+        refuse_as("ValidationException",
+                  fmt::format("This cluster is of the account in {0}. To see that here, stop what serves it "
+                              "and run: riparium --account {0}",
+                              other.string()));
+}
+
 /// The ARN of the cluster in a folder, which becomes one of the account if it is none.
 JsonObject adopt_cluster(Call& call) {
     if (!call.by_owner) throw ApiError{403, "AccessDeniedException", "Only the window names folders.", {}};
@@ -56,6 +71,7 @@ JsonObject adopt_cluster(Call& call) {
             return {{"clusterArn", text_at(*cluster, "info.clusterArn")}};
         names.push_back(text_at(*cluster, "info.clusterName"));
     }
+    refuse_that_of_another(call, folder);
     const auto layout =
         document == folder ? cluster::layout_kept_in(folder) : cluster::load_document(document);
     if (!layout) refuse_as("ValidationException", layout.error().detail);

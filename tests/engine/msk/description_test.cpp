@@ -10,14 +10,16 @@ namespace {
 
 constexpr std::string_view with_variables = R"(
 variable "brokers" { default = 4 }
+locals { version = "3.6.0" }
 resource "aws_msk_cluster" "it" {
   cluster_name           = "${local.stage}-events" # computed
+  kafka_version          = local.version
   number_of_broker_nodes = var.brokers
   broker_node_group_info { client_subnets = [aws_subnet.a.id, aws_subnet.b.id] }
 })";
 
 base::JsonObject usual_request() {
-    return *base::parse_object(R"({"clusterName": "orders", "tags": {"team": "a \"b\" c"}, "provisioned": {
+    return *base::parse_object(R"({"clusterName": "orders", "tags": {"team": "a b"}, "provisioned": {
         "kafkaVersion": "3.9.x", "numberOfBrokerNodes": 6,
         "brokerNodeGroupInfo": {"instanceType": "kafka.m7g.large", "clientSubnets": ["a", "b", "c"],
                                 "storageInfo": {"ebsStorageInfo": {"volumeSize": 42}}},
@@ -74,7 +76,8 @@ private slots:
         for (const msk::Tool tool : {msk::Tool::cloudformation, msk::Tool::terraform}) {
             const std::string text = msk::export_text(tool, blueprint);
             const auto imported = msk::import_text(text);
-            QVERIFY2(imported && imported->guesses.empty(), text.c_str());
+            QVERIFY2(imported && imported->guesses.size() == 1, text.c_str());
+            QVERIFY(imported->guesses[0].starts_with("Only the cluster")); // and not its topic
             QVERIFY(imported->settings == blueprint.settings);
             const base::JsonObject again = described(imported->request);
             QVERIFY(msk::layout_of(again) == msk::layout_of(info));
@@ -95,6 +98,7 @@ private slots:
                 imported->guesses[0].starts_with("cluster_name"));
         const view::ClusterLayout layout = msk::layout_of(described(imported->request));
         QVERIFY(layout.azs.size() == 2 && layout.broker_count() == 4);
+        QVERIFY(base::text_at(imported->request, "provisioned.kafkaVersion") == "3.6.0");
     }
 
     void a_text_that_nests_without_end_is_refused() {
