@@ -3338,8 +3338,8 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Cấp trước rẻ hơn khi ghi từ %1 trở lên.</translation>
     </message>
     <message>
-        <source>As in the last hour: %1 written, %2 read, and %3 replicated, which is free. Rates of %4. %5</source>
-        <translation>Theo giờ vừa qua: ghi %1, đọc %2, và nhân bản %3 (miễn phí). Đơn giá ngày %4. %5</translation>
+        <source>While it ran in the last hour: %1 written, %2 read, and %3 replicated, which is free. Rates of %4. %5</source>
+        <translation>Trong lúc chạy ở giờ vừa qua: ghi %1, đọc %2, và nhân bản %3 (miễn phí). Đơn giá ngày %4. %5</translation>
     </message>
     <message>
         <source>Provisioned</source>
@@ -6527,8 +6527,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Áp giới hạn loại broker</translation>
     </message>
     <message>
-        <source>Clients are throttled to what the type can carry.</source>
-        <translation>Máy khách bị hãm ở mức mà loại broker chịu được.</translation>
+        <source>Clients are throttled to what AWS says the type carries; of t3.small it says nothing.</source>
+        <translation>Máy khách bị hãm ở mức AWS công bố cho loại broker; với t3.small AWS không công bố.</translation>
     </message>
     <message>
         <source>Skip the six hours</source>

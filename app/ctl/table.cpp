@@ -75,7 +75,7 @@ std::vector<Command> hosting_commands() {
           {"--any-credentials", "", "from now on who has a key of nobody's is the root (as a new account is)"},
           {"--strict", "", "refuses subnets, keys and other ids that it has not (default: takes them, and says so)"},
           {"--slow", "", "operations take as long as on AWS"},
-          {"--enforce", "", "brokers carry no more than their type can"},
+          {"--enforce", "", "brokers carry no more than AWS publishes for their type (nothing for t3.small)"},
           {"--skip-cooldown", "", "storage may grow again at once, not after six hours"},
           {"--expose-unencrypted-on", "ADDRESS", "listens there, where secrets can be read on the way (default: loopback)"},
           {"--log-level", levels, "what is said on standard error (default: info)"}},

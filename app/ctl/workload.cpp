@@ -133,8 +133,15 @@ int workload(const Call& call) {
     if (!plans) return exit_usage;
     const auto lasts = call.value("--for") ? milliseconds(*call.value("--for")) : std::optional<double>(0);
     if (!lasts) return usage_error("--for wants a time, as 30s.");
-    const auto bootstrap = bootstrap_of(call);
-    if (!bootstrap) return failed(bootstrap.error().detail);
+    auto bootstrap = bootstrap_of(call);
+    const auto own = bootstrap ? own_way_of(call) : bootstrap.error();
+    if (!own) return failed(own.error().detail);
+    const cluster::OwnWay way = own->value_or(cluster::OwnWay());
+    if (!way.settings.empty()) {
+        bootstrap->clear();
+        for (const net::Endpoint& one : way.bootstrap)
+            *bootstrap += (bootstrap->empty() ? "" : ",") + one.text();
+    }
     sigset_t ends;
     sigemptyset(&ends);
     sigaddset(&ends, SIGINT);
@@ -145,6 +152,7 @@ int workload(const Call& call) {
     Crew crew;
     workload::Applications applications(
         feed, [](const view::FactKind&) {}, 0);
+    applications.come_in_with(way.settings);
     for (const view::StartApplications& plan : *plans)
         if (const auto started = applications.start(plan, *bootstrap); !started)
             return usage_error(started.error().detail);

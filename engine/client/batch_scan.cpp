@@ -179,7 +179,7 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
                 continue;
             }
             if (!records::crc_matches(at->bytes))
-                return unreadable(position, {kafka::ErrorCode::corrupt_message, "its checksum is wrong"});
+                return unreadable(position, {kafka::ErrorCode::invalid_record, "its checksum is wrong"});
             auto reader = records::BatchReader::open(part.slice(at->position, at->bytes.size()));
             if (!reader) return unreadable(position, reader.error());
             while (reader->next(view)) {

@@ -1,6 +1,7 @@
 #include "cluster/node_tls.h"
 
 #include "base/log.h"
+#include "cluster/own_way.h"
 #include "security/certificates.h"
 #include "security/principal_rules.h"
 
@@ -96,11 +97,7 @@ Result<> NodeTls::equip(node::Config& node, net::ClientCertificate certificates)
 Result<std::vector<std::pair<std::string, std::string>>> NodeTls::of_own_client() {
     const auto own = secrets_.node("owner", names_["owner"]);
     if (!own) return own.error();
-    return std::vector<std::pair<std::string, std::string>>{
-        {"security.protocol", "ssl"},
-        {"ssl.ca.location", secrets_.authority().string()},
-        {"ssl.certificate.location", own->certificates.string()},
-        {"ssl.key.location", own->key.string()}};
+    return settings_for_tls(secrets_.authority(), own->certificates, own->key);
 }
 
 /// Files are replaced there, never written in place: the folder itself tells.

@@ -6,6 +6,15 @@
 
 namespace cluster {
 
+LibrdkafkaSettings settings_for_tls(const std::filesystem::path& authority,
+                                    const std::filesystem::path& certificates,
+                                    const std::filesystem::path& key) {
+    return {{"security.protocol", "ssl"},
+            {"ssl.ca.location", authority.string()},
+            {"ssl.certificate.location", certificates.string()},
+            {"ssl.key.location", key.string()}};
+}
+
 base::Result<std::optional<OwnWay>> own_way(const std::filesystem::path& data_dir) {
     storage::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
@@ -27,6 +36,8 @@ base::Result<std::optional<OwnWay>> own_way(const std::filesystem::path& data_di
     auto tls = net::TlsContext::client({own->certificates, own->key, secrets.authority(), {}});
     if (!tls) return tls.error();
     way.tls = std::move(*tls);
+    if (!list->layout->listeners.plaintext)
+        way.settings = settings_for_tls(secrets.authority(), own->certificates, own->key);
     return way;
 }
 

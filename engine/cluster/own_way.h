@@ -10,9 +10,16 @@
 
 namespace cluster {
 
+using LibrdkafkaSettings = std::vector<std::pair<std::string, std::string>>;
+LibrdkafkaSettings settings_for_tls(const std::filesystem::path& authority,
+                                    const std::filesystem::path& certificates,
+                                    const std::filesystem::path& key);
+
 struct OwnWay {
     std::vector<net::Endpoint> bootstrap;
     std::shared_ptr<const net::TlsContext> tls;
+    /// The same for applications; empty: they take the plaintext listener, as any client.
+    LibrdkafkaSettings settings = {};
 };
 
 /// Nothing for a cluster whose nodes speak plainly: there its plaintext listener will do. Error: a sentence.

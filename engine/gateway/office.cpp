@@ -22,6 +22,28 @@ base::Error unusable(std::string sentence) {
     return {kafka::ErrorCode::invalid_request, std::move(sentence)};
 }
 
+/// An account that was moved or copied has its clusters where it is now, and touches nothing where it was.
+void rehouse(JsonObject& clusters, const std::filesystem::path& before, const std::filesystem::path& now) {
+    std::error_code error;
+    const bool is_copy = exists(before / books_file, error) && !equivalent(before, now, error);
+    JsonObject kept;
+    for (auto& entry : clusters) {
+        JsonObject& cluster = entry.value().as_object();
+        if (flag_at(cluster, "drawn") && is_copy) continue; // it stays the original's
+        for (const char* path : {"document", "folder", "masterKey"})
+            if (const std::filesystem::path was = text_at(cluster, path);
+                !flag_at(cluster, "drawn") && !was.empty())
+                cluster[path] = (now / was.parent_path().filename() / was.filename()).string();
+        // Its bucket is a folder of the account too.
+        const JsonObject provisioned = object_at(cluster, "info.provisioned");
+        if (flag_at(provisioned, "loggingInfo.brokerLogs.s3.enabled") &&
+            text_at(cluster, "info.state") == "ACTIVE")
+            cluster["work"] = {{"wanted", provisioned}, {"watch", true}};
+        kept[entry.key()] = cluster;
+    }
+    clusters = std::move(kept);
+}
+
 } // namespace
 
 Office::Office(AccountOptions options) : options_(std::move(options)) {}
@@ -83,6 +105,9 @@ base::Result<> Office::read_books() {
          {"settings", "journal", "iam", "rates", "clusters", "configurations", "replicators", "connections",
           "secrets", "keys", "authorities", "subnets", "securityGroups", "logGroups", "alarms"})
         make_object_at(books_, section);
+    if (const std::string before = text_at(books("journal"), "folder"); before != options_.folder.string())
+        rehouse(books("clusters"), before, options_.folder);
+    books("journal")["folder"] = options_.folder.string();
     JsonObject& iam = books("iam");
     if (object_at(iam, "root.keys").empty())
         make_object_at(iam, "root.keys")["AKIA" + random_id(16)] = random_id(40);

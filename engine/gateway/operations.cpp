@@ -7,6 +7,7 @@
 #include "iam/times.h"
 #include "metadata/configs.h"
 #include "msk/description.h"
+#include "view/trouble.h"
 
 #include <algorithm>
 
@@ -62,6 +63,10 @@ JsonObject& cluster_of(const Call& call, bool has_not_found) {
 JsonObject described(Office& office, const JsonObject& cluster) {
     JsonObject info = object_at(cluster, "info");
     const Keeper* keeper = office.keeper(text_at(info, "clusterArn"));
+    const std::string stopped =
+        fmt::format("Its brokers do not run: start {}.", text_at(cluster, "document"));
+    if (keeper && !keeper->is_running() && info.contains("activeOperationArn"))
+        info["stateInfo"] = {{"code", "Riparium.Stopped"}, {"message", stopped}};
     if (!keeper || text_at(info, "state") != "ACTIVE") return info;
     keeper->show_changes_by_hand(info);
     const view::RowStore& rows = keeper->rows();
@@ -72,10 +77,11 @@ JsonObject described(Office& office, const JsonObject& cluster) {
     if (rows.cluster.state == view::ClusterState::failed)
         is("FAILED", "Riparium.StartFailed", rows.cluster.failure);
     else if (!keeper->is_running())
-        is("HEALING", "Riparium.Stopped",
-           fmt::format("Its brokers do not run: start {}.", text_at(cluster, "document")));
+        is("HEALING", "Riparium.Stopped", stopped);
     else if (rows.cluster.maintenance)
         info["state"] = "MAINTENANCE";
+    else if (const view::Quorum quorum = view::quorum_of(rows); !quorum.active || !quorum.elects())
+        is("HEALING", "Riparium.NoController", "No controller is active.");
     else if (const auto missing = keeper->missing_broker())
         is("HEALING", "Riparium.BrokerMissing", fmt::format("Broker {} does not answer.", *missing));
     return info;

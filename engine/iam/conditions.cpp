@@ -1,6 +1,7 @@
 // The Condition of a statement. Every key that is known here has one value, so sets are those of one.
 #include "iam/policy.h"
 
+#include "base/bytes.h"
 #include "base/text.h"
 #include "iam/times.h"
 

@@ -21,6 +21,7 @@ void Monitor::begin(Run run) {
     loop_.post([this, run = std::move(run)] {
         run_ = run;
         running_ = true;
+        second_ = cluster_.clock.wall_ms() / 1000; // which may have a value of the run before
         stores_.reset(); // opened with the first second: a start does not wait for the disk because of us
         (void)load_settings();
         wait();

@@ -116,7 +116,7 @@ private:
     std::vector<metrics::AlarmJudge> judges_;         ///< in the order of the settings
     std::optional<std::vector<std::string>> ringing_; ///< as the store has them; none: not read yet
     Actions actions_;
-    std::int64_t second_ = 0; ///< of the last tick
+    std::int64_t second_ = 0; ///< of the last tick, or of the start
     std::int64_t ticks_ = 0;
     std::set<std::int32_t> awaited_; ///< brokers whose reading of the next second has not come
     std::map<std::string_view, std::string> troubles_;

@@ -156,7 +156,7 @@ view::AnswerKind Monitor::answer(view::ReadCurves question) {
 }
 
 view::AnswerKind Monitor::answer(const view::ReadLatest& question) {
-    view::LatestAnswer told{second_};
+    view::LatestAnswer told{figures_.points().empty() ? 0 : second_};
     for (const view::Point& point : figures_.points())
         if (metrics::find_metric(point.series.metric)->level_with(!point.series.topic.empty()) <=
             question.level)

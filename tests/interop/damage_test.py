@@ -24,11 +24,11 @@ class Damage(unittest.TestCase):
     def test_a_record_that_was_altered_is_not_shown_as_good(self):
         with self.serve():
             owner(self.data, 'topic', 'create', 'orders:1')
-            owner(self.data, 'produce', 'orders', given='as written')
-            segment = next(self.folder.glob('data/broker-1/orders-0/*.log'))
-            with segment.open('r+b') as file:
-                file.seek(segment.read_bytes().index(b'as written'))
-                file.write(b'not so')
+            for value in 'as written', 'x' * 100_000, 'the last':  # a start checks the end of a log
+                owner(self.data, 'produce', 'orders', given=value)
+        segment = next(self.folder.glob('data/broker-1/orders-0/*.log'))
+        segment.write_bytes(segment.read_bytes().replace(b'as written', b'as altered'))
+        with self.serve():
             done = subprocess.run([CTL, '--data-dir', self.data, 'consume', 'orders'], capture_output=True, text=True, timeout=60, check=False)
             self.assertEqual((done.stdout, 'checksum' in done.stderr), ('', True), done.stderr)
 

@@ -12,8 +12,9 @@ import unittest
 from unittest import mock
 
 import aws
+import confluent_kafka
 from aws import Account, provisioned, refusal
-from by_hand import until
+from by_hand import owner, until
 from server import CTL, Folder
 
 
@@ -127,6 +128,34 @@ class Lives(unittest.TestCase):
             with self.assertRaises(ConnectionRefusedError):
                 socket.create_connection(brokers.split(',')[0].split(':'))
 
+    def test_a_copy_of_an_account_has_clusters_of_its_own(self):
+        with Folder() as folder:
+            with Account(f'{folder}/first') as account:
+                arn = account.create('twice', Provisioned=provisioned(**aws.PLAIN))
+                account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+            files = lambda: {path: path.stat().st_mtime_ns for path in pathlib.Path(folder, 'first').rglob('*')}
+            before = files()
+            subprocess.run(['cp', '-a', f'{folder}/first', f'{folder}/copy'], check=True)
+            with Account(f'{folder}/copy') as account:
+                account.active(arn)
+                self.assertIsNone(aws.round_trip(account.brokers(arn), 'orders'))
+                account.kafka.delete_cluster(ClusterArn=arn)
+                until(lambda: not os.listdir(f'{folder}/copy/clusters'), 'it is deleted')
+            self.assertEqual(files(), before)
+
+    def test_the_state_and_the_one_address_of_serverless_follow_faults(self):
+        with Folder() as folder, Account(folder) as account:
+            arn = account.create('less', Serverless={'VpcConfigs': [{'SubnetIds': aws.SUBNETS}], 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})
+            first = account.brokers(arn, 'SaslIam')
+            owner(account.data_dir('less'), 'broker', 'kill', 1)
+            until(lambda: account.brokers(arn, 'SaslIam') != first, 'another broker is named')
+            self.assertEqual(account.info(arn)['State'], 'HEALING')
+            owner(account.data_dir('less'), 'heal')
+            account.active(arn)
+            for controller in 101, 102:
+                owner(account.data_dir('less'), 'controller', 'kill', controller)
+            until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.NoController', 'it is said')
+
     def test_storage_waits_six_hours_and_a_busy_broker_stays(self):
         with Folder() as folder, Account(folder) as account:
             arn = account.create('waits', Provisioned=provisioned(4, **aws.PLAIN))
@@ -147,6 +176,20 @@ class Lives(unittest.TestCase):
             for words in ['--known-credentials'], []:
                 with Account(folder, *words) as account:
                     self.assertEqual(refusal(account.client('kafka', {'AWS_ACCESS_KEY_ID': 'a', 'AWS_SECRET_ACCESS_KEY': 'b'}).list_clusters)[0], 403)
+
+    def test_an_enforced_type_throttles_who_writes_more_than_it_carries(self):
+        with Folder() as folder, Account(folder, '--enforce') as account:
+            arn = account.create('held', Provisioned=provisioned(3, **aws.PLAIN))
+            account.kafka.create_topic(ClusterArn=arn, TopicName='much', PartitionCount=1, ReplicationFactor=1)
+            waits = []
+            producer = confluent_kafka.Producer({'bootstrap.servers': account.brokers(arn), 'throttle_cb': lambda it: waits.append(it.throttle_time)})
+
+            def write():
+                for _ in range(20):
+                    producer.produce('much', bytes(900_000))
+                producer.flush(60)
+                return any(waits)
+            self.assertTrue(any(write() for _ in range(60)))
 
     def test_as_slow_as_aws_it_stays_creating_until_that_is_switched_off(self):
         with Folder() as folder, Account(folder, '--slow') as account:

@@ -176,6 +176,9 @@ class Iam(WithIam, unittest.TestCase):
         partitions = until(lambda: answer_to(line, metadata.MetadataRequest[1](['one'])).topics[0][3], 'the topic')
         self.assertEqual(len(partitions[0][3]), 3)
 
+    def test_the_owners_workload_comes_in_without_a_login(self):
+        owner(self.data_dir, 'workload', 'seen', '--rate', 100, '--for', '1s')
+
     def test_the_clusters_policy_lets_in_whom_it_names(self):
         self.give(('Allow', 'sts:AssumeRole', '*'))
         self.kafka.put_cluster_policy(ClusterArn=self.arn, Policy=json.dumps({'Statement': {

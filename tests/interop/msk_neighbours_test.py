@@ -111,6 +111,8 @@ class Neighbours(unittest.TestCase):
         cost = until(lambda: (it := self.account.own('GetCost', clusterArn=self.arn, seconds=60))['bytesIn'] > 0 and it, 'traffic')
         self.assertIsNone(cost['provisioned']['total'])
         self.assertGreater(cost['serverless']['total'], 730 * 0.75)
+        kept, written = (line['quantity'] for line in cost['serverless']['lines'][2:4])
+        self.assertAlmostEqual(kept / written, 168 / 730)  # a week's retention
         for item, rate in ('kafka.m5.large', 0.5), ('ebs-gib-month', 0), ('cross-az-gb', 0):
             self.account.own('PutRate', item=item, rate=rate)
         self.assertEqual(self.account.own('GetCost', clusterArn=self.arn)['provisioned']['total'], 730)

@@ -90,7 +90,7 @@ class Watch(unittest.TestCase):
             if offset == 10:
                 self.ctl('group', 'reset', 'keeps-up', '--topic', 'kept', '--to-offset', offset)  # finds a coordinator
         lags = [point['value'] for point in lines(self.data_dir, 'metrics', 'history', 'SumOffsetLag', '--group', 'keeps-up')]
-        self.assertGreater(offset, 5000)
+        self.assertGreater(offset, 400)  # else a second's records would be no lag either
         self.assertLessEqual(statistics.median(lags), 10, lags)
 
     def test_latency_is_what_the_client_has_waited(self):
@@ -108,7 +108,7 @@ class Watch(unittest.TestCase):
         self.ctl('rule', 'add', '--api', 'Produce', '--delay', '10min')
         answers = queue.Queue()
         threading.Thread(target=lambda: answers.put(produce(self.line, batch_of(1, 1), b'held')), daemon=True).start()
-        until(lambda: lines(self.data_dir, 'rule', 'list')[0]['struck'], 'it is held')
+        until(lambda: lines(self.data_dir, 'rule', 'list')[0][0]['struck'], 'it is held')
         self.ctl('heal')
         self.assertEqual(answers.get(timeout=PATIENCE), [0])
 

@@ -430,6 +430,26 @@ std::vector<Scene> watchScenes() {
     };
 }
 
+void mskTab(Fixture& f, const QString& tab) {
+    busy(f).go(u"msk"_s, {tab});
+}
+
+std::vector<Scene> accountScenes() {
+    return {
+        {"msk", [](Fixture& f) { mskTab(f, u"summary"_s); }},
+        {"msk-operations", [](Fixture& f) { mskTab(f, u"operations"_s); }},
+        {"msk-configurations", [](Fixture& f) { mskTab(f, u"configurations"_s); }},
+        {"msk-tags", [](Fixture& f) { mskTab(f, u"tags"_s); }},
+        {"msk-export", [](Fixture& f) { mskTab(f, u"export"_s); }},
+        {"msk-account", [](Fixture& f) { mskTab(f, u"account"_s); }},
+        {"identities", [](Fixture& f) { visit(f, u"identities"_s, nullptr); }},
+        {"cost", [](Fixture& f) { visit(f, u"cost"_s, nullptr); }},
+        {"dialog-identity", [](Fixture& f) { visit(f, u"identities"_s, "addIdentity"); }},
+        {"dialog-rate", [](Fixture& f) { visit(f, u"cost"_s, "setRate"); }},
+        {"dialog-msk-cluster", [](Fixture& f) { run(f, empty(f), u"cluster.new_msk"_s); }},
+    };
+}
+
 std::vector<Scene> dialogScenes() {
     return {
         {"dock-produce", [](Fixture& f) { showDock(f, busy(f), "produce.show"); }},
@@ -488,8 +508,8 @@ std::vector<Scene> dialogScenes() {
 const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
-        for (const auto& family :
-             {homeScenes(), topicScenes(), pageScenes(), securityScenes(), watchScenes(), dialogScenes()})
+        for (const auto& family : {homeScenes(), topicScenes(), pageScenes(), securityScenes(), watchScenes(),
+                                   accountScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

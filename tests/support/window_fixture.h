@@ -2,6 +2,7 @@
 // A main window over scripted sessions, with settings and documents of its own that vanish with it. UI
 // thread.
 
+#include "support/scripted_account.h"
 #include "support/scripted_session.h"
 #include "ui/panes/standard_panes.h"
 #include "ui/style/theme.h"
@@ -102,6 +103,7 @@ private:
             documents[path] = layout;
             return {};
         };
+        port.account = scriptedAccount();
         port.freeRange = [] { return 14; };
         port.make = [this](const view::ClusterLayout& layout, const QString&,
                            const QString& dataDir) -> std::unique_ptr<view::Session> {

@@ -124,11 +124,11 @@ void CostPage::showCost(const QJsonObject& cost) {
         : even.toDouble() == 0
             ? tr("Provisioned is cheaper at any traffic.")
             : tr("Provisioned is cheaper from %1 written.").arg(format::byteRate(even.toDouble()));
-    remark_->setText(
-        tr("As in the last hour: %1 written, %2 read, and %3 replicated, which is free. Rates of %4. %5")
-            .arg(format::byteRate(cost["bytesIn"_L1].toDouble()),
-                 format::byteRate(cost["bytesOut"_L1].toDouble()),
-                 format::byteRate(cost["replicationBytes"_L1].toDouble()), date_, verdict));
+    remark_->setText(tr("While it ran in the last hour: %1 written, %2 read, and %3 replicated, which is "
+                        "free. Rates of %4. %5")
+                         .arg(format::byteRate(cost["bytesIn"_L1].toDouble()),
+                              format::byteRate(cost["bytesOut"_L1].toDouble()),
+                              format::byteRate(cost["replicationBytes"_L1].toDouble()), date_, verdict));
     std::vector<Line> lines;
     for (const auto kind : {"provisioned"_L1, "serverless"_L1})
         for (const QJsonValue it : cost[kind]["lines"_L1].toArray()) {

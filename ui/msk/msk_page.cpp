@@ -186,7 +186,8 @@ QWidget* MskPage::buildAccount() {
     add(u"strict"_s, tr("Strict"), tr("Unknown subnets, keys and configurations are refused, as by AWS."));
     add(u"slow"_s, tr("As slow as AWS"),
         tr("A new cluster takes 25 minutes, a restart ten for each broker."));
-    add(u"enforce"_s, tr("Enforce broker types"), tr("Clients are throttled to what the type can carry."));
+    add(u"enforce"_s, tr("Enforce broker types"),
+        tr("Clients are throttled to what AWS says the type carries; of t3.small it says nothing."));
     add(u"skipCooldown"_s, tr("Skip the six hours"), tr("Storage may grow again at once."));
     column->addLayout(grid);
     column->addWidget(notes_ = new LinesCard(u"mskNotes"_s, tr("What was taken for what"),

@@ -7,6 +7,7 @@
 #include "iam/signature.h"
 #include "iam/times.h"
 #include "msk/description.h"
+#include "view/reach.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -120,6 +121,10 @@ JsonObject list_clusters(Call& call) {
     return call.page("clusterInfoList", all);
 }
 
+std::string host_of(const std::string& address) {
+    return address.substr(0, address.rfind(':'));
+}
+
 JsonObject bootstrap_brokers(Call& call) {
     const JsonObject& cluster = cluster_of(call, false);
     if (const std::string state = text_at(described(call.office, cluster), "state");
@@ -127,13 +132,19 @@ JsonObject bootstrap_brokers(Call& call) {
         refuse("clusterArn",
                fmt::format("You can't get bootstrap broker nodes for a cluster in {} state.", state));
     const std::size_t most = base::value_at(cluster, "info.serverless") ? 1 : 3;
+    const view::RowStore& rows = running_keeper(call, cluster).rows();
+    const auto answers = [&rows, reach = view::Reach(rows)](const std::string& address) {
+        return std::ranges::none_of(rows.brokers, [&](const auto& it) {
+            return host_of(it.second.address) == host_of(address) && !reach.online(it.second.id);
+        });
+    };
     JsonObject out;
-    for (const view::ListenerRow& listener :
-         running_keeper(call, cluster).rows().cluster.security.listeners) {
+    for (const view::ListenerRow& listener : rows.cluster.security.listeners) {
         constexpr const char* suffixes[] = {"", "Tls", "SaslScram", nullptr, "SaslIam"};
         const char* const suffix = suffixes[static_cast<std::size_t>(listener.kind)];
         const auto add = [&](std::string_view reach, const std::string& all) {
             std::vector<std::string> some = base::split(all, ',');
+            if (some.size() > most) std::ranges::stable_partition(some, answers);
             some.resize(std::min(some.size(), most));
             if (suffix && !some.empty())
                 out[fmt::format("bootstrapBrokerString{}{}", reach, suffix)] =
@@ -150,7 +161,6 @@ JsonObject list_nodes(Call& call) {
     const JsonObject info = as_v1(described(call.office, cluster));
     const view::RowStore& rows = running_keeper(call, cluster).rows();
     const auto subnets = texts_at(info, msk::subnets_path);
-    const auto host_of = [](const std::string& address) { return address.substr(0, address.rfind(':')); };
     JsonArray all;
     for (const auto& [key, broker] : rows.brokers) {
         const auto& azs = rows.cluster.layout.azs;

@@ -88,6 +88,19 @@ msk::Usage usage_of(const Call& call, const JsonObject& provisioned, const view:
     return usage;
 }
 
+/// How long a written byte is kept, by the topics that hold the bytes now; at most for a month.
+double seconds_kept(const view::RowStore& rows) {
+    constexpr double month = msk::hours_a_month * 3600;
+    double bytes = 0, byte_seconds = 0;
+    for (const auto& [key, topic] : rows.topics) {
+        if (topic.internal || topic.cleanup_policy == "compact") continue;
+        bytes += double(topic.size);
+        byte_seconds += double(topic.size) *
+                        (topic.retention_ms < 0 ? month : std::min(month, double(topic.retention_ms) / 1000));
+    }
+    return bytes > 0 ? byte_seconds / bytes : 0;
+}
+
 /// Of the steps at which it ran.
 double mean_of(const std::vector<double>& values) {
     double sum = 0, count = 0;
@@ -107,7 +120,8 @@ JsonObject get_cost(Call& call) {
             view::WatchCommand(view::ReadCurves{
                 {metric, view::Dimension::none}, call.now / 1000 - 1, span, std::max(1, span / 120)}));
     msk::Usage usage = usage_of(call, object_at(info, "provisioned"), keeper.rows());
-    return call.ask(std::move(questions), [usage, serverless = info.contains("serverless")](
+    return call.ask(std::move(questions), [usage, kept = seconds_kept(keeper.rows()),
+                                           serverless = info.contains("serverless")](
                                               Call& again, const Call::Answers& answers) mutable {
         std::array<std::vector<double>, 3> curves;
         const auto* first = std::get_if<view::CurvesAnswer>(&answers[0]);
@@ -116,6 +130,7 @@ JsonObject get_cost(Call& call) {
                 told && !told->curves.empty())
                 curves[i] = told->curves[0].values;
         const msk::Rates rates = rates_of(again);
+        usage.stored_bytes = std::max(usage.stored_bytes, mean_of(curves[0]) * kept);
         JsonArray as_provisioned, as_serverless;
         for (std::size_t at = 0; at < std::min(curves[0].size(), curves[1].size()); ++at) {
             usage.bytes_in = curves[0][at];

@@ -1,0 +1,56 @@
+#include "support/scripted_account.h"
+
+#include <QJsonDocument>
+
+namespace support {
+namespace {
+
+constexpr const char* account_answers = R"({
+"AdoptCluster": {"clusterArn": "arn:aws:kafka:us-east-1:000000000000:cluster/orders-lab/1a15d361-0525-4d94-b29f-e5b8c4f05e7a-1"},
+"GetAccount": {"endpoint": "http://127.0.0.1:4590", "anyCredentials": true,
+    "notes": [{"time": 1790000000000, "operation": "CreateCluster", "text": "subnet-0a1b2c3d is taken for a subnet in use1-az1."}],
+    "instanceTypes": [{"name": "kafka.m7g.large", "vcpus": 2, "memoryGib": 8, "partitions": 1000}],
+    "actions": [{"name": "kafka-cluster:Connect", "resource": "cluster"}]},
+"ListKafkaVersions": {"kafkaVersions": [{"version": "3.9.x", "status": "ACTIVE"}]},
+"DescribeClusterV2": {"clusterInfo": {"state": "ACTIVE", "clusterType": "PROVISIONED", "tags": {"team": "payments"},
+    "clusterArn": "arn:aws:kafka:us-east-1:000000000000:cluster/orders-lab/1a15d361-0525-4d94-b29f-e5b8c4f05e7a-1",
+    "provisioned": {"numberOfBrokerNodes": 3, "currentBrokerSoftwareInfo": {"kafkaVersion": "3.9.x"},
+        "clientAuthentication": {"unauthenticated": {"enabled": true}},
+        "brokerNodeGroupInfo": {"instanceType": "kafka.m7g.large", "zoneIds": ["use1-az1", "use1-az2", "use1-az3"]}}}},
+"GetBootstrapBrokers": {"bootstrapBrokerString": "127.10.1.1:9092,127.10.2.1:9092,127.10.3.1:9092"},
+"ListClusterOperations": {"clusterOperationInfoList": [{"operationArn": "1", "creationTime": "2026-09-21T10:00:00.000Z",
+    "operationType": "UPDATE_CLUSTER_CONFIGURATION", "operationState": "UPDATE_IN_PROGRESS",
+    "operationSteps": [{"stepName": "INITIALIZE_UPDATE", "stepInfo": {"stepStatus": "COMPLETED"}},
+                       {"stepName": "UPDATE_CONFIGURATION", "stepInfo": {"stepStatus": "IN_PROGRESS"}}]}]},
+"ListConfigurations": {"configurations": [{"arn": "own", "name": "production", "latestRevision": {"revision": 2}}]},
+"DescribeConfigurationRevision": {"creationTime": "2026-09-21T10:00:00.000Z", "serverProperties": "bnVtLnBhcnRpdGlvbnM9Ng=="},
+"ExportCluster": {"text": "Resources:\n  Cluster:\n    Type: AWS::MSK::Cluster\n"},
+"ListIdentities": {"identities": [{"name": "billing", "kind": "User", "arn": "billing", "policies": {"kafka": "{}"}}]},
+"CheckPolicy": {"advice": ["kafka:* is the control plane; clients need kafka-cluster:*."]},
+"SimulatePrincipalPolicy": {"EvaluationResults": [{"EvalDecision": "implicitDeny"}]},
+"GetRates": {"date": "2026-12", "rates": [{"item": "kafka.m7g.large"}, {"item": "serverless-cluster-hour", "rate": 0.75}]},
+"GetEstimate": {"serverless": {"total": 547.5}},
+"GetCost": {"bytesIn": 1200000, "bytesOut": 2400000, "replicationBytes": 2400000,
+    "provisioned": {"lines": [{"item": "kafka.m7g.large", "quantity": 2190}]},
+    "serverless": {"total": 547.5, "lines": [{"item": "serverless-cluster-hour", "quantity": 730, "rate": 0.75}]}}
+})";
+
+void answerAsScripted(const std::string&, const std::string& operation, const std::string&,
+                      const ui::AccountPort::Then& then) {
+    static const QJsonObject all = QJsonDocument::fromJson(account_answers).object();
+    const QJsonValue answer = all[QString::fromStdString(operation)];
+    then(answer.isObject(), answer.isObject() ? QJsonDocument(answer.toObject()).toJson().toStdString()
+                                              : R"({"message": "A scripted account does not do this."})");
+}
+
+} // namespace
+
+ui::AccountPort scriptedAccount() {
+    ui::AccountPort port;
+    port.open = [](const auto&) -> base::Result<ui::AccountPort::Call> {
+        return ui::AccountPort::Call(answerAsScripted);
+    };
+    return port;
+}
+
+} // namespace support
