@@ -118,7 +118,7 @@ QWidget* MskPage::buildOperations() {
     auto* tab = new QWidget(this);
     operations_ = new LinesCard(u"mskOperations"_s, tr("Operations"),
                                 {{tr("Begun")}, {tr("Operation")}, {tr("State")}, {tr("Steps")}},
-                                {80, 260, 170, -200}, tab);
+                                {100, 260, 170, -200}, tab);
     operations_->empty().set(
         u"log"_s, tr("No operations yet"),
         tr("Every update through the API is one: more brokers, a configuration, a reboot."), {});
@@ -192,7 +192,7 @@ QWidget* MskPage::buildAccount() {
     column->addLayout(grid);
     column->addWidget(notes_ = new LinesCard(u"mskNotes"_s, tr("What was taken for what"),
                                              {{tr("When")}, {tr("Call")}, {tr("What was taken for what")}},
-                                             {90, 150, -300}, tab),
+                                             {100, 150, -300}, tab),
                       1);
     notes_->empty().set(u"check"_s, tr("Nothing had to be mapped"),
                         tr("Ids in your scripts that exist on AWS only are listed here."), {});
