@@ -25,11 +25,11 @@ PLAIN = {'EncryptionInfo': {'EncryptionInTransit': {'ClientBroker': 'PLAINTEXT',
 TYPES = {'structure': dict, 'map': dict, 'list': list, 'string': str, 'blob': str, 'boolean': bool, 'integer': int, 'long': int,
          'double': (int, float), 'timestamp': (str, int, float)}
 
-# Nothing of whoever runs the tests is read, and nothing leaves the machine.
-for name in [name for name in os.environ if name.startswith('AWS_') or name.lower().endswith('_proxy') and name != 'GOPROXY']:
+# No credentials of whoever runs the tests are read.
+for name in [name for name in os.environ if name.startswith('AWS_')]:
     del os.environ[name]
 os.environ.update(AWS_CONFIG_FILE=os.devnull, AWS_SHARED_CREDENTIALS_FILE=os.devnull, AWS_EC2_METADATA_DISABLED='true', AWS_REGION=REGION,
-                  AWS_DEFAULT_REGION=REGION)
+                  AWS_DEFAULT_REGION=REGION, no_proxy='127.0.0.1')
 
 
 def check_shape(value, shape, where):
