@@ -20,30 +20,39 @@ from kafka.protocol import admin, commit, fetch, group, metadata, offset, produc
 NOT_AUTHORIZED = {29, 30, 31, 53}
 KAFKAJS = """const admin = new (require('kafkajs').Kafka)({ ...require(process.argv[1]), logLevel: 0 }).admin()
 admin.connect().then(() => admin.listTopics()).then(console.log, error => console.log(error.message)).finally(process.exit)"""
-# By action: the kind of its resource, and requests about the one named "t". What kafka-python lacks is (key, version, body).
+# By action: the kind of its resource, and requests about the one named "t". What kafka-python lacks is (key, version, body, where the
+# answer has its error code); a flexible body begins with the header's tags.
+T, ONE, ZERO, PRODUCER = short_text(b't'), struct.pack('>i', 1), bytes(4), struct.pack('>qh', 1, 0)
 PROBES = {
-    'DescribeCluster': ('cluster', [admin.DescribeAclsRequest[1](1, None, 1, None, None, 1, 1)]),
-    'AlterCluster': ('cluster', [admin.DeleteAclsRequest[1]([(2, 'none', 1, None, None, 1, 1)])]),
-    'DescribeClusterDynamicConfiguration': ('cluster', [admin.DescribeConfigsRequest[1]([(4, '', None)], False)]),
-    'AlterClusterDynamicConfiguration': ('cluster', [admin.AlterConfigsRequest[0]([(4, '', [])], True)]),
-    'WriteDataIdempotently': ('cluster', [(22, 0, struct.pack('>hi', -1, 1000))]),
+    'DescribeCluster': ('cluster', [admin.DescribeAclsRequest[1](1, None, 1, None, None, 1, 1), (46, 0, b'\0' + ONE + b'\0\0', 5),
+                                    (50, 0, b'\0\0\0', 5)]),
+    'AlterCluster': ('cluster', [admin.DeleteAclsRequest[1]([(2, 'none', 1, None, None, 1, 1)]), (43, 1, b'\0' + ZERO + ONE, 4),
+                                 admin.CreateAclsRequest[1]([(2, 'other', 3, 'User:a', '*', 3, 3)]), (45, 0, b'\0' + ONE + b'\1\0', 5)]),
+    'DescribeClusterDynamicConfiguration': ('cluster', [admin.DescribeConfigsRequest[1]([(4, '', None)], False), (48, 0, ZERO + b'\0', 4)]),
+    'AlterClusterDynamicConfiguration': ('cluster', [admin.AlterConfigsRequest[0]([(4, '', [])], True),
+                                                     (49, 0, ONE + ONE + short_text(b'user') + T + ZERO + b'\1', 8)]),
+    'WriteDataIdempotently': ('cluster', [(22, 0, struct.pack('>hi', -1, 1000), 4)]),
     'CreateTopic': ('topic', [admin.CreateTopicsRequest[2]([('t', 1, 1, [], [])], 1000, True)]),
     'DescribeTopic': ('topic', [metadata.MetadataRequest[1](['t']), offset.OffsetRequest[1](-1, [('t', [(0, -1)])]),
-                                commit.OffsetFetchRequest[1]('g', [('t', [0])])]),
+                                commit.OffsetFetchRequest[1]('g', [('t', [0])]), (23, 2, ONE + T + ONE + ZERO * 3, 15),
+                                (75, 0, b'\0\2\2t\0' + ONE + b'\xff\0', 6)]),
     'AlterTopic': ('topic', [admin.CreatePartitionsRequest[0]([('t', (9, None))], 1000, True)]),
     'DescribeTopicDynamicConfiguration': ('topic', [admin.DescribeConfigsRequest[1]([(2, 't', None)], False)]),
-    'AlterTopicDynamicConfiguration': ('topic', [admin.AlterConfigsRequest[0]([(2, 't', [])], True)]),
+    'AlterTopicDynamicConfiguration': ('topic', [admin.AlterConfigsRequest[0]([(2, 't', [])], True), (44, 0, ONE + b'\2' + T + ZERO + b'\1', 8)]),
     'ReadData': ('topic', [fetch.FetchRequest[4](-1, 0, 0, 1000, 0, [('t', [(0, 0, 1000)])]),
-                           commit.OffsetCommitRequest[2]('g', -1, '', -1, [('t', [(0, 0, '')])])]),
+                           commit.OffsetCommitRequest[2]('g', -1, '', -1, [('t', [(0, 0, '')])]), (61, 0, b'\0\2\2t\2' + ZERO + b'\0\0', 13)]),
     'WriteData': ('topic', [produce.ProduceRequest[3](None, 1, 1000, [('t', [(0, b'')])])]),
-    'DescribeGroup': ('group', [commit.GroupCoordinatorRequest[0]('t'), admin.DescribeGroupsRequest[0](['t'])]),
+    'DescribeGroup': ('group', [commit.GroupCoordinatorRequest[0]('t'), admin.DescribeGroupsRequest[0](['t']), (69, 0, b'\0\2\2t\0\0', 6),
+                                (77, 1, b'\0\2\2t\0\0', 6)]),
     'AlterGroup': ('group', [group.JoinGroupRequest[2]('t', 1, 1, '', 'consumer', []), group.SyncGroupRequest[0]('t', 1, 'm', []),
-                             group.HeartbeatRequest[0]('t', 1, 'm'), group.LeaveGroupRequest[0]('t', 'm')]),
-    'DeleteGroup': ('group', [admin.DeleteGroupsRequest[0](['t'])]),
-    'DescribeTransactionalId': ('transactional-id', [(10, 1, short_text(b't') + b'\1')]),
-    'AlterTransactionalId': ('transactional-id', [(22, 0, short_text(b't') + struct.pack('>i', 1000)),
-                                                  (26, 0, short_text(b't') + struct.pack('>qhb', 1, 0, 0))]),
-    'DeleteTopic': ('topic', [admin.DeleteTopicsRequest[1](['t'], 1000)])}
+                             group.HeartbeatRequest[0]('t', 1, 'm'), group.LeaveGroupRequest[0]('t', 'm'),
+                             (68, 0, b'\0\2t\2m' + ONE + b'\0\0' + ONE + b'\0' * 4, 5), (76, 1, b'\0\2t\2m' + ONE + b'\0' * 3, 5)]),
+    'DeleteGroup': ('group', [admin.DeleteGroupsRequest[0](['t']), (47, 0, T + ZERO, 0)]),
+    'DescribeTransactionalId': ('transactional-id', [(10, 1, T + b'\1', 4), (65, 0, b'\0\2\2t\0', 6)]),
+    'AlterTransactionalId': ('transactional-id', [(22, 0, T + struct.pack('>i', 1000), 4), (24, 0, T + PRODUCER + ONE + T + ONE + ZERO, -2),
+                                                  (25, 0, T + PRODUCER + T, 4), (26, 0, T + PRODUCER + b'\0', 4),
+                                                  (28, 0, T + T + PRODUCER + ONE + T + ONE + ZERO * 3 + T, -2)]),
+    'DeleteTopic': ('topic', [(21, 0, ONE + T + ONE + ZERO * 3 + ONE, -2), admin.DeleteTopicsRequest[1](['t'], 1000)])}
 
 
 def answer_to(line, request):
@@ -52,7 +61,7 @@ def answer_to(line, request):
 
 def is_refused(line, probe):
     if isinstance(probe, tuple):
-        return struct.unpack_from('>h', line.ask(*probe), 4)[0] in NOT_AUTHORIZED
+        return struct.unpack_from('>h', line.ask(*probe[:3]), probe[3])[0] in NOT_AUTHORIZED
     return bool(NOT_AUTHORIZED & set(map(int, re.findall(r'error_code=(\d+)', repr(answer_to(line, probe))))))
 
 
