@@ -62,6 +62,8 @@ class Dump(unittest.TestCase):
         """A compacted topic with tombstones, in every codec, until little of it is left."""
         clients.compact_at_once(running)
         clients.create_topic(running, 'dump-compacted', 1, segment_bytes=1048576, cleanup_policy='compact', min_cleanable_dirty_ratio=0.01)
+        # All that this producer wrote is overwritten below: its batch is emptied, and kept for its sequence number.
+        clients.Confluent.produce(running, 'dump-compacted', records[:1], enable_idempotence=True)
         for codec in clients.CODECS:
             clients.Confluent.produce(running, 'dump-compacted', records + [(b'gone ' + codec.encode(), None, [])], codec, enable_idempotence=True)
             clients.Confluent.produce(running, 'dump-compacted', [(b'large', os.urandom(700_000), []) for _ in range(3)])
