@@ -41,9 +41,9 @@ struct ConnectionOptions {
     /// knowledge that a side is gone, cross the links between AZs as those are; with the node's gate closed
     /// they neither read nor write, and killing the node resets them.
     net::From from;
-    /// Of a program that sees the links: where the peer's AZ is cut off from the outside it gives up at once
-    /// instead of waiting for an answer. It is one of the cluster's own, as nodes are. Instead of
-    /// `from.links`; null: it sees none.
+    /// Of a program that sees the links: where the peer is frozen, or its AZ cut off from the outside, it
+    /// gives up at once instead of waiting for an answer. It is one of the cluster's own, as nodes are.
+    /// Instead of `from.links`; null: it sees none.
     std::shared_ptr<net::Links> sees;
     /// What is shown and demanded over TLS; null: none is spoken. Who knows the links speaks it where the
     /// listener does. connect() has shaken hands when it returns.

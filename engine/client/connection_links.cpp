@@ -14,7 +14,6 @@ using boost::asio::ip::tcp;
 using std::chrono::steady_clock;
 
 constexpr std::size_t packet_of_a_handshake = 64;
-constexpr std::string_view its_az_is_cut = "its availability zone is cut off";
 
 /// A closed socket whose peer cannot hear of it yet: the link to it is cut.
 class Unheard : public std::enable_shared_from_this<Unheard> {
@@ -131,11 +130,10 @@ Awaitable<base::Result<>> Connection::State::connect() {
     const auto self = shared_from_this();
     const base::Instant deadline = steady_clock::now() + options.connect_timeout;
     const base::Error late = network_error(endpoint, "no connection within the time allowed");
-    const base::Error cut_off = network_error(endpoint, its_az_is_cut);
     watch();
-    if (seen_cut()) {
-        fail(cut_off);
-        co_return cut_off;
+    if (const auto silent = seen_silent()) {
+        fail(*silent);
+        co_return *silent;
     }
     const auto target = co_await resolve();
     if (!target) {
@@ -187,15 +185,18 @@ void Connection::State::watch() {
 
 // ---- faults
 
-bool Connection::State::seen_cut() const {
-    if (!options.sees) return false;
+std::optional<base::Error> Connection::State::seen_silent() const {
+    if (!options.sees) return std::nullopt;
     const net::Az az = options.sees->az_of(endpoint);
-    return options.sees->cut(net::outside, az) || options.sees->cut(az, net::outside);
+    if (options.sees->cut(net::outside, az) || options.sees->cut(az, net::outside))
+        return network_error(endpoint, "its availability zone is cut off");
+    if (options.sees->is_frozen(endpoint)) return network_error(endpoint, "it is frozen");
+    return std::nullopt;
 }
 
 void Connection::State::links_changed() {
     if (!open) return;
-    if (seen_cut()) return fail(network_error(endpoint, its_az_is_cut));
+    if (const auto silent = seen_silent()) return fail(*silent);
     if (!links) return;
     if (connecting && !socket.is_open()) {
         line_timer.cancel(); // link_up() looks again

@@ -62,8 +62,8 @@ struct Connection::State : std::enable_shared_from_this<Connection::State> {
     Awaitable<void> link_up(base::Instant deadline);
     void watch();
     void links_changed();
-    /// It sees that nobody would answer.
-    bool seen_cut() const;
+    /// Why, where it sees that nobody would answer.
+    std::optional<base::Error> seen_silent() const;
     void gate_changed(net::Gate::State state);
     /// What has crossed the links goes on.
     void pump();

@@ -136,7 +136,7 @@ void NodeHost::stop(Done done) {
 void NodeHost::stop_now(std::function<void()> stopped) {
     if (!life_) return stopped();
     state_ = State::stopping;
-    frozen_ = false;
+    mark_frozen(false);
     stopped_ = std::move(stopped);
     auto arrived = arrival([this](const Result<>&) {
         // Stopped, or killed meanwhile. What it left behind ends as that of a killed node does.
@@ -165,7 +165,7 @@ void NodeHost::kill(Done done) {
 void NodeHost::kill_now(std::function<void()> killed) {
     if (!life_) return killed();
     state_ = State::stopping;
-    frozen_ = false;
+    mark_frozen(false);
     auto arrived = arrival([this, killed = std::move(killed)](const Result<>&) {
         state_ = State::down;
         killed();
@@ -189,6 +189,12 @@ void NodeHost::thaw(Done done) {
     set_frozen(false, std::move(done));
 }
 
+void NodeHost::mark_frozen(bool frozen) {
+    frozen_ = frozen;
+    for (const node::Listener& one : node::listeners_of(config_))
+        services_.links.set_frozen(one.endpoint, frozen);
+}
+
 void NodeHost::set_frozen(bool frozen, Done done) {
     perform([this, frozen, done = std::move(done)] {
         if (!life_ || state_ != State::up) {
@@ -196,7 +202,7 @@ void NodeHost::set_frozen(bool frozen, Done done) {
             return ended();
         }
         auto arrived = arrival([this, frozen, done](const Result<>&) {
-            frozen_ = frozen;
+            mark_frozen(frozen);
             done({});
             ended();
         });

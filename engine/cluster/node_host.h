@@ -67,6 +67,7 @@ private:
     std::function<void(base::Result<>)> arrival(std::function<void(const base::Result<>&)> handler);
     void stop_now(std::function<void()> stopped);
     void kill_now(std::function<void()> killed);
+    void mark_frozen(bool frozen);
     void set_frozen(bool frozen, Done done);
 
     view::NodeRef ref_;

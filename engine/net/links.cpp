@@ -84,6 +84,16 @@ void Links::set_both(Az one, Az other, LinkState state) {
     changed(std::move(lock));
 }
 
+void Links::set_frozen(const Endpoint& listening, bool frozen) {
+    std::unique_lock lock(mutex_);
+    if (frozen ? frozen_.insert(listening).second : frozen_.erase(listening) > 0) changed(std::move(lock));
+}
+
+bool Links::is_frozen(const Endpoint& listening) const {
+    const std::lock_guard lock(mutex_);
+    return frozen_.contains(listening);
+}
+
 void Links::cut_az(Az az, bool cut) {
     std::unique_lock lock(mutex_);
     if (cut)

@@ -74,7 +74,10 @@ public:
     /// each.
     void cut_az(Az az, bool cut);
     bool az_is_cut(Az az) const;
-    /// Everything is healthy again.
+    /// The node that listens there stands still. Its connections are as they were: only who looks here knows.
+    void set_frozen(const Endpoint& listening, bool frozen);
+    bool is_frozen(const Endpoint& listening) const;
+    /// Every link is healthy again.
     void heal();
 
     /// What holds for bytes from one AZ to another: set() and cut_az() together.
@@ -129,7 +132,7 @@ private:
     std::map<Key, Direction> directions_;
     std::set<Az> cut_azs_;
     std::map<Endpoint, Az> listening_;
-    std::set<Endpoint> secure_;
+    std::set<Endpoint> secure_, frozen_;
     std::map<Endpoint, Az> sources_;
     std::map<Key, Counter> counters_;
     base::Rng rng_;

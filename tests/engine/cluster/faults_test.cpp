@@ -121,6 +121,16 @@ private slots:
         QVERIFY(watch.wait_for([&] { return !watch.brokers[2].frozen && watch.faults.empty(); }));
         QVERIFY(is<view::ProduceAnswer>(watch.ask(record("orders", "k", "v"))));
     }
+    void a_command_does_not_wait_for_the_broker_that_is_frozen() {
+        cluster::EmbeddedCluster session(*view::preset("ha"), {});
+        Watcher watch(session);
+        start(watch);
+        for (const std::int32_t id : {1, 2, 3}) { // one of them is who was asked last
+            QVERIFY(is<view::Done>(watch.ask(view::FreezeNode{{NodeKind::broker, id}})));
+            QVERIFY(is<view::Done>(watch.ask(view::CreateTopic{"without-" + std::to_string(id), 1, 3, {}})));
+            QVERIFY(is<view::Done>(watch.ask(view::ThawNode{{NodeKind::broker, id}})));
+        }
+    }
     void a_cut_az_and_a_slow_link_are_shown_and_healed() {
         cluster::EmbeddedCluster session(*view::preset("ha"), {});
         Watcher watch(session);
