@@ -203,9 +203,12 @@ void handle_add_offsets_to_txn(Broker& broker, node::Request request) {
     };
     const auto refuse = [&](ErrorCode code) { reply(TxnAnswer{0, code, {}}); };
     const auto shard = own_transaction(broker, *waiting, body.transactional_id);
-    if (!shard) return refuse(shard.error().code);
+    if (!shard && shard.error().code == ErrorCode::transactional_id_authorization_failed)
+        return refuse(shard.error().code);
+    // As in Kafka, rights come before who coordinates.
     const ErrorCode right = broker.access().to_group(*waiting, wire::AclOperation::read, body.group_id);
     if (right != ErrorCode::none) return refuse(right);
+    if (!shard) return refuse(shard.error().code);
     const std::int32_t partition = base::partition_of_id(body.group_id, offsets_partitions(broker));
     // Nobody may have asked for a group yet. This makes the topic; some clients do not ask twice.
     (void)broker.coordinators().groups().coordinator_of(body.group_id);
