@@ -250,6 +250,10 @@ void Broker::on_done(const net::Connection& connection, const net::Passage& pass
 }
 
 void Broker::dispatch(net::Exchange exchange, base::Buffer frame) {
+    if (config_.account->most(node::Rate::requests) > 0 && exchange.connection().az() == net::outside)
+        if (const base::Duration wait = capacity_.use(node::Rate::requests, 1, services_.loop.turn_time());
+            wait > base::Duration::zero())
+            exchange.connection().mute_for(wait);
     if (quotas_ && quotas_->any()) return dispatch_timed(std::move(exchange), std::move(frame));
     node::dispatch(*this, broker_apis(), std::move(exchange), std::move(frame));
 }
@@ -267,19 +271,15 @@ void Broker::dispatch_timed(net::Exchange exchange, base::Buffer frame) {
 }
 
 std::int32_t Broker::charge(net::Connection& connection, const std::optional<std::string>& client_id,
-                            std::string_view kind, double amount) {
+                            std::string_view kind, double amount, base::Duration at_least) {
     if (!quotas_ || connection.az() != net::outside) return 0;
     const base::Instant now = services_.loop.turn_time();
-    base::Duration wait =
-        quotas_->use(kind, connection.caller.principal.name, client_id.value_or(""), amount, now);
-    const bool writes = kind == metadata::producer_byte_rate;
-    if (const std::int64_t most = writes ? config_.account->most_in() : config_.account->most_out();
-        most > 0 && (writes || kind == metadata::consumer_byte_rate)) {
-        ByteBudget& budget = writes ? type_in_ : type_out_;
-        budget.set_rate(most);
-        budget.take(static_cast<std::int64_t>(amount), now);
-        wait = std::max(wait, budget.free_at(now) - now);
-    }
+    base::Duration wait = std::max(
+        at_least, quotas_->use(kind, connection.caller.principal.name, client_id.value_or(""), amount, now));
+    if (const bool writes = kind == metadata::producer_byte_rate;
+        writes || kind == metadata::consumer_byte_rate)
+        wait = std::max(wait, capacity_.use(writes ? node::Rate::in : node::Rate::out,
+                                            static_cast<std::int64_t>(amount), now));
     if (wait <= base::Duration::zero()) return 0;
     connection.mute_for(wait);
     Clients::hold_back(connection, kind, wait, now);
@@ -300,7 +300,9 @@ void Broker::answer_early() {
 void Broker::on_open(const std::shared_ptr<net::Connection>& connection) {
     if (meter_) meter_->count(metrics::Counter::connections_opened);
     if (quotas_ && connection->az() == net::outside) {
-        const base::Duration wait = quotas_->connected(connection->remote().host, services_.loop.turn_time());
+        const base::Instant now = services_.loop.turn_time();
+        const base::Duration wait = std::max(quotas_->connected(connection->remote().host, now),
+                                             capacity_.use(node::Rate::connections, 1, now));
         if (wait > base::Duration::zero()) connection->mute_for(wait);
     }
     if (reporter_) reporter_->changed();

@@ -6,6 +6,7 @@
 // broker.cpp: life and requests. broker_metadata.cpp: what the metadata log says is done.
 // broker_replication.cpp: what leaders and followers decide is done.
 
+#include "broker/capacity.h"
 #include "broker/client_quotas.h"
 #include "broker/clients.h"
 #include "broker/controller_channel.h"
@@ -155,9 +156,10 @@ public:
     /// Something happened that the outside may know.
     void tell(view::FactKind what) { services_.observer.fact(std::move(what)); }
     /// A client used `amount` of what a quota counts: its connection rests for as long as it was too much,
-    /// which the answer should say. Milliseconds.
+    /// which the answer should say, and `at_least` so long. Milliseconds.
     std::int32_t charge(net::Connection& connection, const std::optional<std::string>& client_id,
-                        std::string_view kind, double amount);
+                        std::string_view kind, double amount, base::Duration at_least = {});
+    Capacity& capacity() { return capacity_; }
 
 private:
     void on_frame(net::Exchange exchange, base::Buffer frame) override;
@@ -274,8 +276,8 @@ private:
     node::Grants grants_{services_.loop, services_.observer, config_.id};
     node::AccessControl access_{config_, services_.clock, refusals_, grants_};
     std::unique_ptr<ClientQuotas> quotas_;
-    ByteBudget type_in_, type_out_; ///< what its type of broker can carry
-    bool opened_ = false;           ///< every log that was found
+    Capacity capacity_{*config_.account};
+    bool opened_ = false; ///< every log that was found
     std::unique_ptr<Logins> logins_;
 };
 

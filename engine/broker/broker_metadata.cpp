@@ -220,6 +220,7 @@ void Broker::drop_partition(Partitions::iterator at) {
     Partition& partition = *at->second;
     if (partition.leads()) --leader_count_;
     throttle_.forget(at->first);
+    capacity_.forget(at->first);
     coordinators_->dropped(at->first);
     delete_records_->lost(at->first);
     creator_->take_back(partition);

@@ -268,6 +268,8 @@ void GroupShard::perform() {
         broker_.tell(view::GroupTakenOver{std::move(one.group), self.value, one.members});
     for (groups::Rebalance& one : ready.rebalances) broker_.tell(fact_of(std::move(one), self));
     if (core_.has_changed() || shares_.has_changed()) broker_.groups_changed();
+    if (std::exchange(counted_, core_.group_count()) != core_.group_count())
+        broker_.config().account->count_groups(log_.partition(), *counted_);
     // One that rings too early finds nothing and is set again: cheaper than to move it with each heartbeat.
     const base::Instant next = std::min(core_.next_deadline(), shares_.next_deadline());
     if (next == base::Instant::max() || (timer_.armed() && timer_at_ <= next)) return;

@@ -61,6 +61,7 @@ private:
     groups::Token next_token_ = 1;
     net::Timer timer_;
     base::Instant timer_at_{};
+    std::optional<std::size_t> counted_; ///< groups, as the account knows
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 

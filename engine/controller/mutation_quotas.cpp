@@ -1,5 +1,6 @@
 #include "controller/mutation_quotas.h"
 
+#include "controller/handlers/serverless.h"
 #include "metadata/client_quotas.h"
 
 #include <algorithm>
@@ -26,16 +27,27 @@ base::Duration MutationQuotas::take(const std::string& client_id, std::size_t pa
             return one.second.left >= 0 && now - one.second.counted >= window;
         });
     const auto [at, first] = credits_.try_emplace(quota->user + '\n' + quota->client_id, Credits{most, now});
-    Credits& credits = at->second;
+    return at->second.take(quota->limit, most, partitions, strict, now);
+}
+
+base::Duration MutationQuotas::take_of_serverless(std::size_t partitions, bool strict, base::Instant now) {
+    using serverless::most_mutations;
+    if (!of_serverless_) of_serverless_ = Credits{most_mutations, now};
+    return of_serverless_->take(most_mutations / serverless::mutation_seconds, most_mutations, partitions,
+                                strict, now);
+}
+
+base::Duration MutationQuotas::Credits::take(double rate, double most, std::size_t partitions, bool strict,
+                                             base::Instant now) {
     const auto wait = [&] {
-        const std::chrono::duration<double> seconds(std::max(0.0, -credits.left / quota->limit));
+        const std::chrono::duration<double> seconds(std::max(0.0, -left / rate));
         return std::chrono::duration_cast<base::Duration>(seconds);
     };
-    const std::chrono::duration<double> passed = now - credits.counted;
-    credits.left = std::min(most, credits.left + quota->limit * passed.count());
-    credits.counted = now;
-    if (strict && credits.left < 0) return wait();
-    credits.left -= static_cast<double>(partitions);
+    const std::chrono::duration<double> passed = now - counted;
+    left = std::min(most, left + rate * passed.count());
+    counted = now;
+    if (strict && left < 0) return wait();
+    left -= static_cast<double>(partitions);
     return strict ? base::Duration() : wait();
 }
 

@@ -7,6 +7,7 @@
 #include "metadata/configs.h"
 
 #include <map>
+#include <optional>
 #include <string>
 
 namespace controller {
@@ -20,16 +21,21 @@ public:
     /// A client is about to make or delete partitions. How long it has to wait; zero: it may go on. `strict`:
     /// then it may not, and they are not counted; else they are.
     base::Duration take(const std::string& client_id, std::size_t partitions, bool strict, base::Instant now);
+    /// The same of what all clients of MSK Serverless share.
+    base::Duration take_of_serverless(std::size_t partitions, bool strict, base::Instant now);
 
 private:
     struct Credits {
         double left = 0; ///< below zero: what must be made up for
         base::Instant counted{};
+        /// `rate` a second come, up to `most`.
+        base::Duration take(double rate, double most, std::size_t partitions, bool strict, base::Instant now);
     };
 
     const metadata::ClusterImage& image_;
     const metadata::StaticConfig& settings_;
     std::map<std::string, Credits> credits_; ///< by who shares them
+    std::optional<Credits> of_serverless_;
 };
 
 } // namespace controller

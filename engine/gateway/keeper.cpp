@@ -200,11 +200,16 @@ std::string Keeper::account_document() const {
                         {"account", office_.options().folder.string()},
                         {"iam", office_.books("iam")},
                         {"policy", text_at(entry(), "policy")},
-                        {"serverless", info.contains("serverless")}};
+                        {"serverless", info.contains("serverless")},
+                        {"threeCopies", msk::keeps_three_copies(info)}};
     if (office_.setting("enforce")) {
         const msk::Throughput most = msk::throughput_of(info);
-        document["mostBytesIn"] = most.in;
-        document["mostBytesOut"] = most.out;
+        document["most"] = {{"in", most.in},
+                            {"out", most.out},
+                            {"partitionIn", most.partition_in},
+                            {"partitionOut", most.partition_out},
+                            {"requests", most.requests},
+                            {"connections", most.connections}};
     }
     return base::json_text(document);
 }

@@ -34,6 +34,7 @@ public:
     /// `taken`: whether a share group (share_groups.h) has that name.
     void respect(std::function<bool(const std::string&)> taken) { taken_ = std::move(taken); }
     bool has(const std::string& group) const { return groups_.contains(group); }
+    std::size_t group_count() const { return groups_.size(); }
 
     // ---- the log
 

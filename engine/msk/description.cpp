@@ -238,8 +238,13 @@ void follow(JsonObject& provisioned, const view::ClusterLayout& layout) {
     if (listeners_of(provisioned) != layout.listeners) take_listeners(provisioned, layout.listeners);
 }
 
+bool keeps_three_copies(const JsonObject& info) {
+    return info.contains("serverless") || is_express(object_at(info, "provisioned"));
+}
+
 Throughput throughput_of(const JsonObject& info) {
-    if (info.contains("serverless")) return {200'000'000 / 3, 400'000'000 / 3};
+    if (info.contains("serverless"))
+        return {200'000'000 / 3, 400'000'000 / 3, 5'000'000, 10'000'000, 15'000 / 3, 100 / 3};
     const JsonObject& provisioned = object_at(info, "provisioned");
     const BrokerType* type = find_broker_type(text_at(provisioned, instance_type_path));
     if (!type) return {};
@@ -251,7 +256,8 @@ Throughput throughput_of(const JsonObject& info) {
              double(std::max<std::size_t>(1, base::array_at(provisioned, subnets_path).size()));
     }
     constexpr double mib = 1 << 20;
-    return {static_cast<std::int64_t>(in * mib), static_cast<std::int64_t>(type->read_mib * mib)};
+    return {static_cast<std::int64_t>(in * mib), static_cast<std::int64_t>(type->read_mib * mib),
+            type->is_express() ? 15'000'000 : 0};
 }
 
 } // namespace msk

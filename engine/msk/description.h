@@ -45,9 +45,14 @@ view::ClusterLayout layout_of(const base::JsonObject& info);
 /// Takes over what has been changed by hand: brokers, storage, listeners.
 void follow(base::JsonObject& provisioned, const view::ClusterLayout& layout);
 
-/// Bytes a second that clients may write to one broker, and read from it; 0: not known.
+/// Whatever a topic asks for.
+bool keeps_three_copies(const base::JsonObject& info);
+
+/// What one broker takes from clients in a second; 0: not known.
 struct Throughput {
-    std::int64_t in = 0, out = 0;
+    std::int64_t in = 0, out = 0; ///< bytes
+    std::int64_t partition_in = 0, partition_out = 0;
+    std::int64_t requests = 0, connections = 0;
 };
 Throughput throughput_of(const base::JsonObject& info);
 

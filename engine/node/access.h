@@ -63,6 +63,7 @@ public:
     bool open(const Request& request) const { return open_ && !is_by_iam(request.caller()); }
     /// The cluster is MSK Serverless, and it is a client that asks.
     bool is_serverless(const Request& request) const;
+    const Account& account() const { return *account_; }
     /// A bit for each operation that is allowed.
     std::int32_t operations(const Request& request, wire::ResourceType type, std::string_view name) const;
 

@@ -21,8 +21,10 @@ base::Result<> Account::set(std::string_view document, bool strangers) {
         if (!policy) return policy.error();
         access->policy = std::move(*policy);
     }
-    most_in_ = base::number_at(*told, "mostBytesIn");
-    most_out_ = base::number_at(*told, "mostBytesOut");
+    constexpr std::array rates{"in", "out", "partitionIn", "partitionOut", "requests", "connections"};
+    for (std::size_t i = 0; i < rates.size(); ++i)
+        most_.at(i) = base::number_at(base::object_at(*told, "most"), rates[i]);
+    three_copies_ = base::flag_at(*told, "threeCopies");
     const std::lock_guard lock(mutex_);
     access_ = std::move(access);
     return {};
@@ -31,6 +33,18 @@ base::Result<> Account::set(std::string_view document, bool strangers) {
 std::shared_ptr<const iam::ClusterAccess> Account::access() const {
     const std::lock_guard lock(mutex_);
     return access_;
+}
+
+void Account::count_groups(std::int32_t partition, std::size_t groups) const {
+    const std::lock_guard lock(mutex_);
+    groups_[partition] = groups;
+}
+
+std::size_t Account::groups() const {
+    const std::lock_guard lock(mutex_);
+    std::size_t all = 0;
+    for (const auto& [partition, groups] : groups_) all += groups;
+    return all;
 }
 
 } // namespace node

@@ -5,7 +5,9 @@
 
 #include "base/result.h"
 
+#include <array>
 #include <atomic>
+#include <map>
 #include <memory>
 #include <mutex>
 
@@ -14,6 +16,10 @@ struct ClusterAccess;
 }
 
 namespace node {
+
+/// What one broker carries in a second: bytes that clients write and read, the same of one partition, their
+/// requests, their new connections.
+enum class Rate { in, out, partition_in, partition_out, requests, connections };
 
 class Account {
 public:
@@ -26,14 +32,21 @@ public:
 
     /// Never null.
     std::shared_ptr<const iam::ClusterAccess> access() const;
-    /// Bytes a second that clients may write to one broker, and read from it; 0: as many as they can.
-    std::int64_t most_in() const { return most_in_; }
-    std::int64_t most_out() const { return most_out_; }
+    /// 0: as much as it can.
+    std::int64_t most(Rate rate) const { return most_[static_cast<std::size_t>(rate)]; }
+    /// Whatever a topic asks for, it gets three replicas: Express and Serverless.
+    bool keeps_three_copies() const { return three_copies_; }
+
+    /// Groups are limited over all brokers: each tells how many one `partition` of theirs has.
+    void count_groups(std::int32_t partition, std::size_t groups) const;
+    std::size_t groups() const;
 
 private:
     mutable std::mutex mutex_;
     std::shared_ptr<const iam::ClusterAccess> access_;
-    std::atomic<std::int64_t> most_in_{0}, most_out_{0};
+    mutable std::map<std::int32_t, std::size_t> groups_;
+    std::array<std::atomic<std::int64_t>, 6> most_{};
+    std::atomic<bool> three_copies_{false};
 };
 
 } // namespace node

@@ -28,8 +28,8 @@ struct SetNetworkRules {
 
 /// What the account says about this cluster, from now on; also while it is stopped.
 struct UseAccount {
-    /// {"arn", "iam": as iam::Directory reads it, "policy", "serverless", "mostBytesIn", "mostBytesOut"}; it
-    /// has secret keys.
+    /// {"arn", "iam": as iam::Directory reads it, "policy", "serverless", "threeCopies", "most":
+    /// by node::Rate}; it has secret keys.
     std::string document;
 };
 

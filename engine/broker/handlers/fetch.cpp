@@ -162,10 +162,15 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         response.error_code = node::to_wire(fetch.context.error);
         return fetch.request.reply(response);
     }
+    base::Duration owed{}; // to a partition that has given more than it carries
     for (const replica::FetchRead& part : read.parts) {
         broker_.meter().count(metrics::Counter::fetched_partitions);
         broker_.meter().count(metrics::Counter::failed_fetches, part.data.error_code != 0);
-        if (fetch.follower == base::no_broker) broker_.sending(part.item->key, part.data.records.size());
+        if (fetch.follower != base::no_broker) continue;
+        broker_.sending(part.item->key, part.data.records.size());
+        if (const auto bytes = static_cast<std::int64_t>(part.data.records.size()); bytes > 0)
+            owed = std::max(owed, broker_.capacity().use(node::Rate::partition_out, part.item->key, bytes,
+                                                         broker_.loop().turn_time()));
     }
     if (fetch.follower != base::no_broker)
         broker_.meter().count(metrics::Counter::replication_out, read.bytes);
@@ -175,7 +180,7 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         broker_.sending(fetch.request, read.bytes);
         response.throttle_time_ms =
             broker_.charge(fetch.request.connection(), fetch.request.header().client_id,
-                           metadata::consumer_byte_rate, static_cast<double>(read.bytes));
+                           metadata::consumer_byte_rate, static_cast<double>(read.bytes), owed);
     }
     fetch.request.reply(response);
 }

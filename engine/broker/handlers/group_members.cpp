@@ -8,12 +8,29 @@
 #include "metadata/record_versions.h"
 #include "node/codes.h"
 
+#include <fmt/format.h>
 #include <memory>
 
 namespace broker {
 
 using kafka::ErrorCode;
 using Operation = wire::AclOperation;
+
+namespace {
+
+/// As it is, unless joining would make one group more than MSK Serverless has (reference msk.md 4.6).
+base::Result<GroupShard*> with_room(Broker& broker, const node::Request& request, const std::string& id,
+                                    base::Result<GroupShard*> shard) {
+    constexpr std::size_t most = 500;
+    if (!shard || (*shard)->core().has(id) || !broker.access().is_serverless(request) ||
+        broker.config().account->groups() < most)
+        return shard;
+    return base::Error(
+        ErrorCode::invalid_request,
+        fmt::format("Quota exceeded for maximum number of consumer groups: Serverless has {}.", most));
+}
+
+} // namespace
 
 base::Result<GroupShard*> group_for(Broker& broker, const node::Request& request, Operation operation,
                                     const std::string& id) {
@@ -37,7 +54,8 @@ void handle_join_group(Broker& broker, node::Request request) {
     constexpr std::int16_t with_nullable_protocol = 7;
     wire::JoinGroupRequest body;
     if (!request.read(body)) return;
-    const auto shard = named_group(broker, request, Operation::read, body.group_id);
+    const auto shard = with_room(broker, request, body.group_id,
+                                 named_group(broker, request, Operation::read, body.group_id));
     if (!shard) {
         wire::JoinGroupResponse refused;
         refused.error_code = node::to_wire(shard.error().code);
@@ -90,7 +108,8 @@ void handle_consumer_group_heartbeat(Broker& broker, node::Request request) {
     };
     if (broker.image().feature_level(metadata::group_feature) < 1)
         return refuse({ErrorCode::unsupported_version, "group.version of the cluster is 0"});
-    const auto shard = group_for(broker, request, Operation::read, body.group_id);
+    const auto shard =
+        with_room(broker, request, body.group_id, group_for(broker, request, Operation::read, body.group_id));
     if (!shard) return refuse(shard.error());
     if (body.subscribed_topic_names)
         for (const std::string& topic : *body.subscribed_topic_names) {

@@ -191,6 +191,9 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, const
         return;
     }
     at.pending->bytes += produced.bytes;
+    at.pending->owed =
+        std::max(at.pending->owed, broker_.capacity().use(node::Rate::partition_in, partition.key(),
+                                                          produced.bytes, broker_.loop().turn_time()));
     answer.base_offset = produced.base_offset;
     answer.log_append_time_ms = produced.log_append_time;
     if (!produced.waits) return;
@@ -295,9 +298,9 @@ void ProduceHandler::answer_writers() {
 
 void ProduceHandler::charge(Pending& pending) {
     if (pending.bytes == 0) return;
-    pending.response.throttle_time_ms =
-        broker_.charge(pending.request.connection(), pending.request.header().client_id,
-                       metadata::producer_byte_rate, static_cast<double>(std::exchange(pending.bytes, 0)));
+    pending.response.throttle_time_ms = broker_.charge(
+        pending.request.connection(), pending.request.header().client_id, metadata::producer_byte_rate,
+        static_cast<double>(std::exchange(pending.bytes, 0)), pending.owed);
 }
 
 void ProduceHandler::finish(Pending& pending) {

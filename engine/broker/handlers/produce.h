@@ -54,6 +54,7 @@ private:
         std::int16_t acks;
         std::size_t undecided = 0;
         std::int64_t bytes = 0; ///< that were taken in
+        base::Duration owed{};  ///< to a partition that has got more than it carries
     };
     struct Slot {
         std::shared_ptr<Pending> pending;

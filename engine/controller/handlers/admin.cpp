@@ -71,6 +71,11 @@ void decide_within_quota(Controller& controller, node::Request request, std::int
             const metadata::MutationQuota quota = [&](std::size_t partitions) -> base::Result<> {
                 const base::Instant now = controller.loop().turn_time();
                 wait = std::max(wait, controller.mutation_quotas().take(client, partitions, strict, now));
+                if (const auto& access = controller.access();
+                    access.is_serverless(asking) &&
+                    access.account().most(node::Rate::requests) > 0) // rates are enforced
+                    wait = std::max(wait,
+                                    controller.mutation_quotas().take_of_serverless(partitions, strict, now));
                 if (!strict || wait == base::Duration::zero()) return {};
                 constexpr auto code = kafka::ErrorCode::throttling_quota_exceeded;
                 return base::Error(code, std::string(kafka::sentence(code)));

@@ -34,13 +34,33 @@ void refuse_as_serverless(std::vector<Item>& items, std::vector<Answer>& answers
     });
 }
 
-/// Of people's topics.
-std::int64_t own_partitions(const metadata::ClusterImage& image) {
-    auto count = static_cast<std::int64_t>(image.partition_count());
-    for (const std::string_view name : {"__consumer_offsets", "__transaction_state", "__share_group_state"})
-        if (const metadata::TopicInfo* internal = image.topic(name))
-            count -= std::ssize(internal->partitions);
+bool is_compacted(const metadata::ClusterImage& image, std::string_view topic) {
+    const auto& configs = image.configs_of(metadata::ConfigResourceType::topic, topic);
+    const auto policy = configs.find("cleanup.policy");
+    return policy != configs.end() && policy->second.find("compact") != std::string::npos;
+}
+
+serverless::Partitions own_partitions(const metadata::ClusterImage& image) {
+    serverless::Partitions count;
+    for (const auto& [name, topic] : image.topics())
+        if (name != "__consumer_offsets" && name != "__transaction_state" && name != "__share_group_state")
+            (is_compacted(image, name) ? count.compacted : count.plain) += std::ssize(topic.partitions);
     return count;
+}
+
+/// Why Serverless would not make it; else it is counted in.
+std::string against_topic(const wire::CreateTopicsRequest::CreatableTopic& topic,
+                          serverless::Partitions& count) {
+    bool compacted = false;
+    for (const auto& config : topic.configs) {
+        if (std::string sentence = serverless::against_setting(config.name, config.value, true);
+            !sentence.empty())
+            return sentence;
+        compacted |=
+            config.name == "cleanup.policy" && config.value.value_or("").find("compact") != std::string::npos;
+    }
+    return count.add(std::max<std::int64_t>({1, topic.num_partitions, std::ssize(topic.assignments)}),
+                     compacted);
 }
 
 /// Who may create a topic need not know how it is configured.
@@ -133,27 +153,23 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
                                                    const wire::CreateTopicsRequest& body,
                                                    const metadata::MutationQuota& quota) {
     node::AccessControl& access = controller.access();
-    if (access.open(asking)) return controller.core().create_topics(body, quota);
     wire::CreateTopicsRequest allowed = body;
+    if (access.account().keeps_three_copies())
+        for (auto& topic : allowed.topics)
+            if (topic.assignments.empty()) topic.replication_factor = 3;
+    if (access.open(asking)) return controller.core().create_topics(allowed, quota);
     const bool any = access.may_cluster(asking, Operation::create);
     const auto refused = take_refused(allowed.topics, [&](const auto& topic) {
         return any || access.to_topic(asking, Operation::create, topic.name) == ErrorCode::none;
     });
     wire::CreateTopicsResponse beyond;
-    auto against = [count = own_partitions(controller.core().image())](const auto& topic) mutable {
-        const std::int64_t more =
-            std::max<std::int64_t>({1, topic.num_partitions, std::ssize(topic.assignments)});
-        std::string sentence = serverless::against_partitions(count + more);
-        for (const auto& config : topic.configs)
-            if (sentence.empty()) sentence = serverless::against_setting(config.name, config.value, true);
-        if (sentence.empty()) count += more;
-        return sentence;
-    };
-    if (access.is_serverless(asking)) {
-        refuse_as_serverless(allowed.topics, beyond.topics, against,
-                             [](auto& answer, const auto& topic) { answer.name = topic.name; });
-        for (auto& topic : allowed.topics) topic.replication_factor = -1; // it is Serverless that decides
-    }
+    if (access.is_serverless(asking))
+        refuse_as_serverless(
+            allowed.topics, beyond.topics,
+            [count = own_partitions(controller.core().image())](const auto& topic) mutable {
+                return against_topic(topic, count);
+            },
+            [](auto& answer, const auto& topic) { answer.name = topic.name; });
     auto decision = controller.core().create_topics(allowed, quota);
     for (auto& answer : beyond.topics) decision.response.topics.push_back(std::move(answer));
     for (auto& topic : decision.response.topics)
@@ -200,17 +216,16 @@ Decision<wire::CreatePartitionsResponse> create_partitions(Controller& controlle
     });
     wire::CreatePartitionsResponse beyond;
     const metadata::ClusterImage& image = controller.core().image();
-    auto against = [&image, count = own_partitions(image)](const auto& topic) mutable {
-        const metadata::TopicInfo* known = image.topic(std::string_view(topic.name));
-        const std::int64_t more =
-            known ? std::max<std::int64_t>(0, topic.count - std::ssize(known->partitions)) : 0;
-        std::string sentence = serverless::against_partitions(count + more);
-        if (sentence.empty()) count += more;
-        return sentence;
-    };
-    if (access.is_serverless(asking))
+    if (access.is_serverless(asking)) {
+        auto against = [&image, count = own_partitions(image)](const auto& topic) mutable {
+            const metadata::TopicInfo* known = image.topic(std::string_view(topic.name));
+            return count.add(known ? std::max<std::int64_t>(0, topic.count - std::ssize(known->partitions))
+                                   : 0,
+                             is_compacted(image, topic.name));
+        };
         refuse_as_serverless(allowed.topics, beyond.results, against,
                              [](auto& answer, const auto& topic) { answer.name = topic.name; });
+    }
     auto decision = controller.core().create_partitions(allowed, quota);
     for (auto& answer : beyond.results) decision.response.results.push_back(std::move(answer));
     for (const auto& topic : refused) {

@@ -10,7 +10,8 @@
 
 namespace controller::serverless {
 
-inline constexpr std::int64_t most_partitions = 2400;
+/// Partitions that may be made and deleted within so many seconds.
+inline constexpr double most_mutations = 250, mutation_seconds = 300;
 
 /// Why not, a sentence; empty: it may be set. `is_new`: the topic is being made.
 inline std::string against_setting(std::string_view key, const std::optional<std::string>& value,
@@ -27,12 +28,20 @@ inline std::string against_setting(std::string_view key, const std::optional<std
     return {};
 }
 
-/// Likewise, of a cluster that would have so many.
-inline std::string against_partitions(std::int64_t count) {
-    return count <= most_partitions
-               ? ""
-               : fmt::format("Quota exceeded for maximum number of partitions: Serverless has {}.",
-                             most_partitions);
-}
+/// Those of people's topics.
+struct Partitions {
+    std::int64_t plain = 0, compacted = 0;
+
+    /// Counts them in, or says why not.
+    std::string add(std::int64_t more, bool are_compacted) {
+        std::int64_t& count = are_compacted ? compacted : plain;
+        const std::int64_t most = are_compacted ? 120 : 2400;
+        if (more > 0 && count + more > most)
+            return fmt::format("Quota exceeded for maximum number of partitions{}: Serverless has {}.",
+                               are_compacted ? " of compacted topics" : "", most);
+        count += more;
+        return {};
+    }
+};
 
 } // namespace controller::serverless
