@@ -153,7 +153,8 @@ struct Produced {
 };
 
 struct ProducedAll {
-    std::int64_t written = 0; ///< records that were acknowledged, or sent with acks 0
+    std::int64_t written = 0;       ///< records that were acknowledged, or sent with acks 0
+    std::int64_t first_offset = -1; ///< of the first batch, in its partition; -1 with acks 0
     std::optional<base::Error> failure;
 
     ProducedAll() = default;

@@ -245,6 +245,7 @@ Awaitable<ProducedAll> ClusterClient::produce_all(std::vector<ProduceOne> record
         const wire::ProduceRequest request = request_of(*together.records.front(), together.partition, batch);
         const auto done = co_await write_batch(state, request);
         if (done) {
+            if (all.written == 0) all.first_offset = done->offset;
             all.written += static_cast<std::int64_t>(together.records.size());
         } else if (done.error().code == kafka::ErrorCode::message_too_large && together.records.size() > 1) {
             halve(together, waiting); // each of them may be small enough

@@ -176,6 +176,7 @@ Awaitable<void> produce_all(SharedPtr shared, view::Ticket ticket, view::Produce
     for (const view::ProduceRecord& record : command.records) records.push_back(to_client(record));
     const client::ProducedAll all = co_await shared->client.produce_all(std::move(records));
     answer.done = static_cast<std::int32_t>(all.written);
+    answer.offset = all.first_offset;
     if (all.failure) answer.failure = view::Failed{all.failure->code, all.failure->detail};
     shared->answer(ticket, std::move(answer));
 }

@@ -13,10 +13,6 @@ namespace {
 /// Where topics keep their names, it tells a record that has come from the other side from one to be copied.
 constexpr const char* origin_header = "__mskmr";
 
-std::string place_of(const view::TopicRow& topic, std::int32_t partition) {
-    return fmt::format("{}/{}", topic.id.text(), partition);
-}
-
 std::optional<std::vector<base::Byte>> copy_of(const std::optional<base::Buffer>& bytes) {
     if (!bytes) return std::nullopt;
     return std::vector<base::Byte>(bytes->bytes().begin(), bytes->bytes().end());
@@ -41,7 +37,7 @@ bool matches_any(const std::vector<std::string>& patterns, const std::string& na
     for (const std::string& text : patterns) {
         auto pattern = groups::TopicPattern::parse(text);
         if (!pattern)
-            refuse("topicReplication",
+            refuse("replicationInfo",
                    fmt::format("{} is no regular expression: {}", text, pattern.error().detail));
         matches = matches || pattern->matches(name);
     }
@@ -49,7 +45,14 @@ bool matches_any(const std::vector<std::string>& patterns, const std::string& na
 }
 
 Mirror::Mirror(Office& office, std::string arn)
-    : office_(office), arn_(std::move(arn)), positions_(object_at(*entry(), "positions")) {}
+    : office_(office), arn_(std::move(arn)), positions_(object_at(*entry(), "positions")) {
+    for (const auto& one : object_at(*entry(), "syncs"))
+        if (const JsonArray* runs = one.value().if_array()) syncs_[one.key()] = msk::OffsetSyncs(*runs);
+}
+
+std::string Mirror::place_of(const view::TopicRow& topic, std::int32_t partition) {
+    return fmt::format("{}/{}", topic.id.text(), partition);
+}
 
 JsonObject* Mirror::entry() const {
     Json* found = office_.books("replicators").if_contains(arn_);
@@ -82,6 +85,8 @@ void Mirror::begin(const Keeper& source) {
     for (const auto& [key, partition] : source.rows().partitions)
         if (const auto topic = source.rows().topics.find({key.topic}); topic != source.rows().topics.end())
             positions_[place_of(topic->second, key.partition)] = earliest ? 0 : partition.high_watermark;
+    for (const auto& [key, group] : source.rows().groups)
+        make_array_at(*entry(), "groups").emplace_back(group.id);
     (*entry())["state"] = "RUNNING";
     (*entry())["positions"] = positions_;
     office_.keep_progress();
@@ -91,6 +96,7 @@ void Mirror::work() {
     const auto both = ends();
     if (busy_ || !both || office_.clock().now() < rests_until_) return;
     if (text_at(*entry(), "state") == "CREATING") begin(*both->source);
+    if (do_chore(*both)) return;
     const view::RowStore &source = both->source->rows(), &target = both->target->rows();
     const view::PartitionRow* next = nullptr; // the first that is behind, after the one that had its turn
     for (const auto& [name, topic] : source.topics) {
@@ -120,11 +126,7 @@ void Mirror::make_topic(const Ends& both, const view::TopicRow& topic) {
     ask(*both.source, view::DescribeConfig{{view::ConfigOwner::topic, topic.name}},
         [this, bare](const view::AnswerKind& answer) {
             view::CreateTopic copy = bare;
-            for (const view::ConfigEntry& setting : std::get<view::ConfigAnswer>(answer).entries)
-                if (setting.source == view::ConfigSource::topic && setting.value &&
-                    setting.name != "min.insync.replicas" && !setting.name.ends_with("throttled.replicas") &&
-                    flag_at(*entry(), "flow.topicReplication.copyTopicConfigurations", true))
-                    copy.configs[setting.name] = *setting.value;
+            copy.configs = copied_settings(answer);
             if (const auto still = ends())
                 ask(*still->target, std::move(copy), [](const view::AnswerKind&) {});
         });
@@ -141,7 +143,8 @@ void Mirror::read(const Ends& both, const view::PartitionRow& partition, const s
                       there = text_at(*entry(), "targetAlias");
     const std::int64_t end = partition.last_stable_offset.value_or(partition.high_watermark);
     ask(*both.source, scan,
-        [=, this, copies = view::ProduceRecords(), next = from](const view::AnswerKind& answer) mutable {
+        [=, this, copies = view::ProduceRecords(), offsets = std::vector<std::int64_t>(),
+         next = from](const view::AnswerKind& answer) mutable {
             const auto& page = std::get<view::RecordsAnswer>(answer);
             for (const view::Record& record : page.records) {
                 next = record.offset + 1;
@@ -149,6 +152,7 @@ void Mirror::read(const Ends& both, const view::PartitionRow& partition, const s
                     return it.key == origin_header && it.value && base::as_text(*it.value) == there;
                 };
                 if (std::ranges::any_of(record.headers, from_there)) continue;
+                offsets.push_back(record.offset);
                 view::ProduceRecord& copy = copies.records.emplace_back(view::ProduceRecord{
                     name, record.partition, copy_of(record.key), copy_of(record.value), record.headers,
                     record.timestamp_ms, compression_named(text_at(*entry(), "flow.targetCompressionType"))});
@@ -158,16 +162,21 @@ void Mirror::read(const Ends& both, const view::PartitionRow& partition, const s
             }
             // Behind the last record there may be markers of transactions.
             if (page.finished)
-                write(std::move(copies), place, page.next.empty() ? std::max(next, end) : next);
+                write(std::move(copies), std::move(offsets), place,
+                      page.next.empty() ? std::max(next, end) : next);
         });
 }
 
-void Mirror::write(view::ProduceRecords records, const std::string& place, std::int64_t next) {
+void Mirror::write(view::ProduceRecords records, std::vector<std::int64_t> offsets, const std::string& place,
+                   std::int64_t next) {
     if (records.records.empty())
         positions_[place] = next;
     else if (const auto both = ends())
         ask(*both->target, std::move(records),
-            [this, place, next](const view::AnswerKind&) { positions_[place] = next; });
+            [this, place, next, offsets = std::move(offsets)](const view::AnswerKind& answer) {
+                positions_[place] = next;
+                syncs_[place].copied(offsets, std::get<view::ProduceAnswer>(answer).offset);
+            });
 }
 
 void Mirror::ask(Keeper& keeper, view::Command command, std::function<void(const view::AnswerKind&)> then) {
@@ -196,6 +205,7 @@ void Mirror::ask(Keeper& keeper, view::Command command, std::function<void(const
 void Mirror::keep_positions() {
     if (!entry() || object_at(*entry(), "positions") == positions_) return;
     (*entry())["positions"] = positions_;
+    for (const auto& [place, syncs] : syncs_) make_object_at(*entry(), "syncs")[place] = syncs.json();
     office_.keep_progress();
 }
 

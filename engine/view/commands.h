@@ -174,7 +174,7 @@ struct Failed {
 
 struct ProduceAnswer {
     std::int32_t partition = -1;
-    std::int64_t offset = -1;
+    std::int64_t offset = -1;    ///< of ProduceRecords: of the first
     std::int64_t latency_us = 0; ///< from the request's first byte to its answer
     std::int32_t done = 0;       ///< of `repeat`, so far
     std::int32_t repeat = 1;

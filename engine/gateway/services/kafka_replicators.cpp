@@ -26,7 +26,9 @@ std::string alias_of(const std::string& cluster_arn) {
 }
 
 void check_patterns(const JsonObject& flow) {
-    for (const char* list : {"topicReplication.topicsToReplicate", "topicReplication.topicsToExclude"})
+    for (const char* list : {"topicReplication.topicsToReplicate", "topicReplication.topicsToExclude",
+                             "consumerGroupReplication.consumerGroupsToReplicate",
+                             "consumerGroupReplication.consumerGroupsToExclude"})
         matches_any(texts_at(flow, list), {});
 }
 
@@ -105,9 +107,6 @@ JsonObject describe_replicator(Call& call) {
                             {"message", "One of its clusters has been deleted."}};
     else if (kept.contains("trouble"))
         out["stateInfo"] = {{"code", "Riparium.Retrying"}, {"message", kept.at("trouble")}};
-    else
-        out["stateInfo"] = {{"code", "Riparium.RecordsOnly"},
-                            {"message", "Topics and records are copied; consumer groups and ACLs are not."}};
     return out;
 }
 

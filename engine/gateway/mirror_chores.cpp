@@ -1,0 +1,128 @@
+// What a replicator copies beside records: settings, ACLs and the offsets of groups, by MirrorMaker 2's
+// rules.
+#include "gateway/mirror.h"
+
+#include "gateway/keeper.h"
+#include "gateway/office.h"
+
+#include <algorithm>
+
+namespace gateway {
+namespace {
+
+constexpr auto between_chores = std::chrono::seconds(3);
+
+void when_done(const view::AnswerKind&) {}
+
+} // namespace
+
+bool Mirror::do_chore(const Ends& both) {
+    if (const base::Instant now = office_.clock().now(); chores_.empty() && now >= chores_due_) {
+        const JsonObject& flow = object_at(*entry(), "flow");
+        if (flag_at(flow, "topicReplication.copyAccessControlListsForTopics", true))
+            chores_.emplace_back([this](const Ends& ends) { copy_acls(ends); });
+        for (const auto& [key, topic] : both.source->rows().topics)
+            if (is_copied(topic) && flag_at(flow, "topicReplication.copyTopicConfigurations", true))
+                chores_.emplace_back(
+                    [this, name = topic.name](const Ends& ends) { copy_settings(ends, name); });
+        for (const auto& [key, group] : both.source->rows().groups)
+            if (is_copied(group))
+                chores_.emplace_back([this, id = group.id](const Ends& ends) { copy_offsets(ends, id); });
+    }
+    while (!chores_.empty() && !busy_) {
+        const auto chore = std::move(chores_.front());
+        chores_.pop_front();
+        chores_due_ = office_.clock().now() + between_chores;
+        chore(both);
+    }
+    return busy_;
+}
+
+std::map<std::string, std::string> Mirror::copied_settings(const view::AnswerKind& described) const {
+    std::map<std::string, std::string> settings;
+    if (!flag_at(*entry(), "flow.topicReplication.copyTopicConfigurations", true)) return settings;
+    for (const view::ConfigEntry& setting : std::get<view::ConfigAnswer>(described).entries)
+        if (setting.source == view::ConfigSource::topic && setting.value &&
+            setting.name != "min.insync.replicas" && !setting.name.ends_with("throttled.replicas"))
+            settings[setting.name] = *setting.value;
+    return settings;
+}
+
+void Mirror::copy_settings(const Ends& both, const std::string& topic) {
+    const view::ConfigOwner copy{view::ConfigOwner::topic, name_at_target(topic)};
+    if (!both.source->rows().topics.contains({topic}) || !both.target->rows().topics.contains({copy.name}))
+        return;
+    ask(*both.source, view::DescribeConfig{{view::ConfigOwner::topic, topic}},
+        [this, copy](const view::AnswerKind& original) {
+            const auto compare = [this, copy,
+                                  wanted = copied_settings(original)](const view::AnswerKind& described) {
+                const auto has = copied_settings(described);
+                view::AlterConfig alter{.owner = copy};
+                for (const auto& setting : wanted)
+                    if (std::ranges::count(has, setting) == 0) alter.changes[setting.first] = setting.second;
+                if (const auto still = ends(); still && !alter.changes.empty())
+                    ask(*still->target, alter, when_done);
+            };
+            if (const auto still = ends()) ask(*still->target, view::DescribeConfig{copy}, compare);
+        });
+}
+
+void Mirror::copy_acls(const Ends& both) {
+    ask(*both.source, view::DescribeAcls(), [this](const view::AnswerKind& original) {
+        const auto now = ends();
+        if (!now) return;
+        std::vector<view::Acl> wanted;
+        for (view::Acl acl : std::get<view::AclsAnswer>(original).acls) {
+            const auto topic = now->source->rows().topics.find({acl.resource.name});
+            if (acl.resource.kind != view::ResourceKind::topic ||
+                acl.resource.pattern != view::PatternKind::literal ||
+                topic == now->source->rows().topics.end() || !is_copied(topic->second))
+                continue;
+            // A copy is the replicator's to write.
+            if (acl.allow && acl.operation == view::Operation::write) continue;
+            if (acl.allow && acl.operation == view::Operation::all) acl.operation = view::Operation::read;
+            acl.resource.name = name_at_target(acl.resource.name);
+            wanted.push_back(std::move(acl));
+        }
+        if (wanted.empty()) return;
+        ask(*now->target, view::DescribeAcls(), [this, wanted](const view::AnswerKind& described) mutable {
+            std::erase_if(wanted, [&](const view::Acl& acl) {
+                return std::ranges::count(std::get<view::AclsAnswer>(described).acls, acl) > 0;
+            });
+            if (const auto still = ends(); still && !wanted.empty())
+                ask(*still->target, view::AddAcls{wanted}, when_done);
+        });
+    });
+}
+
+bool Mirror::is_copied(const view::GroupRow& group) const {
+    const JsonObject& how = object_at(*entry(), "flow.consumerGroupReplication");
+    return flag_at(how, "synchroniseConsumerGroupOffsets", true) &&
+           (flag_at(how, "detectAndCopyNewConsumerGroups", true) ||
+            std::ranges::count(texts_at(*entry(), "groups"), group.id) > 0) &&
+           matches_any(texts_at(how, "consumerGroupsToReplicate"), group.id) &&
+           !matches_any(texts_at(how, "consumerGroupsToExclude"), group.id);
+}
+
+/// Only forwards, and not under the feet of those who read the copy.
+void Mirror::copy_offsets(const Ends& both, const std::string& group) {
+    const view::RowStore &source = both.source->rows(), &target = both.target->rows();
+    const auto original = source.groups.find({group}), copy = target.groups.find({group});
+    if (original == source.groups.end() || (copy != target.groups.end() && copy->second.members > 0)) return;
+    view::ResetGroup reset{group, {}};
+    for (const view::GroupOffset& at : original->second.offsets) {
+        const auto topic = source.topics.find({at.topic});
+        if (topic == source.topics.end() || !is_copied(topic->second)) continue;
+        const auto syncs = syncs_.find(place_of(topic->second, at.partition));
+        const auto offset = syncs == syncs_.end() ? std::nullopt : syncs->second.translated(at.offset);
+        const view::GroupOffset there{name_at_target(at.topic), at.partition, offset.value_or(0)};
+        const auto is_as_far = [&](const view::GroupOffset& it) {
+            return it.topic == there.topic && it.partition == there.partition && it.offset >= there.offset;
+        };
+        if (offset && (copy == target.groups.end() || std::ranges::none_of(copy->second.offsets, is_as_far)))
+            reset.offsets.push_back(there);
+    }
+    if (!reset.offsets.empty()) ask(*both.target, std::move(reset), when_done);
+}
+
+} // namespace gateway
