@@ -76,8 +76,8 @@ class Neighbours(unittest.TestCase):
         watch, now = self.account.client('cloudwatch'), datetime.datetime.now(datetime.timezone.utc)
         metric = {'Namespace': 'AWS/Kafka', 'MetricName': 'ActiveControllerCount', 'Dimensions': [{'Name': 'Cluster Name', 'Value': 'near'}]}
         times = {'StartTime': now - datetime.timedelta(minutes=5), 'EndTime': now + datetime.timedelta(minutes=5)}
-        points = until(lambda: watch.get_metric_statistics(**metric, **times, Period=60, Statistics=['Maximum'])['Datapoints'], 'a value')
-        self.assertEqual(points[-1]['Maximum'], 1)
+        points = until(lambda: watch.get_metric_statistics(**metric, **times, Period=60, Statistics=['Maximum', 'SampleCount'])['Datapoints'], 'a value')
+        self.assertEqual((points[-1]['Maximum'], points[-1]['SampleCount']), (1, 1))
         data = watch.get_metric_data(MetricDataQueries=[{'Id': 'a', 'MetricStat': {'Metric': metric, 'Period': 60, 'Stat': 'Maximum'}}], **times)
         self.assertEqual(data['MetricDataResults'][0]['Values'][0], 1)
         self.assertIn(metric, watch.list_metrics(MetricName=metric['MetricName'])['Metrics'])

@@ -55,9 +55,9 @@ Asked asked_by(const Call& call, const JsonObject& metric) {
 view::Statistic statistic_named(const std::string& word) {
     const auto statistic = base::from_word<view::Statistic>(metrics::statistic_words, word);
     if (!statistic)
-        refuse_as(
-            "InvalidParameterValue",
-            fmt::format("Riparium has the statistics Average, Sum, Minimum and Maximum, not {}.", word));
+        refuse_as("InvalidParameterValue", fmt::format("Riparium has the statistics Average, Sum, Minimum "
+                                                       "and Maximum, and but for alarms SampleCount; not {}.",
+                                                       word));
     return *statistic;
 }
 
@@ -65,8 +65,10 @@ view::Statistic statistic_named(const std::string& word) {
 /// seconds.
 struct Query {
     Asked asked;
-    view::Statistic statistic;
+    std::string word; ///< of its statistic
     std::int32_t period;
+    bool counts = word == "SampleCount";
+    view::Statistic statistic = counts ? view::Statistic::sum : statistic_named(word);
     using Points = std::map<std::int64_t, double>; ///< by their second
 
     view::ReadCurves command(const Call& call) const {
@@ -88,7 +90,7 @@ struct Query {
                 const std::int64_t at = told->from_s + static_cast<std::int64_t>(i) * told->step_s;
                 if (!std::isnan(curve.values[i]) && (at + told->step_s) * 1000 > call.number("StartTime") &&
                     at * 1000 < call.number("EndTime"))
-                    found[at] = curve.values[i] * minutes;
+                    found[at] = (counts ? 1 : curve.values[i]) * minutes;
             }
         return found;
     }
@@ -114,8 +116,7 @@ JsonObject read_curves(Call& call, const std::vector<Query>& queries,
 JsonObject metric_statistics(Call& call) {
     std::vector<Query> queries;
     for (const std::string& word : texts_at(call.in, "Statistics"))
-        queries.push_back({asked_by(call, call.in), statistic_named(word),
-                           static_cast<std::int32_t>(call.number("Period"))});
+        queries.push_back({asked_by(call, call.in), word, static_cast<std::int32_t>(call.number("Period"))});
     return read_curves(call, queries, [](Call& again, const std::vector<Query::Points>& points) {
         const auto words = texts_at(again.in, "Statistics");
         std::map<std::int64_t, JsonObject> by_time;
@@ -139,7 +140,7 @@ JsonObject metric_data(Call& call) {
         if (stat.empty() || queries.size() == 500)
             refuse_as("ValidationError",
                       "Riparium has no metric math: each of at most 500 queries needs a MetricStat.");
-        queries.push_back({asked_by(call, object_at(stat, "Metric")), statistic_named(text_at(stat, "Stat")),
+        queries.push_back({asked_by(call, object_at(stat, "Metric")), text_at(stat, "Stat"),
                            static_cast<std::int32_t>(number_at(stat, "Period"))});
     }
     return read_curves(call, queries, [](Call& again, const std::vector<Query::Points>& points) {
