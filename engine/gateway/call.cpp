@@ -1,7 +1,6 @@
 #include "gateway/call.h"
 
 #include "base/base64.h"
-#include "base/log.h"
 #include "gateway/keeper.h"
 #include "gateway/office.h"
 #include "gateway/service.h"
@@ -62,11 +61,7 @@ bool Call::is_strict() const {
 }
 
 void Call::note(std::string sentence) const {
-    constexpr std::size_t most_kept = 100;
-    JsonArray& notes = make_array_at(books("journal"), "notes");
-    if (notes.size() >= most_kept) notes.erase(notes.begin());
-    base::log::info("gateway", "{}: {}", operation->name, sentence);
-    notes.push_back(JsonObject{{"time", now}, {"operation", operation->name}, {"text", sentence}});
+    office.note(operation->name, sentence);
 }
 
 JsonObject Call::page(std::string_view name, const JsonArray& all) const {

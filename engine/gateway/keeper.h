@@ -39,7 +39,7 @@ public:
     void begin_to_stop();
 
 private:
-    enum class Stage { brokers, storage, listeners, settings, watch, restart, settle };
+    enum class Stage { brokers, storage, listeners, settings, watch, restart, contents, settle };
 
     JsonObject& entry() const;
     bool is_gone() const;

@@ -4,8 +4,10 @@
 #include "gateway/office.h"
 #include "gateway/operations.h"
 #include "msk/description.h"
+#include "view/acl_text.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace gateway {
 namespace {
@@ -28,6 +30,24 @@ std::deque<view::Command> missing_storage(const view::ClusterLayout& layout, con
         for (const view::BrokerLayout& broker : az.brokers)
             if (broker.storage_bytes < msk::storage_bytes_of(wanted))
                 commands.emplace_back(view::GrowStorage{broker.id, msk::storage_bytes_of(wanted)});
+    return commands;
+}
+
+/// The topics and ACLs that an imported text had.
+std::deque<view::Command> missing_contents(const view::RowStore& rows, const JsonObject& work) {
+    std::deque<view::Command> commands;
+    for (const Json& one : array_at(work, "topics")) {
+        const JsonObject& it = one.as_object();
+        view::CreateTopic topic{text_at(it, "name"),
+                                static_cast<std::int32_t>(number_at(it, "partitions")),
+                                static_cast<std::int16_t>(number_at(it, "replicas")),
+                                {}};
+        for (const auto& setting : object_at(it, "configs"))
+            topic.configs[setting.key()] = setting.value().as_string();
+        if (!rows.topics.contains({topic.name})) commands.emplace_back(std::move(topic));
+    }
+    if (const auto acls = view::parse_acl_list(text_at(work, "acls")); acls && !acls->empty())
+        commands.emplace_back(view::AddAcls{*acls});
     return commands;
 }
 
@@ -89,6 +109,7 @@ std::deque<view::Command> Keeper::commands_of(Stage stage) {
         return {view::StopNode{broker}, view::StartNode{broker}};
     }
     if (stage == Stage::restart && flag_at(work, "restart") && !restarted_) return {view::StartMaintenance()};
+    if (stage == Stage::contents) return missing_contents(rows_, work);
     if (stage == Stage::settle) patience_ = office_.clock().now() + std::chrono::seconds(30);
     return {};
 }
@@ -111,11 +132,18 @@ void Keeper::operate() {
         return;
     }
     busy_ = true;
-    ask(std::move(commands_.front()), [weak = weak_from_this()](const view::AnswerKind& answer) {
+    const auto* topic = std::get_if<view::CreateTopic>(&commands_.front());
+    const std::string what = topic ? "The topic " + topic->name : "An ACL";
+    ask(std::move(commands_.front()), [weak = weak_from_this(), what](const view::AnswerKind& answer) {
         const auto self = weak.lock();
         if (!self) return;
         self->busy_ = false;
-        if (const auto* failed = std::get_if<view::Failed>(&answer)) self->finish(failed->detail);
+        const auto* failed = std::get_if<view::Failed>(&answer);
+        if (failed && self->stage_ != Stage::contents)
+            self->finish(failed->detail);
+        else if (failed &&
+                 failed->code != kafka::ErrorCode::topic_already_exists) // the cluster is good without it
+            self->office_.note("ImportCluster", fmt::format("{} was left out: {}", what, failed->detail));
     });
     commands_.pop_front();
 }

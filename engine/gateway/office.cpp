@@ -164,6 +164,14 @@ void Office::commit() {
     directory_ = std::move(*directory);
 }
 
+void Office::note(std::string_view operation, const std::string& sentence) {
+    constexpr std::size_t most_kept = 100;
+    JsonArray& notes = make_array_at(books("journal"), "notes");
+    if (notes.size() >= most_kept) notes.erase(notes.begin());
+    base::log::info("gateway", "{}: {}", operation, sentence);
+    notes.push_back(JsonObject{{"time", now()}, {"operation", operation}, {"text", sentence}});
+}
+
 Keeper* Office::keeper(const std::string& arn) {
     const auto found = keepers_.find(arn);
     return found == keepers_.end() || !books("clusters").contains(arn) ? nullptr : found->second.get();

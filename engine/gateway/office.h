@@ -37,6 +37,9 @@ public:
     /// Of what keepers have changed: it stays in memory where the disk refuses it, and is written later.
     void keep_progress();
 
+    /// Into the journal, which the window shows, and the log.
+    void note(std::string_view operation, const std::string& sentence);
+
     /// Null: there is no such cluster.
     Keeper* keeper(const std::string& arn);
     /// Does one step of a call, and answers unless that has asked a cluster.

@@ -4,6 +4,7 @@
 #include "msk/description.h"
 #include "msk/hcl.h"
 #include "msk/spelling.h"
+#include "view/acl_text.h"
 
 #include <boost/json/parse.hpp>
 #include <fmt/format.h>
@@ -52,6 +53,8 @@ public:
         : known_(std::move(known)), interpolates_(interpolates), guesses_(guesses) {}
 
     Json resolved(const Json& value, std::string_view key) const {
+        if (const Json* plain = value.is_object() ? value.get_object().if_contains("Fn::Base64") : nullptr)
+            return resolved(*plain, key);
         if (const auto name = reference_in(value)) {
             if (const Json* known = known_.if_contains(*name); known && !reference_in(*known)) return *known;
             const std::string what = base::lower_case(key);
@@ -106,8 +109,70 @@ JsonObject defaults_of(const JsonObject& declared, const char* key, std::string_
 
 void say_left_out(Imported& imported, const std::set<std::string>& types) {
     if (!types.empty())
-        imported.guesses.push_back(fmt::format(
-            "Only the cluster and its configuration are imported, not: {}.", fmt::join(types, ", ")));
+        imported.guesses.push_back(
+            fmt::format("Only a cluster, its configuration, topics and ACLs are imported, not: {}.",
+                        fmt::join(types, ", ")));
+}
+
+/// Of a member that is a number, or a text that says one.
+std::int64_t count_at(const JsonObject& object, std::string_view path, std::int64_t otherwise) {
+    const std::string written = text_at(object, path);
+    return written.empty() ? base::number_at(object, path, otherwise) : std::atoll(written.c_str());
+}
+
+/// In the words of any tool. What has no name of its own, in a loop say, is left out: the resolver has said
+/// so.
+void take_topic(Imported& imported, const JsonObject& it) {
+    const auto count = [&it](std::initializer_list<std::string_view> keys) {
+        std::int64_t found = -1; // the broker's default
+        for (const std::string_view key : keys) found = count_at(it, key, found);
+        return static_cast<std::int32_t>(std::clamp<std::int64_t>(found, -1, INT16_MAX));
+    };
+    Blueprint::Topic topic{text_at(it, "topicName", text_at(it, "name")),
+                           count({"partitionCount", "partition_count", "partitions"}),
+                           count({"replicationFactor", "replication_factor"}),
+                           {}};
+    if (topic.name.empty()) return;
+    for (const auto& one : object_at(it, "config"))
+        topic.configs[one.key()] =
+            one.value().is_string() ? std::string(one.value().get_string()) : base::json_text(one.value());
+    if (const auto lines = parse_properties(text_at(it, "configs")))
+        topic.configs.insert(lines->begin(), lines->end());
+    else
+        imported.guesses.push_back(
+            fmt::format("The settings of the topic {} were left out: {}", topic.name, lines.error().detail));
+    imported.topics.push_back(std::move(topic));
+}
+
+/// "DESCRIBE_CONFIGS" of "DescribeConfigs".
+std::string kafka_word(std::string_view title) {
+    std::string word;
+    for (std::size_t i = 0; i < title.size(); ++i) {
+        if (i > 0 && std::isupper(static_cast<unsigned char>(title[i])) &&
+            std::islower(static_cast<unsigned char>(title[i - 1])))
+            word += '_';
+        word += static_cast<char>(std::toupper(static_cast<unsigned char>(title[i])));
+    }
+    return word;
+}
+
+/// Of Terraform's kafka_acl, by way of the list that Kafka's tools print.
+void take_acl(Imported& imported, std::string_view label, const JsonObject& it) {
+    const auto word = [&it](std::string_view key, std::string_view otherwise = {}) {
+        return kafka_word(text_at(it, key, otherwise));
+    };
+    const auto acls = view::parse_acl_list(
+        fmt::format("Current ACLs for resource `ResourcePattern(resourceType={}, name={}, patternType={})`:\n"
+                    "(principal={}, host={}, operation={}, permissionType={})",
+                    word("resource_type"), text_at(it, "resource_name"),
+                    word("resource_pattern_type_filter", "Literal"), text_at(it, "acl_principal"),
+                    text_at(it, "acl_host"), word("acl_operation"), word("acl_permission_type")));
+    const bool whole =
+        it.contains("resource_name") && it.contains("acl_principal") && it.contains("acl_host");
+    if (whole && acls && acls->size() == 1)
+        imported.acls.push_back(acls->front());
+    else
+        imported.guesses.push_back(fmt::format("The ACL {} is not whole: it was left out.", label));
 }
 
 /// From a cluster whose members stand side by side, as in version 1 of the API.
@@ -138,7 +203,8 @@ std::string take_template(Imported& imported, const JsonObject& root) {
         if (!entry.value().is_object()) continue;
         const std::string type = text_at(entry.value().get_object(), "Type");
         const bool is_cluster = type == "AWS::MSK::Cluster" || type == "AWS::MSK::ServerlessCluster";
-        if (type != "AWS::MSK::Configuration" && !(is_cluster && imported.request.empty())) {
+        if (type != "AWS::MSK::Configuration" && type != "AWS::MSK::Topic" &&
+            !(is_cluster && imported.request.empty())) {
             others.insert(type);
             continue;
         }
@@ -147,6 +213,8 @@ std::string take_template(Imported& imported, const JsonObject& root) {
         if (!said.is_object()) continue;
         if (is_cluster)
             take_flat(imported, said.get_object(), type != "AWS::MSK::Cluster");
+        else if (type == "AWS::MSK::Topic")
+            take_topic(imported, said.get_object());
         else
             properties = text_at(said.get_object(), "serverProperties");
     }
@@ -161,9 +229,18 @@ std::string take_terraform(Imported& imported, const JsonObject& root) {
     const Resolver resolver(std::move(known), true, imported.guesses);
     std::set<std::string> others;
     for (const auto& type : object_at(root, "resource")) others.emplace(type.key());
-    for (const char* taken : {"aws_msk_cluster", "aws_msk_serverless_cluster", "aws_msk_configuration"})
+    for (const char* taken : {"aws_msk_cluster", "aws_msk_serverless_cluster", "aws_msk_configuration",
+                              "aws_msk_topic", "kafka_topic", "kafka_acl"})
         others.erase(taken);
     say_left_out(imported, others);
+    for (const std::string type : {"aws_msk_topic", "kafka_topic", "kafka_acl"})
+        for (const auto& one : object_at(root, "resource." + type)) {
+            const Json said = resolver.resolved(one.value(), type);
+            if (said.is_object() && type == "kafka_acl")
+                take_acl(imported, one.key(), said.get_object());
+            else if (said.is_object())
+                take_topic(imported, said.get_object());
+        }
     const auto first = [&](const std::string& type) {
         const JsonObject& all = object_at(root, "resource." + type);
         const Json one = all.empty() ? Json() : resolver.resolved(all.begin()->value(), type);
@@ -194,9 +271,7 @@ void complete(JsonObject& request) {
         return;
     }
     JsonObject& it = base::make_object_at(request, "provisioned");
-    const std::string written = text_at(it, "numberOfBrokerNodes");
-    const std::int64_t brokers =
-        written.empty() ? base::number_at(it, "numberOfBrokerNodes", 3) : std::atoi(written.c_str());
+    const std::int64_t brokers = count_at(it, "numberOfBrokerNodes", 3);
     const std::size_t named = base::array_at(it, subnets_path).size();
     it["numberOfBrokerNodes"] = brokers;
     base::make_at(it, subnets_path) = subnets(named > 0 ? named : brokers % 3 == 0 ? 3 : 2);

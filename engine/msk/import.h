@@ -4,13 +4,12 @@
 #pragma once
 
 #include "base/json_members.h"
-#include "msk/catalogue.h"
+#include "msk/export.h"
 
 namespace msk {
 
-struct Imported {
-    base::JsonObject request; ///< of CreateClusterV2; MSK's rules have not been asked
-    Properties settings;
+/// MSK's rules have not been asked. It has no users: no text has their passwords.
+struct Imported : Blueprint {
     std::vector<std::string> guesses; ///< sentences: what the text leaves open, and what was taken instead
 };
 /// Of its first cluster. Error: a sentence, with the line where there is one.

@@ -22,6 +22,7 @@ from botocore.exceptions import ClientError  # noqa: E402
 REGION = 'us-east-1'
 SUBNETS = [f'subnet-{number:017}' for number in (1, 2, 3)]
 PLAIN = {'EncryptionInfo': {'EncryptionInTransit': {'ClientBroker': 'PLAINTEXT', 'InCluster': False}}}
+SERVERLESS = {'VpcConfigs': [{'SubnetIds': SUBNETS}], 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}}
 TYPES = {'structure': dict, 'map': dict, 'list': list, 'string': str, 'blob': str, 'boolean': bool, 'integer': int, 'long': int,
          'double': (int, float), 'timestamp': (str, int, float)}
 

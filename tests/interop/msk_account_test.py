@@ -145,7 +145,7 @@ class Lives(unittest.TestCase):
 
     def test_the_state_and_the_one_address_of_serverless_follow_faults(self):
         with Folder() as folder, Account(folder) as account:
-            arn = account.create('less', Serverless={'VpcConfigs': [{'SubnetIds': aws.SUBNETS}], 'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})
+            arn = account.create('less', Serverless=aws.SERVERLESS)
             first = account.brokers(arn, 'SaslIam')
             owner(account.data_dir('less'), 'broker', 'kill', 1)
             until(lambda: account.brokers(arn, 'SaslIam') != first, 'another broker is named')

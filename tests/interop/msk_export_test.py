@@ -28,8 +28,7 @@ class Export(unittest.TestCase):
                                Configs=base64.b64encode(b'cleanup.policy=compact').decode())
         cls.kafka.batch_associate_scram_secret(ClusterArn=cls.arn, SecretArnList=[cls.account.secret('AmazonMSK_a', 'a', 'kept')])
         owner(cls.account.data_dir('drawn'), 'acl', 'allow', '--principal', 'a', '--operation', 'write', '--topic', 'orders.v1')
-        cls.serverless = cls.account.create('less', Serverless={'VpcConfigs': [{'SubnetIds': aws.SUBNETS}],
-                                                                'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}})
+        cls.serverless = cls.account.create('less', Serverless=aws.SERVERLESS)
 
     def exported(self, tool, arn):
         text = self.account.own('ExportCluster', clusterArn=arn, tool=tool)['text']
@@ -71,6 +70,15 @@ class Export(unittest.TestCase):
         info = self.account.active(self.account.own('ImportCluster', text=text)['clusterArn'])
         self.assertEqual((info['ClusterName'], info['Tags'], info['Provisioned']['NumberOfBrokerNodes']), ('drawn-2', {'note': ODD}, 2))
         self.assertTrue(self.account.brokers(info['ClusterArn'], 'SaslScram'))
+
+    def test_terraform_comes_back_with_its_topics_and_acls_but_for_one_that_cannot_be(self):
+        text = self.exported('terraform', self.arn).read_text().replace('"drawn"', '"again"')
+        text += 'resource "kafka_topic" "wide" {\n name = "wide"\n partitions = 1\n replication_factor = 9\n}\n'
+        arn = self.account.active(self.account.own('ImportCluster', text=text)['clusterArn'])['ClusterArn']
+        topic = self.kafka.describe_topic(ClusterArn=arn, TopicName='orders.v1')
+        self.assertEqual((topic['PartitionCount'], b'cleanup.policy=compact' in base64.b64decode(topic['Configs'])), (4, True))
+        self.assertEqual(*(owner(self.account.data_dir(name), 'acl', 'list') for name in ('drawn', 'again')))
+        self.assertIn('The topic wide was left out', self.account.own('GetAccount')['notes'][-1]['text'])
 
 
 if __name__ == '__main__':

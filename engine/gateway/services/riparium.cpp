@@ -15,6 +15,7 @@
 #include "msk/export.h"
 #include "msk/import.h"
 #include "storage/private_files.h"
+#include "view/acl_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -191,7 +192,14 @@ JsonObject import_cluster(Call& call) {
                                  msk::print_properties(imported->settings));
         make_at(request, "provisioned.configurationInfo") = {{"arn", arn}, {"revision", 1}};
     }
-    const JsonObject& cluster = create_cluster(call, request);
+    JsonObject& cluster = create_cluster(call, request);
+    for (const msk::Blueprint::Topic& topic : imported->topics) {
+        JsonObject kept{
+            {"name", topic.name}, {"partitions", topic.partitions}, {"replicas", topic.replication_factor}};
+        for (const auto& [key, value] : topic.configs) make_object_at(kept, "configs")[key] = value;
+        make_array_at(cluster, "work.topics").push_back(std::move(kept));
+    }
+    if (!imported->acls.empty()) make_at(cluster, "work.acls") = view::acl_list(imported->acls);
     for (const std::string& guess : imported->guesses) call.note(guess);
     return {{"clusterArn", text_at(cluster, "info.clusterArn")},
             {"document", cluster.at("document")},

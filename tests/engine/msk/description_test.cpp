@@ -72,12 +72,25 @@ private slots:
 
     void what_is_exported_is_imported_as_the_same_cluster() {
         const base::JsonObject info = described(usual_request());
-        const msk::Blueprint blueprint{msk::request_of(info), {{"num.partitions", "7"}}, {{"t", 3, 3, {}}}};
+        const view::Acl acl{{view::ResourceKind::transactional_id, "pay", view::PatternKind::prefixed},
+                            "User:CN=a,O=b",
+                            "*",
+                            view::Operation::describe,
+                            false};
+        const msk::Blueprint blueprint{msk::request_of(info),
+                                       {{"num.partitions", "7"}},
+                                       {{"t", 5, 2, {{"retention.ms", "9"}}}},
+                                       {},
+                                       {acl}};
         for (const msk::Tool tool : {msk::Tool::cloudformation, msk::Tool::terraform}) {
             const std::string text = msk::export_text(tool, blueprint);
             const auto imported = msk::import_text(text);
-            QVERIFY2(imported && imported->guesses.size() == 1, text.c_str());
-            QVERIFY(imported->guesses[0].starts_with("Only the cluster")); // and not its topic
+            QVERIFY2(imported && imported->guesses.empty() && imported->topics.size() == 1, text.c_str());
+            const msk::Blueprint::Topic& topic = imported->topics[0];
+            QVERIFY(topic.name == "t" && topic.partitions == 5 && topic.replication_factor == 2 &&
+                    topic.configs == blueprint.topics[0].configs);
+            QVERIFY(tool != msk::Tool::terraform ||
+                    imported->acls == blueprint.acls); // CloudFormation has none
             QVERIFY(imported->settings == blueprint.settings);
             const base::JsonObject again = described(imported->request);
             QVERIFY(msk::layout_of(again) == msk::layout_of(info));
