@@ -7,6 +7,7 @@ import struct
 import subprocess
 import time
 
+import schema
 from bad_input_test import request
 from server import CTL
 
@@ -79,6 +80,12 @@ class Line:
 
     def ask(self, key, version, body=b''):
         return self.send(request(key, version, 1, body))
+
+    def told(self, api, version, field, **values):
+        """Every value in the answer whose name ends with `field`; `values` as schema.encode has them."""
+        answer = self.ask(schema.MESSAGES[api + 'Request'].key, version, schema.encode(api, version, values))
+        assert answer is not None, f'hung up at {api} {version}'
+        return [value for name, value in schema.decode(api, version, answer) if name.endswith(field)]
 
     def is_heard(self):
         return self.ask(18, 0) is not None
