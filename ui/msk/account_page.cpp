@@ -3,6 +3,7 @@
 #include "ui/panes/form_dialog.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"
+#include "ui/widgets/empty_state.h"
 
 #include <QDateTime>
 #include <QPlainTextEdit>
@@ -33,6 +34,7 @@ void AccountPage::poll() {
             !before.isEmpty() && banner_->sentence() == before)
             banner_->hide();
         for (QWidget* part : std::exchange(idle_, {})) part->setEnabled(true);
+        for (QWidget* words : std::exchange(unsaid_, {})) words->show();
         refresh();
     };
     const auto unknown = [this](const QString& why) {
@@ -42,6 +44,12 @@ void AccountPage::poll() {
                 part->setEnabled(false);
                 idle_ << part;
             }
+        for (const EmptyState* empty : findChildren<EmptyState*>())
+            for (QWidget* words : empty->findChildren<QWidget*>())
+                if (!words->isHidden()) {
+                    words->hide();
+                    unsaid_ << words;
+                }
     };
     cluster_.account().adopt(cluster_.document(), cluster_.dataDir(), this, known, unknown);
 }

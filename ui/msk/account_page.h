@@ -44,7 +44,8 @@ private:
     ClusterContext& cluster_;
     Banner* banner_;
     QString arn_, trouble_;
-    QList<QWidget*> idle_; ///< disabled while the account does not know the cluster
+    QList<QWidget*> idle_;   ///< disabled while the account does not know the cluster
+    QList<QWidget*> unsaid_; ///< hidden meanwhile: nobody knows whether a list is empty
     QTimer clock_;
 };
 
