@@ -8,6 +8,7 @@
 #include "cluster/node_list.h"
 
 #include <QFileInfo>
+#include <sys/socket.h>
 #include <unistd.h>
 
 namespace app {
@@ -17,13 +18,19 @@ std::filesystem::path pathOf(const QString& path) {
     return std::filesystem::path(path.toStdString());
 }
 
+bool isServed(const QString& dataDir) {
+    const auto socket = dataDir.isEmpty() ? base::Error() : cluster::connect_control_socket(pathOf(dataDir));
+    if (!socket) return false;
+    ucred peer{};
+    socklen_t size = sizeof peer;
+    ::getsockopt(*socket, SOL_SOCKET, SO_PEERCRED, &peer, &size);
+    ::close(*socket);
+    return peer.pid != ::getpid();
+}
+
 std::unique_ptr<view::Session> makeSession(const view::ClusterLayout& layout, const QString& document,
                                            const QString& dataDir) {
-    if (const auto socket =
-            dataDir.isEmpty() ? base::Error() : cluster::connect_control_socket(pathOf(dataDir))) {
-        ::close(*socket);
-        return cluster::attach_to(pathOf(dataDir), true);
-    }
+    if (isServed(dataDir)) return cluster::attach_to(pathOf(dataDir), true);
     cluster::EmbeddedOptions options;
     options.niceness = 5;
     if (!dataDir.isEmpty()) options.data_dir = pathOf(dataDir);
@@ -43,6 +50,7 @@ ui::SessionFactory engineSessions() {
         return cluster::save_document(pathOf(path), layout);
     };
     factory.make = makeSession;
+    factory.isServed = isServed;
     factory.freeRange = [] {
         return cluster::free_range(cluster::AddressBook(cluster::AddressBook::of_user()));
     };

@@ -5958,8 +5958,8 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Dừng cụm</translation>
     </message>
     <message>
-        <source>Stop %1, and the process that serves it? It has to be started again there.</source>
-        <translation>Dừng %1 và tiến trình đang phục vụ nó? Sau đó phải khởi động lại ở đó.</translation>
+        <source>Stop %1, and the process that serves it?</source>
+        <translation>Dừng %1 và tiến trình đang phục vụ nó?</translation>
     </message>
 </context>
 <context>
@@ -12718,10 +12718,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>This page shows no table.</source>
         <translation>Trang này không có bảng nào.</translation>
-    </message>
-    <message>
-        <source>Another process served this cluster: start it there, and the window finds it again. To host it here, close it and open it anew.</source>
-        <translation>Một tiến trình khác đã phục vụ cụm này: hãy khởi động nó ở đó, cửa sổ sẽ tự tìm lại. Để chạy tại đây, hãy đóng rồi mở lại cụm.</translation>
     </message>
     <message>
         <source>Export the table as CSV…</source>

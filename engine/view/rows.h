@@ -26,7 +26,7 @@ struct Capabilities {
     bool produce = false;
     bool consume = false;
     bool move_replicas = false; ///< reassignments and elections
-    bool served = false;        ///< by another process: it outlives the session, and is started there
+    bool served = false;        ///< by another process: it outlives the session
 };
 
 /// A rolling restart under way.

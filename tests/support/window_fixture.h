@@ -53,6 +53,7 @@ public:
     /// Documents that can be opened, by path; a missing one is refused with `refusal`.
     std::map<QString, view::ClusterLayout> documents;
     std::string refusal = "azs[0].brokers: a list is expected, not a number.";
+    bool served = false; ///< another process has every folder
 
     /// Opens "orders-lab" of the preset, stopped.
     ui::ClusterContext& open(const char* preset = "ha", const QString& name = QStringLiteral("orders-lab")) {
@@ -104,10 +105,15 @@ private:
             return {};
         };
         port.account = scriptedAccount();
+        port.isServed = [this](const QString&) { return served; };
         port.freeRange = [] { return 14; };
         port.make = [this](const view::ClusterLayout& layout, const QString&,
                            const QString& dataDir) -> std::unique_ptr<view::Session> {
-            return std::make_unique<Listed>(layout, dataDir.toStdString(), sessions_);
+            auto session = std::make_unique<Listed>(layout, dataDir.toStdString(), sessions_);
+            if (served)
+                session->feed().put(
+                    view::ClusterRow{.capabilities = {.hosted = true, .served = true}, .layout = layout});
+            return session;
         };
         return port;
     }

@@ -45,6 +45,17 @@ private slots:
         QVERIFY(f.window().close());
         QCOMPARE(questions(), 0);
     }
+    void a_stopped_cluster_follows_whoever_serves_its_folder() {
+        support::WindowFixture f;
+        f.open().go(u"topics"_s);
+        f.served = true;
+        QTRY_VERIFY(f.window().currentCluster()->isServed());
+        QCOMPARE(f.window().navigator().current().page, u"topics"_s);
+        f.served = false;
+        f.window().currentCluster()->run(u"cluster.start"_s);
+        QTRY_VERIFY(f.window().currentCluster()->isRunning());
+        QVERIFY(!f.window().currentCluster()->isServed() && f.sessions().size() == 1);
+    }
     void a_running_cluster_is_asked_for_once_and_stopped() {
         support::WindowFixture f;
         f.openRunning();

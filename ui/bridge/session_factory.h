@@ -25,6 +25,8 @@ struct SessionFactory {
     std::function<std::unique_ptr<view::Session>(const view::ClusterLayout& layout, const QString& document,
                                                  const QString& dataDir)>
         make;
+    /// By another process, now. Null: nothing ever is.
+    std::function<bool(const QString& dataDir)> isServed;
     /// N of the 127.N.0.0/16 that a new cluster would get.
     std::function<std::int32_t()> freeRange;
     DesktopKeyring keyring;

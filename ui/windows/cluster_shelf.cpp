@@ -3,6 +3,7 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
+#include <QTimer>
 #include <algorithm>
 #include <utility>
 
@@ -16,6 +17,36 @@ ClusterShelf::ClusterShelf(SessionFactory factory, Navigator& navigator, QObject
     connect(&account_, &AccountLink::opened, this, [this] {
         for (const auto& cluster : clusters_)
             account_.adopt(cluster->document(), cluster->dataDir(), this, {});
+    });
+    auto* clock = new QTimer(this);
+    connect(clock, &QTimer::timeout, this, &ClusterShelf::attachToServed);
+    if (factory_.isServed) clock->start(1000);
+}
+
+ClusterContext* ClusterShelf::reopen(ClusterContext& cluster) {
+    const Location place = navigator_.current();
+    const QString document = cluster.document(), dataDir = cluster.dataDir();
+    const auto kept = factory_.load(document);
+    view::ClusterLayout layout = kept ? *kept : cluster.layout();
+    close(cluster);
+    ClusterContext* anew = shelve(std::move(layout), document, dataDir);
+    navigator_.go(place);
+    return anew;
+}
+
+void ClusterShelf::attachToServed() {
+    for (const auto& cluster : clusters_)
+        if (!cluster->isActive() && !cluster->isServed() && factory_.isServed(cluster->dataDir())) {
+            reopen(*cluster);
+            return;
+        }
+}
+
+void ClusterShelf::start(ClusterContext& cluster) {
+    if (!cluster.isServed()) return cluster.start();
+    // Later: the button that asks for it goes with the context.
+    QTimer::singleShot(0, this, [this, key = cluster.key()] {
+        if (ClusterContext* still = find(key); still && !still->isActive()) reopen(*still)->start();
     });
 }
 

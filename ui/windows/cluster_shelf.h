@@ -28,6 +28,8 @@ public:
     bool saveCopy(const ClusterContext& cluster, const QString& document);
     /// N of the 127.N.0.0/16 that a new cluster gets.
     int freeRange() const { return factory_.freeRange(); }
+    /// One that another process has served is hosted here from now on; its context is another then.
+    void start(ClusterContext& cluster);
     /// Ends the session. Stop it first: what runs is torn down here.
     void close(ClusterContext& cluster);
 
@@ -56,6 +58,9 @@ signals:
 private:
     ClusterContext* shelve(view::ClusterLayout layout, const QString& document, const QString& dataDir);
 
+    /// With the session that its folder calls for now.
+    ClusterContext* reopen(ClusterContext& cluster);
+    void attachToServed();
     void host(const AccountWish& wish);
 
     SessionFactory factory_;

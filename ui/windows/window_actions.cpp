@@ -114,9 +114,6 @@ void addDocuments(PaneRegistry& registry, MainWindow& window) {
 QString whyNotStart(const ClusterContext* cluster) {
     if (!cluster->bridge().cluster().capabilities.hosted)
         return WindowActions::tr("This cluster runs elsewhere.");
-    if (cluster->isServed() && !cluster->isActive())
-        return WindowActions::tr("Another process served this cluster: start it there, and the window finds "
-                                 "it again. To host it here, close it and open it anew.");
     return cluster->isActive() ? WindowActions::tr("It runs already.") : QString();
 }
 
@@ -126,13 +123,14 @@ QString whyNotStop(const ClusterContext* cluster) {
 }
 
 void addPower(PaneRegistry& registry, MainWindow& window) {
-    registry.add(ActionInfo{.id = u"cluster.start"_s,
-                            .title = WindowActions::tr("Start cluster"),
-                            .menu = u"cluster"_s,
-                            .group = 2,
-                            .shortcut = QKeySequence(u"Ctrl+R"_s),
-                            .whyNot = whyNotStart,
-                            .run = [](ClusterContext* cluster, QWidget*) { cluster->start(); }});
+    registry.add(
+        ActionInfo{.id = u"cluster.start"_s,
+                   .title = WindowActions::tr("Start cluster"),
+                   .menu = u"cluster"_s,
+                   .group = 2,
+                   .shortcut = QKeySequence(u"Ctrl+R"_s),
+                   .whyNot = whyNotStart,
+                   .run = [&window](ClusterContext* cluster, QWidget*) { window.shelf().start(*cluster); }});
     registry.add(
         ActionInfo{.id = u"cluster.stop"_s,
                    .title = WindowActions::tr("Stop cluster…"),
