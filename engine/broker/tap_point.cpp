@@ -1,6 +1,7 @@
 #include "broker/tap_point.h"
 
 #include "broker/broker.h"
+#include "wire/api_table.h"
 #include "wire/codec.h"
 #include "wire/messages/produce.h"
 #include "wire/registry.h"
@@ -11,14 +12,15 @@ namespace broker {
 
 void TapPoint::take(net::Exchange exchange, base::Buffer frame) {
     auto parsed = wire::parse_request(frame);
-    if (!parsed || !parsed->known) return dispatch_(std::move(exchange), std::move(frame));
+    if (!parsed || !wire::api_info(parsed->header.request_api_key) || parsed->header.request_api_version < 0)
+        return dispatch_(std::move(exchange), std::move(frame));
     net::Connection& connection = exchange.connection();
     view::Exchange asked{.broker = broker_.config().id.value,
                          .client = {std::move(parsed->header.client_id).value_or("")},
                          .of_node = connection.az() != net::outside,
                          .api = parsed->header.request_api_key,
                          .version = parsed->header.request_api_version};
-    const auto rule = asked.of_node ? nullptr : rule_for(asked, frame);
+    const auto rule = asked.of_node || !parsed->known ? nullptr : rule_for(asked, frame);
     const bool tapped = std::ranges::any_of(orders_->scopes, [&](const view::TapScope& scope) {
         return tap::covers(scope, asked.broker, asked.client.id, asked.of_node);
     });
