@@ -139,7 +139,9 @@ void Keeper::operate() {
         if (!self) return;
         self->busy_ = false;
         const auto* failed = std::get_if<view::Failed>(&answer);
-        if (failed && self->stage_ != Stage::contents)
+        if (failed && self->stage_ == Stage::watch && failed->code == kafka::ErrorCode::network_exception)
+            self->office_.note("UpdateMonitoring", failed->detail);
+        else if (failed && self->stage_ != Stage::contents)
             self->finish(failed->detail);
         else if (failed &&
                  failed->code != kafka::ErrorCode::topic_already_exists) // the cluster is good without it

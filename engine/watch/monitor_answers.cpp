@@ -115,11 +115,15 @@ view::AnswerKind Monitor::answer(const view::AddRecommendedAlarms&) {
 }
 
 view::AnswerKind Monitor::answer(const view::SetOpenMonitoring& command) {
-    return change_settings([&](view::WatchSettings& settings) {
+    view::AnswerKind changed = change_settings([&](view::WatchSettings& settings) {
         settings.open_monitoring = command.on;
         run_.open_monitoring = false;
         return "";
     });
+    const auto trouble = troubles_.find("ports");
+    if (trouble == troubles_.end() || !std::holds_alternative<view::Done>(changed)) return changed;
+    return view::Failed{kafka::ErrorCode::network_exception,
+                        trouble->second + ". It is opened as soon as it is free."};
 }
 
 view::AnswerKind Monitor::answer(const view::SetLogLevel& command) {

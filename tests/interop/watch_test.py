@@ -140,6 +140,18 @@ class Watch(unittest.TestCase):
         self.assertRaises(kafka.errors.OffsetMetadataTooLargeError, consumer.commit)
         self.assertEqual([it['struck'] for it in lines(self.data_dir, 'rule', 'list')[0]], [1] * 5)
 
+    def test_opening_the_metrics_says_which_port_is_taken(self):
+        self.addCleanup(self.ctl, 'metrics', 'close')
+        with socket.create_server((self.bootstrap.split(':')[0], 11001)), self.assertRaisesRegex(AssertionError, '11001'):
+            self.ctl('metrics', 'open')
+
+    def test_the_tap_shows_who_asks_in_a_version_that_is_not_served(self):
+        seen = self.tap('--api', 'Produce')
+        with Line(self.bootstrap) as line:
+            self.assertIsNone(line.ask(0, 1, bytes(100_000)))
+        it = seen()
+        self.assertEqual((it['client_id'], it['version']), ('test', 1))
+
     def test_the_tap_sees_behind_tls_and_login_and_keeps_no_password(self):
         seen = self.tap()
         self.ctl('topic', 'create', 'tapped:1')
