@@ -5,6 +5,7 @@
 #include "ui/windows/closing.h"
 
 #include <QCheckBox>
+#include <QDir>
 #include <QLabel>
 #include <QMenu>
 #include <QMessageBox>
@@ -55,6 +56,15 @@ private slots:
         f.window().currentCluster()->run(u"cluster.start"_s);
         QTRY_VERIFY(f.window().currentCluster()->isRunning());
         QVERIFY(!f.window().currentCluster()->isServed() && f.sessions().size() == 1);
+    }
+    void a_cluster_is_remembered_once_whether_its_document_or_its_folder_was_opened() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = f.open();
+        const QString document = cluster.document(), folder = cluster.dataDir();
+        f.documents[folder] = cluster.layout();
+        f.window().shelf().close(cluster);
+        QVERIFY(QDir().mkpath(folder) && f.window().openDocument(folder, false));
+        QVERIFY(f.window().shelf().recent().find(document) && !f.window().shelf().recent().find(folder));
     }
     void a_running_cluster_is_asked_for_once_and_stopped() {
         support::WindowFixture f;

@@ -31,6 +31,10 @@ const RecentCluster* RecentClusters::find(const QString& document) const {
 }
 
 void RecentClusters::remember(RecentCluster cluster) {
+    // A folder that is opened by itself is the cluster that its document names.
+    if (const auto same = std::ranges::find(all_, cluster.document, &RecentCluster::dataDir);
+        same != all_.end())
+        cluster.document = same->document;
     std::erase_if(all_, [&](const RecentCluster& c) { return c.document == cluster.document; });
     all_.insert(all_.begin(), std::move(cluster));
     if (all_.size() > max_recent) all_.resize(max_recent);
