@@ -52,4 +52,8 @@ std::optional<std::int32_t> positive(const Call& call, std::string_view option, 
     return std::nullopt;
 }
 
+int stop_cluster(const Call& call) {
+    return Attached(call).tell(view::StopCluster{});
+}
+
 } // namespace ctl

@@ -309,6 +309,7 @@ std::vector<Command> fault_commands() {
          "That is the records of the last 100 ms, acknowledged ones too where no replica has power. Asks first on a terminal."},
         {nodes, "losses dismiss", "", "status tells no more of records that were lost", Asks::host, remote, {}, {}},
         {nodes, "heal", "", "undoes every fault, and waits for it", Asks::host, remote, {}, {}},
+        {nodes, "stop", "", "stops the cluster cleanly, and the `serve` that hosts it", Asks::host, stop_cluster, {}, {}},
     };
 }
 

@@ -61,6 +61,7 @@ int metrics_now(const Call& call);
 int metrics_list(const Call& call);
 int metrics_history(const Call& call);
 int metrics_switch(const Call& call);
+int stop_cluster(const Call& call);
 int metrics_export(const Call& call);
 int top(const Call& call);
 int clients(const Call& call);
