@@ -51,7 +51,7 @@ NodeHost::Done gather(std::size_t arrivals, NodeHost::Done done) {
 // ---- power
 
 bool NodeCommands::operator()(view::Ticket ticket, const view::LosePower& command) {
-    if (!fleet_.az(command.az)) return refuse(ticket, fmt::format("There is no AZ \"{}\".", command.az));
+    if (!fleet_.az(command.az)) return refuse(ticket, fleet_.no_such_az(command.az));
     std::vector<NodeHost*> nodes = fleet_.all();
     std::erase_if(nodes, [&](const NodeHost* node) {
         const bool elsewhere = !command.az.empty() && node->config().rack != command.az;
@@ -94,16 +94,14 @@ void NodeCommands::cut_az(const std::string& az, bool cut) {
 }
 
 bool NodeCommands::operator()(view::Ticket ticket, const view::CutAz& command) {
-    if (command.az.empty() || !fleet_.az(command.az))
-        return refuse(ticket, fmt::format("There is no AZ \"{}\".", command.az));
+    if (command.az.empty() || !fleet_.az(command.az)) return refuse(ticket, fleet_.no_such_az(command.az));
     cut_az(command.az, true);
     answers_.answer(ticket, view::Done{});
     return true;
 }
 
 bool NodeCommands::operator()(view::Ticket ticket, const view::HealAz& command) {
-    if (command.az.empty() || !fleet_.az(command.az))
-        return refuse(ticket, fmt::format("There is no AZ \"{}\".", command.az));
+    if (command.az.empty() || !fleet_.az(command.az)) return refuse(ticket, fleet_.no_such_az(command.az));
     cut_az(command.az, false);
     answers_.answer(ticket, view::Done{});
     return true;
@@ -123,7 +121,7 @@ void NodeCommands::set_link(const std::string& from, const std::string& to, cons
 
 bool NodeCommands::operator()(view::Ticket ticket, const view::SetLink& command) {
     for (const std::string& az : {command.from_az, command.to_az})
-        if (!fleet_.az(az)) return refuse(ticket, fmt::format("There is no AZ \"{}\".", az));
+        if (!fleet_.az(az)) return refuse(ticket, fleet_.no_such_az(az));
     if (command.from_az == command.to_az)
         return refuse(ticket, "A link goes from one AZ to another, or to the clients outside.");
     if (command.state.latency_ms < 0 || command.state.bandwidth < 0 || !(command.state.loss >= 0) ||

@@ -4,6 +4,7 @@
 #include "node/listeners.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <thread>
 
 namespace cluster {
@@ -49,6 +50,10 @@ NodeHost& Fleet::add(view::NodeKind kind, node::Config config) {
     const NodeHost::Services services{
         services_.control, loop, *disk_pool_, services_.disk, *links_, services_.clock, services_.observer};
     return *nodes_.emplace_back(std::make_unique<NodeHost>(ref, std::move(config), services));
+}
+
+std::string Fleet::no_such_az(const std::string& name) const {
+    return fmt::format("There is no AZ \"{}\": there are {}.", name, fmt::join(azs_, ", "));
 }
 
 void Fleet::place(const node::Config& config) {

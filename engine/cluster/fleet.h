@@ -52,6 +52,8 @@ public:
     const std::vector<std::string>& azs() const { return azs_; }
     /// By its name; "" is `outside`. Nothing for a name that no AZ has.
     std::optional<net::Az> az(const std::string& name) const;
+    /// A sentence that names those there are.
+    std::string no_such_az(const std::string& name) const;
 
     NodeHost& add_broker(node::Config config);
     /// What a node is told when it starts next. REQUIRES: there is one with this id.

@@ -204,7 +204,7 @@ std::int32_t Membership::free_id() const {
 void Membership::add(view::Ticket ticket, const view::AddBroker& command) {
     view::ClusterLayout layout = cluster_.layout;
     const auto az = std::ranges::find(layout.azs, command.az, &view::AzLayout::name);
-    if (az == layout.azs.end()) return refuse(ticket, fmt::format("There is no AZ \"{}\".", command.az));
+    if (az == layout.azs.end()) return refuse(ticket, cluster_.fleet.no_such_az(command.az));
     const std::int32_t id = free_id();
     std::int64_t size = command.storage_bytes;
     for (const view::AzLayout& one : layout.azs)
