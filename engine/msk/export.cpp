@@ -20,6 +20,13 @@ std::string shell_word(std::string_view text) {
     return word + '\'';
 }
 
+/// For a comment, which no name may end.
+std::string on_one_line(std::string text) {
+    std::ranges::replace_if(
+        text, [](unsigned char c) { return c < ' '; }, '?');
+    return text;
+}
+
 /// JSON or Python, a member a line.
 std::string literal(const Json& value, bool python, std::size_t indent = 0) {
     if (const auto code = code_in(value)) return *code;
@@ -183,26 +190,36 @@ std::vector<std::string> acl_commands(const Blueprint& blueprint) {
                         "--{0}-host {2} --operation {3} --{4} --resource-pattern-type {5}",
                         acl.allow ? "allow" : "deny", shell_word(acl.principal), shell_word(acl.host),
                         operation, kind, view::kafka_name(acl.resource.pattern));
-        // It stands in a comment, which no name may end.
-        std::ranges::replace_if(
-            command, [](unsigned char c) { return c < ' '; }, '?');
-        commands.push_back(std::move(command));
+        commands.push_back(on_one_line(std::move(command)));
     }
     return commands;
 }
 
 std::string export_text(Tool tool, const Blueprint& blueprint) {
-    std::string text = tool == Tool::cloudformation ? cloudformation_text(blueprint)
-                       : tool == Tool::terraform    ? terraform_text(blueprint)
-                       : tool == Tool::cli          ? cli_text(blueprint)
-                                                    : boto3_text(blueprint);
+    constexpr std::array writers{cloudformation_text, terraform_text, cli_text, boto3_text};
+    Blueprint it = blueprint;
+    std::vector<std::string> remarks = it.remarks;
     const auto is_used = [](const auto& place) {
         return place.value().is_object() && base::flag_at(place.value().get_object(), "enabled");
     };
-    if (std::ranges::any_of(base::object_at(blueprint.request, "provisioned.loggingInfo.brokerLogs"),
-                            is_used))
-        text += "\n# The log group, bucket or stream that brokers deliver their logs to is not made here: it "
-                "must exist.\n";
+    if (std::ranges::any_of(base::object_at(it.request, "provisioned.loggingInfo.brokerLogs"), is_used))
+        remarks.emplace_back("The log group, bucket or stream that brokers deliver their logs to is not made "
+                             "here: it must exist.");
+    if (it.request.contains("serverless") && tool != Tool::terraform && !it.topics.empty()) {
+        remarks.emplace_back(
+            "MSK's API makes no topics on Serverless. From a machine that reaches the brokers:");
+        for (const Blueprint::Topic& topic : std::exchange(it.topics, {})) {
+            std::string& command = remarks.emplace_back(
+                fmt::format("kafka-topics.sh --bootstrap-server \"$BOOTSTRAP\" --command-config "
+                            "client.properties --create --topic {} --partitions {}",
+                            shell_word(topic.name), topic.partitions));
+            for (const auto& [key, value] : topic.configs)
+                command += " --config " + shell_word(key + '=' + value);
+        }
+    }
+    std::string text = writers.at(static_cast<std::size_t>(tool))(it);
+    if (!remarks.empty()) text += '\n';
+    for (const std::string& remark : remarks) text += "# " + on_one_line(remark) + '\n';
     return text;
 }
 

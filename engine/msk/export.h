@@ -21,6 +21,7 @@ struct Blueprint {
     std::vector<Topic> topics;
     std::vector<std::string> users; ///< of SCRAM
     std::vector<view::Acl> acls;
+    std::vector<std::string> remarks = {}; ///< for the reader, as comments
 };
 
 enum class Tool { cloudformation, terraform, cli, boto3 };

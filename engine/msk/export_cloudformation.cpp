@@ -11,12 +11,14 @@ namespace {
 using base::Json;
 using base::JsonObject;
 
-void emit(YAML::Emitter& out, const Json& value) {
+/// `of_user`: its keys are anybody's, and "on" would be read as true.
+void emit(YAML::Emitter& out, const Json& value, bool of_user = false) {
     if (value.is_object()) {
         out << YAML::BeginMap;
         for (const auto& member : value.get_object()) {
-            out << YAML::Key << std::string(member.key()) << YAML::Value;
-            emit(out, member.value());
+            out << YAML::Key << (of_user ? YAML::DoubleQuoted : YAML::Auto) << std::string(member.key())
+                << YAML::Value;
+            emit(out, member.value(), member.key() == "Tags");
         }
         out << YAML::EndMap;
     } else if (value.is_array()) {

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "msk/description.h"
 #include "msk/hcl.h"
+#include "msk/resolver.h"
 #include "msk/spelling.h"
 #include "view/acl_text.h"
 
@@ -45,65 +46,12 @@ Json json_of(const YAML::Node& node, int& room, int depth = 0) {
     return call;
 }
 
-/// Puts defaults where parameters and variables stand, and takes out what would have to be computed.
-class Resolver {
-public:
-    /// `known`: by the name in a Ref, or by "${var.name}".
-    Resolver(JsonObject known, bool interpolates, std::vector<std::string>& guesses)
-        : known_(std::move(known)), interpolates_(interpolates), guesses_(guesses) {}
-
-    Json resolved(const Json& value, std::string_view key) const {
-        if (const Json* plain = value.is_object() ? value.get_object().if_contains("Fn::Base64") : nullptr)
-            return resolved(*plain, key);
-        if (const auto name = reference_in(value)) {
-            if (const Json* known = known_.if_contains(*name); known && !reference_in(*known)) return *known;
-            const std::string what = base::lower_case(key);
-            // What is of AWS's own has no meaning here anyway.
-            if (what.find("subnet") == what.npos && what.find("group") == what.npos &&
-                what.find("arn") == what.npos && what != "revision")
-                guesses_.push_back(fmt::format("{} = {} is computed or has no default: it was left out, and "
-                                               "the Summary shows what holds instead.",
-                                               key, base::json_text(value)));
-            return {};
-        }
-        if (value.is_array()) {
-            base::JsonArray array;
-            for (const Json& one : value.get_array()) {
-                Json known = resolved(one, key);
-                array.push_back(known.is_null() ? Json(fmt::format("imported-{}", array.size() + 1)) : known);
-            }
-            return array;
-        }
-        if (!value.is_object()) return value;
-        JsonObject object;
-        for (const auto& member : value.get_object())
-            if (Json known = resolved(member.value(), member.key()); !known.is_null())
-                object[member.key()] = known;
-        return object;
-    }
-
-private:
-    /// Empty: it is computed.
-    std::optional<std::string> reference_in(const Json& value) const {
-        if (interpolates_ && value.is_string() && value.get_string().find("${") != boost::json::string::npos)
-            return std::string(value.get_string());
-        if (!value.is_object() || value.get_object().size() != 1) return std::nullopt;
-        const auto key = value.get_object().begin()->key();
-        return key == "Ref" || key.starts_with("Fn::") ? std::optional(text_at(value.get_object(), "Ref"))
-                                                       : std::nullopt;
-    }
-
-    JsonObject known_;
-    bool interpolates_;
-    std::vector<std::string>& guesses_;
-};
-
-/// Of parameters or variables, under their names in this `form`.
-JsonObject defaults_of(const JsonObject& declared, const char* key, std::string_view form) {
+/// Of parameters or variables, under their names behind `prefix`.
+JsonObject defaults_of(const JsonObject& declared, const char* key, const std::string& prefix) {
     JsonObject known;
     for (const auto& one : declared)
         if (const Json* value = one.value().is_object() ? one.value().get_object().if_contains(key) : nullptr)
-            known[fmt::format(fmt::runtime(form), std::string_view(one.key()))] = *value;
+            known[prefix + std::string(one.key())] = *value;
     return known;
 }
 
@@ -120,9 +68,8 @@ std::int64_t count_at(const JsonObject& object, std::string_view path, std::int6
     return written.empty() ? base::number_at(object, path, otherwise) : std::atoll(written.c_str());
 }
 
-/// In the words of any tool. What has no name of its own, in a loop say, is left out: the resolver has said
-/// so.
-void take_topic(Imported& imported, const JsonObject& it) {
+/// In the words of any tool.
+void take_topic(Imported& imported, std::string_view label, const JsonObject& it) {
     const auto count = [&it](std::initializer_list<std::string_view> keys) {
         std::int64_t found = -1; // the broker's default
         for (const std::string_view key : keys) found = count_at(it, key, found);
@@ -132,7 +79,8 @@ void take_topic(Imported& imported, const JsonObject& it) {
                            count({"partitionCount", "partition_count", "partitions"}),
                            count({"replicationFactor", "replication_factor"}),
                            {}};
-    if (topic.name.empty()) return;
+    if (topic.name.empty())
+        return imported.guesses.push_back(fmt::format("{} has no name: the topic was left out.", label));
     for (const auto& one : object_at(it, "config"))
         topic.configs[one.key()] =
             one.value().is_string() ? std::string(one.value().get_string()) : base::json_text(one.value());
@@ -172,7 +120,7 @@ void take_acl(Imported& imported, std::string_view label, const JsonObject& it) 
     if (whole && acls && acls->size() == 1)
         imported.acls.push_back(acls->front());
     else
-        imported.guesses.push_back(fmt::format("The ACL {} is not whole: it was left out.", label));
+        imported.guesses.push_back(fmt::format("{} is not whole: the ACL was left out.", label));
 }
 
 /// From a cluster whose members stand side by side, as in version 1 of the API.
@@ -189,44 +137,93 @@ void take_flat(Imported& imported, const JsonObject& flat, bool serverless) {
     if (const Json* version = base::value_at(flat, version_path)) provisioned["kafkaVersion"] = *version;
     if (provisioned.contains("encryptionInfo") &&
         base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0)
-        imported.guesses.emplace_back("Its key at rest is AWS's: here the volumes are not encrypted.");
+        imported.guesses.emplace_back("Its key at rest is not taken over: the volumes are not encrypted.");
     base::make_object_at(provisioned, "brokerNodeGroupInfo")
         .erase("connectivityInfo"); // no import opens a port to others
 }
 
+/// Of a line of acl_commands(), which is how our own templates have what CloudFormation has no type for.
+void take_acl_command(Imported& imported, std::string_view command) {
+    std::vector<std::string> words(1);
+    bool quoted = false;
+    for (std::size_t at = 0; at < command.size(); ++at)
+        if (command[at] == '\'')
+            quoted = !quoted;
+        else if (command[at] == ' ' && !quoted)
+            words.emplace_back();
+        else
+            words.back() += command[command[at] == '\\' && !quoted && at + 1 < command.size() ? ++at : at];
+    JsonObject acl;
+    for (std::size_t i = 0; i + 1 < words.size(); ++i) {
+        const std::string &option = words[i], &value = words[i + 1];
+        if (option == "--allow-principal" || option == "--deny-principal")
+            base::merge(acl, {{"acl_principal", value},
+                              {"acl_permission_type", option[2] == 'a' ? "ALLOW" : "DENY"}});
+        if (option == "--allow-host" || option == "--deny-host") acl["acl_host"] = value;
+        if (option == "--resource-pattern-type") acl["resource_pattern_type_filter"] = value;
+        if (option == "--operation")
+            acl["acl_operation"] = value == "DESCRIBECONFIGS"   ? "DESCRIBE_CONFIGS"
+                                   : value == "ALTERCONFIGS"    ? "ALTER_CONFIGS"
+                                   : value == "CLUSTERACTION"   ? "CLUSTER_ACTION"
+                                   : value == "IDEMPOTENTWRITE" ? "IDEMPOTENT_WRITE"
+                                                                : value;
+        if (option == "--topic" || option == "--group" || option == "--transactional-id" ||
+            option == "--cluster")
+            base::merge(acl, {{"resource_type",
+                               option == "--transactional-id" ? "TRANSACTIONAL_ID" : option.substr(2)},
+                              {"resource_name",
+                               option == "--cluster" ? view::cluster_resource : std::string_view(value)}});
+    }
+    take_acl(imported, command, acl);
+}
+
+/// Of configurations by their labels: the one that `reference` names, or the only one.
+const Json* configuration_in(Imported& imported, const JsonObject& all, const std::string& reference) {
+    const Json* named = all.if_contains(reference);
+    if (!named && all.size() > 1)
+        imported.guesses.emplace_back("The cluster names none of the configurations: none was taken.");
+    return !named && all.size() == 1 ? &all.begin()->value() : named;
+}
+
 std::string take_template(Imported& imported, const JsonObject& root) {
-    const Resolver resolver(defaults_of(object_at(root, "Parameters"), "Default", "{}"), false,
-                            imported.guesses);
-    std::string properties;
+    Resolver resolver(defaults_of(object_at(root, "Parameters"), "Default", ""), false, imported.guesses);
+    const auto said = [&resolver](std::string_view label, const Json& properties) {
+        return camel_case(resolver.resource(label, properties)).as_object();
+    };
+    JsonObject configurations;
+    std::string configuration;
     std::set<std::string> others;
     for (const auto& entry : object_at(root, "Resources")) {
         if (!entry.value().is_object()) continue;
         const std::string type = text_at(entry.value().get_object(), "Type");
-        const bool is_cluster = type == "AWS::MSK::Cluster" || type == "AWS::MSK::ServerlessCluster";
-        if (type != "AWS::MSK::Configuration" && type != "AWS::MSK::Topic" &&
-            !(is_cluster && imported.request.empty())) {
+        const JsonObject& properties = object_at(entry.value().get_object(), "Properties");
+        if ((type == "AWS::MSK::Cluster" || type == "AWS::MSK::ServerlessCluster") &&
+            imported.request.empty()) {
+            take_flat(imported, said(entry.key(), properties), type != "AWS::MSK::Cluster");
+            const JsonObject& arn = object_at(properties, "ConfigurationInfo.Arn");
+            for (const char* function : {"Ref", "Fn::GetAtt"})
+                if (const auto names = base::texts_at(arn, function); !names.empty())
+                    configuration = names[0].substr(0, names[0].find('.'));
+        } else if (type == "AWS::MSK::Topic") {
+            take_topic(imported, entry.key(), said(entry.key(), properties));
+        } else if (type == "AWS::MSK::Configuration") {
+            configurations[entry.key()] = base::only(properties, {"ServerProperties"});
+        } else {
             others.insert(type);
-            continue;
         }
-        const Json said =
-            camel_case(resolver.resolved(object_at(entry.value().get_object(), "Properties"), "Properties"));
-        if (!said.is_object()) continue;
-        if (is_cluster)
-            take_flat(imported, said.get_object(), type != "AWS::MSK::Cluster");
-        else if (type == "AWS::MSK::Topic")
-            take_topic(imported, said.get_object());
-        else
-            properties = text_at(said.get_object(), "serverProperties");
     }
+    for (const std::string& command : base::texts_at(root, "Metadata.AclsToMakeByHand"))
+        take_acl_command(imported, command);
     say_left_out(imported, others);
-    return properties;
+    const Json* chosen = configuration_in(imported, configurations, configuration);
+    return chosen ? text_at(said(configuration, *chosen), "serverProperties") : "";
 }
 
 std::string take_terraform(Imported& imported, const JsonObject& root) {
-    JsonObject known = defaults_of(object_at(root, "variable"), "default", "${{var.{}}}");
+    JsonObject known = defaults_of(object_at(root, "variable"), "default", "var.");
     for (const auto& local : object_at(root, "locals"))
-        known[fmt::format("${{local.{}}}", std::string_view(local.key()))] = local.value();
-    const Resolver resolver(std::move(known), true, imported.guesses);
+        known["local." + std::string(local.key())] = local.value();
+    Resolver resolver(std::move(known), true, imported.guesses);
     std::set<std::string> others;
     for (const auto& type : object_at(root, "resource")) others.emplace(type.key());
     for (const char* taken : {"aws_msk_cluster", "aws_msk_serverless_cluster", "aws_msk_configuration",
@@ -235,25 +232,31 @@ std::string take_terraform(Imported& imported, const JsonObject& root) {
     say_left_out(imported, others);
     for (const std::string type : {"aws_msk_topic", "kafka_topic", "kafka_acl"})
         for (const auto& one : object_at(root, "resource." + type)) {
-            const Json said = resolver.resolved(one.value(), type);
-            if (said.is_object() && type == "kafka_acl")
-                take_acl(imported, one.key(), said.get_object());
-            else if (said.is_object())
-                take_topic(imported, said.get_object());
+            const std::string label = type + '.' + std::string(one.key());
+            const JsonObject* written = one.value().if_object();
+            if (!written || written->contains("for_each") ||
+                (written->contains("count") && base::number_at(*written, "count", -1) != 1))
+                imported.guesses.push_back(label + " has for_each or count, and was left out.");
+            else
+                (type == "kafka_acl" ? take_acl : take_topic)(imported, label,
+                                                              resolver.resource(label, one.value()));
         }
-    const auto first = [&](const std::string& type) {
-        const JsonObject& all = object_at(root, "resource." + type);
-        const Json one = all.empty() ? Json() : resolver.resolved(all.begin()->value(), type);
-        return one.is_object() ? std::optional(one.get_object()) : std::nullopt;
-    };
-    const auto provisioned = first("aws_msk_cluster");
-    if (const auto cluster = provisioned ? provisioned : first("aws_msk_serverless_cluster")) {
-        JsonObject flat = from_terraform(*cluster);
-        flat["clusterName"] = text_at(*cluster, "cluster_name");
-        flat["tags"] = object_at(*cluster, "tags");
-        take_flat(imported, flat, !provisioned);
-    }
-    return text_at(first("aws_msk_configuration").value_or(JsonObject()), "server_properties");
+    const bool serverless = object_at(root, "resource.aws_msk_cluster").empty();
+    const JsonObject& clusters =
+        object_at(root, serverless ? "resource.aws_msk_serverless_cluster" : "resource.aws_msk_cluster");
+    if (clusters.empty() || !clusters.begin()->value().is_object()) return {};
+    const JsonObject cluster = resolver.resource(clusters.begin()->key(), clusters.begin()->value());
+    JsonObject flat = from_terraform(cluster);
+    flat["clusterName"] = text_at(cluster, "cluster_name");
+    flat["tags"] = object_at(cluster, "tags");
+    take_flat(imported, flat, serverless);
+    // "${aws_msk_configuration.main.arn}", or "main[0]"
+    const auto parts =
+        base::split(text_at(clusters.begin()->value().get_object(), "configuration_info.arn"), '.');
+    const std::string label = parts.size() > 1 ? parts[1].substr(0, parts[1].find('[')) : "";
+    const Json* chosen = configuration_in(imported, object_at(root, "resource.aws_msk_configuration"), label);
+    return chosen ? text_at(resolver.resource("aws_msk_configuration." + label, *chosen), "server_properties")
+                  : "";
 }
 
 /// What a CreateClusterV2 cannot do without.
@@ -314,6 +317,14 @@ base::Result<Imported> import_text(std::string_view text) {
     if (!settings) return unreadable("Of its server properties: " + settings.error().detail);
     imported.settings = std::move(*settings);
     complete(imported.request);
+    const std::int64_t brokers =
+        base::number_at(imported.request, "provisioned.numberOfBrokerNodes", INT16_MAX);
+    std::erase_if(imported.topics, [&](const Blueprint::Topic& topic) {
+        if (topic.replication_factor <= brokers) return false;
+        imported.guesses.push_back(fmt::format(
+            "The topic {} wants more replicas than there are brokers, and was left out.", topic.name));
+        return true;
+    });
     return imported;
 }
 

@@ -23,7 +23,7 @@ class Export(unittest.TestCase):
         configuration = cls.kafka.create_configuration(Name='own', ServerProperties=b'num.partitions=5')['Arn']
         request = aws.provisioned(ConfigurationInfo={'Arn': configuration, 'Revision': 1}, ClientAuthentication={'Sasl': {'Scram': {'Enabled': True}}})
         request['BrokerNodeGroupInfo']['SecurityGroups'] = ['sg-1']
-        cls.arn = cls.account.create('drawn', Provisioned=request, Tags={'note': ODD})
+        cls.arn = cls.account.create('drawn', Provisioned=request, Tags={'on': ODD})
         cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='orders.v1', PartitionCount=4, ReplicationFactor=2,
                                Configs=base64.b64encode(b'cleanup.policy=compact').decode())
         cls.kafka.batch_associate_scram_secret(ClusterArn=cls.arn, SecretArnList=[cls.account.secret('AmazonMSK_a', 'a', 'kept')])
@@ -61,24 +61,24 @@ class Export(unittest.TestCase):
                                'PATH': f'{aws.WHEELS}/bin:{os.environ["PATH"]}'}
                 self.run_tool(program, self.exported(tool, self.arn), env=environment, cwd=folder)
                 arn = other.kafka.list_clusters()['ClusterInfoList'][0]['ClusterArn']
-                self.assertEqual(other.info(arn)['Tags'], {'note': ODD})
+                self.assertEqual(other.info(arn)['Tags'], {'on': ODD})
                 self.assertIn(b'cleanup.policy=compact', base64.b64decode(other.kafka.describe_topic(ClusterArn=arn, TopicName='orders.v1')['Configs']))
                 self.assertEqual(len(other.kafka.list_scram_secrets(ClusterArn=arn)['SecretArnList']), 1)
 
     def test_what_the_cli_describes_is_imported(self):
         text = self.run_tool(aws.WHEELS / 'bin/aws', 'kafka', 'describe-cluster-v2', '--cluster-arn', self.arn, env=self.account.environment_of())
         info = self.account.active(self.account.own('ImportCluster', text=text)['clusterArn'])
-        self.assertEqual((info['ClusterName'], info['Tags'], info['Provisioned']['NumberOfBrokerNodes']), ('drawn-2', {'note': ODD}, 2))
+        self.assertEqual((info['ClusterName'], info['Tags'], info['Provisioned']['NumberOfBrokerNodes']), ('drawn-2', {'on': ODD}, 2))
         self.assertTrue(self.account.brokers(info['ClusterArn'], 'SaslScram'))
 
     def test_terraform_comes_back_with_its_topics_and_acls_but_for_one_that_cannot_be(self):
         text = self.exported('terraform', self.arn).read_text().replace('"drawn"', '"again"')
-        text += 'resource "kafka_topic" "wide" {\n name = "wide"\n partitions = 1\n replication_factor = 9\n}\n'
+        text += 'resource "kafka_topic" "odd" {\n name = "odd"\n partitions = 1\n config = { "retention.ms" = "long" }\n}\n'
         arn = self.account.active(self.account.own('ImportCluster', text=text)['clusterArn'])['ClusterArn']
         topic = self.kafka.describe_topic(ClusterArn=arn, TopicName='orders.v1')
         self.assertEqual((topic['PartitionCount'], b'cleanup.policy=compact' in base64.b64decode(topic['Configs'])), (4, True))
         self.assertEqual(*(owner(self.account.data_dir(name), 'acl', 'list') for name in ('drawn', 'again')))
-        self.assertIn('The topic wide was left out', self.account.own('GetAccount')['notes'][-1]['text'])
+        self.assertIn('The topic odd was left out', self.account.own('GetAccount')['notes'][-1]['text'])
 
 
 if __name__ == '__main__':

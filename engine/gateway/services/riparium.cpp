@@ -146,6 +146,9 @@ JsonObject export_cluster(Call& call) {
         plan.topics.push_back({topic.name, topic.partitions, topic.replication_factor, {}});
         questions.emplace_back(&keeper, view::DescribeConfig{{view::ConfigOwner::topic, topic.name}});
     }
+    if (base::value_at(object_at(info, "provisioned"), msk::key_path))
+        plan.remarks.emplace_back("Its volumes are encrypted with a key of this machine: name one of yours "
+                                  "as the KMS key of encryption at rest, or MSK takes its own.");
     plan.settings = keeper.rows().cluster.layout.broker_config;
     return call.ask(std::move(questions), [plan, info, first_topic](Call& again,
                                                                     const Call::Answers& answers) mutable {

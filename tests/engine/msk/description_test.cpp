@@ -8,6 +8,31 @@
 #ifndef Q_MOC_RUN
 namespace {
 
+constexpr std::string_view two_in_terraform = R"(
+variable "env" { default = "dev" }
+locals { name = "${var.env}-shop" }
+resource "aws_msk_configuration" "a" { server_properties = "num.partitions=9" }
+resource "aws_msk_configuration" "b" { server_properties = "num.partitions=7" }
+resource "aws_msk_cluster" "c" {
+  cluster_name = local.name
+  tags = { t = "a$${b}" }
+  configuration_info { arn = aws_msk_configuration.b.arn }
+}
+resource "kafka_topic" "off" {
+  count = 0
+  name = "off"
+})",
+                           two_in_cloudformation = R"(
+Parameters: {Env: {Default: dev}}
+Resources:
+  B: {Type: "AWS::MSK::Configuration", Properties: {ServerProperties: !Sub num.partitions=7}}
+  A: {Type: "AWS::MSK::Configuration", Properties: {ServerProperties: num.partitions=9}}
+  T: {Type: "AWS::MSK::Topic", Properties: {TopicName: wide, ReplicationFactor: 4}}
+  C:
+    Type: AWS::MSK::Cluster
+    Properties: {ClusterName: !Sub "${Env}-shop", Tags: {t: !Sub "a${!b}"}, ConfigurationInfo: {Arn: !GetAtt B.Arn}}
+)";
+
 constexpr std::string_view with_variables = R"(
 variable "brokers" { default = 4 }
 locals { version = "3.6.0" }
@@ -19,7 +44,7 @@ resource "aws_msk_cluster" "it" {
 })";
 
 base::JsonObject usual_request() {
-    return *base::parse_object(R"({"clusterName": "orders", "tags": {"team": "a b"}, "provisioned": {
+    return *base::parse_object(R"({"clusterName": "orders", "tags": {"team": "a ${b} %{c}"}, "provisioned": {
         "kafkaVersion": "3.9.x", "numberOfBrokerNodes": 6,
         "brokerNodeGroupInfo": {"instanceType": "kafka.m7g.large", "clientSubnets": ["a", "b", "c"],
                                 "storageInfo": {"ebsStorageInfo": {"volumeSize": 42}}},
@@ -73,7 +98,7 @@ private slots:
     void what_is_exported_is_imported_as_the_same_cluster() {
         const base::JsonObject info = described(usual_request());
         const view::Acl acl{{view::ResourceKind::transactional_id, "pay", view::PatternKind::prefixed},
-                            "User:CN=a,O=b",
+                            "User:CN=a,O=b's",
                             "*",
                             view::Operation::describe,
                             false};
@@ -89,8 +114,7 @@ private slots:
             const msk::Blueprint::Topic& topic = imported->topics[0];
             QVERIFY(topic.name == "t" && topic.partitions == 5 && topic.replication_factor == 2 &&
                     topic.configs == blueprint.topics[0].configs);
-            QVERIFY(tool != msk::Tool::terraform ||
-                    imported->acls == blueprint.acls); // CloudFormation has none
+            QVERIFY(imported->acls == blueprint.acls);
             QVERIFY(imported->settings == blueprint.settings);
             const base::JsonObject again = described(imported->request);
             QVERIFY(msk::layout_of(again) == msk::layout_of(info));
@@ -105,13 +129,34 @@ private slots:
         }
     }
 
+    void topics_of_serverless_are_left_to_kafkas_own_tool() {
+        const msk::Blueprint blueprint{
+            *base::parse_object(R"({"clusterName": "s", "serverless": {}})"), {}, {{"t", 5, 3, {}}}};
+        for (const msk::Tool tool : {msk::Tool::cloudformation, msk::Tool::cli, msk::Tool::boto3}) {
+            const std::string text = msk::export_text(tool, blueprint);
+            QVERIFY2(text.ends_with("--create --topic 't' --partitions 5\n") &&
+                         text.find("eplication") == text.npos,
+                     text.c_str());
+        }
+    }
+
     void what_a_text_leaves_open_is_said() {
         const auto imported = msk::import_text(with_variables);
         QVERIFY(imported && imported->guesses.size() == 1 &&
-                imported->guesses[0].starts_with("cluster_name"));
+                imported->guesses[0].find(": cluster_name") != std::string::npos);
         const view::ClusterLayout layout = msk::layout_of(described(imported->request));
         QVERIFY(layout.azs.size() == 2 && layout.broker_count() == 4);
         QVERIFY(base::text_at(imported->request, "provisioned.kafkaVersion") == "3.6.0");
+    }
+
+    void the_configuration_is_the_one_that_the_cluster_names_and_texts_get_their_variables() {
+        for (const std::string_view text : {two_in_terraform, two_in_cloudformation}) {
+            const auto imported = msk::import_text(text);
+            QVERIFY(imported && imported->settings == (msk::Properties{{"num.partitions", "7"}}));
+            QVERIFY(base::text_at(imported->request, "clusterName") == "dev-shop");
+            QVERIFY(base::text_at(imported->request, "tags.t") == "a${b}");
+            QVERIFY(imported->topics.empty() && imported->guesses.size() == 1);
+        }
     }
 
     void a_text_that_nests_without_end_is_refused() {
