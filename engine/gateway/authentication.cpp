@@ -114,8 +114,8 @@ void authorize(const Call& call) {
          {"arn", "resourceArn", "replicatorArn", "clusterOperationArn", "clusterArn", "SecretId", "KeyId"})
         if (call.text(name).starts_with("arn:")) resource = call.text(name);
     const std::string action = fmt::format("{}:{}", call.service->actions, call.operation->name);
-    const iam::Decision decision =
-        call.office.directory().decide({call.caller, action, resource, call.from, call.now});
+    const iam::Decision decision = call.office.directory().decide(
+        {call.caller, action, resource, call.from, call.now, call.region, {}, call.tags_of(resource)});
     if (decision.allowed) return;
     forbid(call.numeric_times || call.service->name == "kafka" ? "AccessDeniedException" : "AccessDenied",
            fmt::format("User: {} is not authorized to perform: {} on resource: {} {}", call.caller, action,

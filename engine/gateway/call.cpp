@@ -60,6 +60,12 @@ bool Call::is_strict() const {
     return office.setting("strict");
 }
 
+const JsonObject* Call::tags_of(std::string_view arn) const {
+    if (const JsonObject* cluster = find("clusters", arn)) return &object_at(*cluster, "info.tags");
+    const JsonObject* replicator = find("replicators", arn);
+    return replicator ? &object_at(*replicator, "tags") : nullptr;
+}
+
 void Call::note(std::string sentence) const {
     office.note(operation->name, sentence);
 }

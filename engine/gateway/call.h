@@ -66,6 +66,8 @@ public:
     JsonObject& books(std::string_view section) const;
     /// Null: the section has none.
     JsonObject* find(std::string_view section, std::string_view key) const;
+    /// Of the cluster or replicator with this ARN; null: there is none.
+    const JsonObject* tags_of(std::string_view arn) const;
     /// As its protocol writes it.
     Json time(base::TimestampMs ms) const;
     /// Of something in the caller's region.

@@ -3,6 +3,7 @@
 
 #include "base/log.h"
 #include "cluster/attach.h"
+#include "cluster/control_socket.h"
 #include "cluster/data_dir.h"
 #include "cluster/document.h"
 #include "cluster/embedded_cluster.h"
@@ -12,6 +13,8 @@
 #include "msk/description.h"
 #include "storage/private_files.h"
 #include "view/reach.h"
+
+#include <unistd.h>
 
 namespace gateway {
 
@@ -60,10 +63,22 @@ void Keeper::ask(view::Command command, Then then) {
     waiting_[session_->submit(std::move(command))] = std::move(then);
 }
 
+void Keeper::use(std::unique_ptr<view::Session> session) {
+    if (session_) session_->set_wake({});
+    session_ = std::move(session);
+    rows_ = {};
+    const auto take = [weak = weak_from_this()] {
+        if (const auto self = weak.lock()) self->drain();
+    };
+    session_->set_wake([&loop = office_.loop(), take] { loop.post(take); });
+    office_.loop().post(take);
+}
+
 void Keeper::drain() {
     if (!session_) return;
     const view::Batch batch = session_->drain();
     view::apply(rows_, batch);
+    has_run_ = has_run_ || is_running();
     if (!is_running()) {
         told_document_.clear();
         told_users_.clear();
@@ -116,16 +131,11 @@ void Keeper::begin() {
     const bool should_run = layout && !flag_at(entry(), "drawn") && state != "DELETING" && state != "FAILED";
     hosts_ = should_run && !office_.options().host;
     if (hosts_)
-        session_ = std::make_unique<cluster::EmbeddedCluster>(
+        use(std::make_unique<cluster::EmbeddedCluster>(
             *layout, cluster::EmbeddedOptions{
-                         .data_dir = folder, .document = wish.document, .master_key = wish.master_key});
+                         .data_dir = folder, .document = wish.document, .master_key = wish.master_key}));
     else
-        session_ = cluster::attach_to(folder, true);
-    const auto take = [weak = weak_from_this()] {
-        if (const auto self = weak.lock()) self->drain();
-    };
-    session_->set_wake([&loop = office_.loop(), take] { loop.post(take); });
-    office_.loop().post(take);
+        use(cluster::attach_to(folder, true));
     patience_ = office_.clock().now() + std::chrono::minutes(1);
     if (should_run && !hosts_ && (office_.options().host_starts_all || entry().contains("work")))
         office_.options().host(wish);
@@ -146,6 +156,11 @@ void Keeper::work() {
     if (!session_) begin();
     const std::string state = text_at(entry(), "info.state");
     if (state == "DELETING") return remove();
+    // It was stopped by hand, and whoever starts it again will host it.
+    if (hosts_ && has_run_ && rows_.cluster.state == view::ClusterState::stopped && waiting_.empty()) {
+        hosts_ = false;
+        use(cluster::attach_to(text_at(entry(), "folder"), true));
+    }
     if (!entry().contains("work")) {
         JsonObject info = object_at(entry(), "info");
         show_changes_by_hand(info);
@@ -179,6 +194,10 @@ void Keeper::remove() {
     if (!flag_at(entry(), "drawn")) {
         const std::filesystem::path document = text_at(entry(), "document"),
                                     folder = text_at(entry(), "folder");
+        if (const auto socket = cluster::connect_control_socket(folder)) {
+            ::close(*socket);
+            return; // somebody has started it just now
+        }
         if (office_.options().host) office_.options().host({HostWish::close, document, {}});
         session_->set_wake({});
         session_.reset();
@@ -200,6 +219,7 @@ std::string Keeper::account_document() const {
                         {"account", office_.options().folder.string()},
                         {"iam", office_.books("iam")},
                         {"policy", text_at(entry(), "policy")},
+                        {"tags", object_at(info, "tags")},
                         {"serverless", info.contains("serverless")},
                         {"threeCopies", msk::keeps_three_copies(info)}};
     if (office_.setting("enforce")) {

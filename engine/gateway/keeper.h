@@ -45,6 +45,7 @@ private:
     bool is_gone() const;
     void begin();
     base::Result<> lay_out();
+    void use(std::unique_ptr<view::Session> session);
     void drain();
     void operate();
     std::deque<view::Command> commands_of(Stage stage);
@@ -62,7 +63,7 @@ private:
     std::map<view::Ticket, Then> waiting_;
     std::vector<std::function<void()>> after_news_;
     bool hosts_ = false; ///< else it is attached
-    bool starting_ = false, busy_ = false, stop_asked_ = false;
+    bool has_run_ = false, starting_ = false, busy_ = false, stop_asked_ = false;
     std::optional<Stage> stage_; ///< of the work that is under way
     std::deque<view::Command> commands_;
     bool restarted_ = false;   ///< by that work

@@ -45,7 +45,8 @@ bool matches_any(const std::vector<std::string>& patterns, const std::string& na
 }
 
 Mirror::Mirror(Office& office, std::string arn)
-    : office_(office), arn_(std::move(arn)), positions_(object_at(*entry(), "positions")) {
+    : office_(office), arn_(std::move(arn)), positions_(object_at(*entry(), "positions")),
+      epochs_(object_at(*entry(), "epochs")) {
     for (const auto& one : object_at(*entry(), "syncs"))
         if (const JsonArray* runs = one.value().if_array()) syncs_[one.key()] = msk::OffsetSyncs(*runs);
 }
@@ -80,6 +81,12 @@ std::string Mirror::name_at_target(const std::string& topic) const {
     return keeps_names(*entry()) ? topic : text_at(*entry(), "sourceAlias") + '.' + topic;
 }
 
+std::int64_t Mirror::backlog(const view::TopicRow& topic, const view::PartitionRow& row) const {
+    const std::int64_t at =
+        std::max(row.log_start_offset, number_at(positions_, place_of(topic, row.key.partition)));
+    return std::max<std::int64_t>(0, row.last_stable_offset.value_or(row.high_watermark) - at);
+}
+
 void Mirror::begin(const Keeper& source) {
     const bool earliest = text_at(*entry(), "flow.topicReplication.startingPosition.type") == "EARLIEST";
     for (const auto& [key, partition] : source.rows().partitions)
@@ -109,16 +116,55 @@ void Mirror::work() {
         for (auto it = source.partitions.lower_bound({topic.name, 0});
              it != source.partitions.end() && it->first.topic == topic.name; ++it) {
             const view::PartitionRow& row = it->second;
-            const std::int64_t at =
-                std::max(row.log_start_offset, number_at(positions_, place_of(topic, row.key.partition)));
-            if (row.leader >= 0 && at < row.last_stable_offset.value_or(row.high_watermark) &&
+            if (row.leader >= 0 &&
+                (backlog(topic, row) > 0 || is_doubted(row, place_of(topic, row.key.partition))) &&
                 (!next || (next->key <= last_ && row.key > last_)))
                 next = &row;
         }
     }
     if (!next) return;
     last_ = next->key;
-    read(*both, *next, place_of(source.topics.at({last_.topic}), last_.partition));
+    const std::string place = place_of(source.topics.at({last_.topic}), last_.partition);
+    is_doubted(*next, place) ? check(*both, *next, place) : read(*both, *next, place);
+}
+
+bool Mirror::is_doubted(const view::PartitionRow& row, const std::string& place) const {
+    if (number_at(epochs_, place, row.leader_epoch) >= row.leader_epoch) return false;
+    const auto checked = checked_.find(place);
+    if (checked == checked_.end() || checked->second.first != row.leader_epoch) return true;
+    const std::int64_t end = checked->second.second;
+    return end >= 0 && (end != row.high_watermark || end > number_at(positions_, place));
+}
+
+void Mirror::check(const Ends& both, const view::PartitionRow& row, const std::string& place) {
+    constexpr std::int64_t step = 200;
+    const std::int64_t position = number_at(positions_, place), epoch = number_at(epochs_, place),
+                       from = std::max(row.log_start_offset, std::min(position, row.high_watermark) - step);
+    const view::ScanRecords scan{.topic = row.key.topic,
+                                 .partitions = {row.key.partition},
+                                 .start = view::FromOffset{from},
+                                 .limit = step + 1,
+                                 .control = true};
+    // The row may still have the former leader's end: only records tell how far the log goes.
+    ask(*both.source, scan,
+        [=, this, at = position, agrees = from == row.log_start_offset,
+         end = from](const view::AnswerKind& answer) mutable {
+            const auto& page = std::get<view::RecordsAnswer>(answer);
+            for (const view::Record& record : page.records) {
+                if (record.leader_epoch > epoch) at = std::min(at, record.offset);
+                agrees = agrees || record.leader_epoch <= epoch;
+                end = record.offset + 1;
+            }
+            if (!page.finished) return;
+            positions_[place] = at;
+            if (at < position)
+                office_.note("Replicator", fmt::format("{}-{} has lost records at the source that the copy "
+                                                       "has: it is read again from offset {}.",
+                                                       row.key.topic, row.key.partition, at));
+            if (agrees || at == position)
+                checked_[place] = {row.leader_epoch, end < at ? row.high_watermark : -1};
+            if (end < at) rests_until_ = office_.clock().now() + std::chrono::milliseconds(20);
+        });
 }
 
 void Mirror::make_topic(const Ends& both, const view::TopicRow& topic) {
@@ -127,6 +173,7 @@ void Mirror::make_topic(const Ends& both, const view::TopicRow& topic) {
         [this, bare](const view::AnswerKind& answer) {
             view::CreateTopic copy = bare;
             copy.configs = copied_settings(answer);
+            for (const auto& setting : copy.configs) will_write(fact_of(copy.name, setting));
             if (const auto still = ends())
                 ask(*still->target, std::move(copy), [](const view::AnswerKind&) {});
         });
@@ -144,15 +191,23 @@ void Mirror::read(const Ends& both, const view::PartitionRow& partition, const s
     const std::int64_t end = partition.last_stable_offset.value_or(partition.high_watermark);
     ask(*both.source, scan,
         [=, this, copies = view::ProduceRecords(), offsets = std::vector<std::int64_t>(),
+         epochs = std::vector<std::int32_t>(), known = partition.leader_epoch,
          next = from](const view::AnswerKind& answer) mutable {
             const auto& page = std::get<view::RecordsAnswer>(answer);
             for (const view::Record& record : page.records) {
+                // Of a leader that the rows do not tell of yet: what came before has to be checked first.
+                if (record.leader_epoch > known || known < 0) {
+                    known = -1;
+                    rests_until_ = office_.clock().now() + std::chrono::milliseconds(20);
+                    return;
+                }
                 next = record.offset + 1;
                 const auto from_there = [&](const view::Header& it) {
                     return it.key == origin_header && it.value && base::as_text(*it.value) == there;
                 };
                 if (std::ranges::any_of(record.headers, from_there)) continue;
                 offsets.push_back(record.offset);
+                epochs.push_back(record.leader_epoch);
                 view::ProduceRecord& copy = copies.records.emplace_back(view::ProduceRecord{
                     name, record.partition, copy_of(record.key), copy_of(record.value), record.headers,
                     record.timestamp_ms, compression_named(text_at(*entry(), "flow.targetCompressionType"))});
@@ -161,21 +216,25 @@ void Mirror::read(const Ends& both, const view::PartitionRow& partition, const s
                         {origin_header, std::vector<base::Byte>(here.begin(), here.end())});
             }
             // Behind the last record there may be markers of transactions.
-            if (page.finished)
-                write(std::move(copies), std::move(offsets), place,
+            if (page.finished && known >= 0)
+                write(std::move(copies), std::move(offsets), std::move(epochs), place,
                       page.next.empty() ? std::max(next, end) : next);
         });
 }
 
-void Mirror::write(view::ProduceRecords records, std::vector<std::int64_t> offsets, const std::string& place,
-                   std::int64_t next) {
+void Mirror::write(view::ProduceRecords records, std::vector<std::int64_t> offsets,
+                   std::vector<std::int32_t> epochs, const std::string& place, std::int64_t next) {
     if (records.records.empty())
         positions_[place] = next;
     else if (const auto both = ends())
         ask(*both->target, std::move(records),
-            [this, place, next, offsets = std::move(offsets)](const view::AnswerKind& answer) {
-                positions_[place] = next;
-                syncs_[place].copied(offsets, std::get<view::ProduceAnswer>(answer).offset);
+            [this, place, next, offsets = std::move(offsets),
+             epochs = std::move(epochs)](const view::AnswerKind& answer) {
+                const auto& written = std::get<view::ProduceAnswer>(answer);
+                const auto done = static_cast<std::size_t>(written.done);
+                positions_[place] = done < offsets.size() ? offsets[done] : next;
+                if (done > 0) epochs_[place] = epochs[done - 1];
+                syncs_[place].copied(std::span(offsets).first(done), written.offset);
             });
 }
 
@@ -188,12 +247,13 @@ void Mirror::ask(Keeper& keeper, view::Command command, std::function<void(const
         busy_ = !view::is_last(answer);
         std::optional<view::Failed> failed;
         if (const auto* whole = std::get_if<view::Failed>(&answer)) failed = *whole;
-        if (const auto* written = std::get_if<view::ProduceAnswer>(&answer)) failed = written->failure;
-        if (const auto* page = std::get_if<view::RecordsAnswer>(&answer)) failed = page->failure;
-        if (!failed) {
-            entry()->erase("trouble");
-            return (*shared)(answer);
+        if (const auto* written = std::get_if<view::ProduceAnswer>(&answer); written && written->failure) {
+            failed = written->failure;
+            failed->detail = fmt::format("Of {}-{}: {}", last_.topic, last_.partition, failed->detail);
+            if (written->done > 0) (*shared)(answer);
         }
+        if (const auto* page = std::get_if<view::RecordsAnswer>(&answer)) failed = page->failure;
+        if (!failed) return (*shared)(answer);
         // Rows come a moment after what they tell of.
         const bool done_already = failed->code == kafka::ErrorCode::topic_already_exists ||
                                   failed->code == kafka::ErrorCode::invalid_partitions;
@@ -202,9 +262,32 @@ void Mirror::ask(Keeper& keeper, view::Command command, std::function<void(const
     });
 }
 
+void Mirror::each_second() {
+    keep_positions();
+    // Not between two attempts at what fails.
+    if (entry() && !busy_ && office_.clock().now() > rests_until_ + std::chrono::seconds(2))
+        entry()->erase("trouble");
+    const Keeper* source =
+        entry() ? office_.keeper(text_at(*entry(), "flow.sourceKafkaClusterArn")) : nullptr;
+    if (!source || !source->is_running()) return;
+    const view::RowStore& rows = source->rows();
+    std::int64_t lag = 0;
+    for (const auto& [name, topic] : rows.topics) {
+        if (!is_copied(topic)) continue;
+        for (auto it = rows.partitions.lower_bound({topic.name, 0});
+             it != rows.partitions.end() && it->first.topic == topic.name; ++it)
+            lag += backlog(topic, it->second);
+    }
+    constexpr std::int64_t kept_s = 3 * 3600;
+    const std::int64_t second = office_.now() / 1000;
+    lags_[second] = lag;
+    lags_.erase(lags_.begin(), lags_.lower_bound(second - kept_s));
+}
+
 void Mirror::keep_positions() {
     if (!entry() || object_at(*entry(), "positions") == positions_) return;
     (*entry())["positions"] = positions_;
+    (*entry())["epochs"] = epochs_;
     for (const auto& [place, syncs] : syncs_) make_object_at(*entry(), "syncs")[place] = syncs.json();
     office_.keep_progress();
 }

@@ -6,6 +6,7 @@
 
 #include "gateway/call.h"
 #include "msk/offset_syncs.h"
+#include "view/group_rows.h"
 
 #include <deque>
 #include <map>
@@ -18,7 +19,10 @@ public:
 
     /// Does the next thing, if there is one.
     void work();
-    void keep_positions();
+    /// Keeps how far it has come, and takes note of its lag.
+    void each_second();
+    /// Offsets that were not copied yet, by second; of the last three hours.
+    const std::map<std::int64_t, std::int64_t>& lags() const { return lags_; }
 
 private:
     struct Ends {
@@ -29,17 +33,28 @@ private:
     std::optional<Ends> ends() const;
     bool is_copied(const view::TopicRow& topic) const;
     std::string name_at_target(const std::string& topic) const;
+    std::int64_t backlog(const view::TopicRow& topic, const view::PartitionRow& partition) const;
+    void keep_positions();
     void begin(const Keeper& source);
     void make_topic(const Ends& ends, const view::TopicRow& topic);
+    /// Whether the log may have been cut since it was read: another leads it than wrote its last record.
+    bool is_doubted(const view::PartitionRow& partition, const std::string& place) const;
+    /// Goes back to the first record that a later leader has written (KIP-320), a page at a time.
+    void check(const Ends& ends, const view::PartitionRow& partition, const std::string& place);
     void read(const Ends& ends, const view::PartitionRow& partition, const std::string& place);
-    /// `offsets`: where the records stand at the source.
-    void write(view::ProduceRecords records, std::vector<std::int64_t> offsets, const std::string& place,
-               std::int64_t next);
+    /// `offsets`: where the records stand at the source; `epochs`: who wrote each.
+    void write(view::ProduceRecords records, std::vector<std::int64_t> offsets,
+               std::vector<std::int32_t> epochs, const std::string& place, std::int64_t next);
     static std::string place_of(const view::TopicRow& topic, std::int32_t partition);
 
     // ---- mirror_chores.cpp
     /// False: none is due.
     bool do_chore(const Ends& ends);
+    /// A setting or an ACL is copied when it is new at the source, unless the replicator of the other
+    /// direction has put it there: else two of them would undo what people change. `facts`: a text for each.
+    bool is_news(const std::string& subject, const std::string& fact) const;
+    void have_seen(const std::string& subject, const std::vector<std::string>& facts);
+    void will_write(const std::string& fact);
     /// Those that a topic has of its own and a copy takes over.
     std::map<std::string, std::string> copied_settings(const view::AnswerKind& described) const;
     void copy_settings(const Ends& ends, const std::string& topic);
@@ -47,20 +62,27 @@ private:
     bool is_copied(const view::GroupRow& group) const;
     void copy_offsets(const Ends& ends, const std::string& group);
 
-    /// `then` is called unless it has failed, or the mirror is gone; a failure is shown and tried again
-    /// later.
+    /// `then` is called unless nothing of it was done, or the mirror is gone; a failure is shown and tried
+    /// again later.
     void ask(Keeper& keeper, view::Command command, std::function<void(const view::AnswerKind&)> then);
 
     Office& office_;
     const std::string arn_;
     JsonObject positions_;                          ///< the next offset, by "TOPIC-ID/PARTITION"
     std::map<std::string, msk::OffsetSyncs> syncs_; ///< likewise
+    JsonObject epochs_; ///< likewise: the leader epoch of the last record that was copied
+    /// Likewise: the leader epoch in which it was checked, and up to where; -1: all of it.
+    std::map<std::string, std::pair<std::int32_t, std::int64_t>> checked_;
     std::deque<std::function<void(const Ends&)>> chores_;
     base::Instant chores_due_{};
+    std::map<std::int64_t, std::int64_t> lags_;
     view::PartitionKey last_; ///< that had its turn
     bool busy_ = false;
     base::Instant rests_until_{};
 };
+
+/// As Mirror::is_news() has it.
+std::string fact_of(const std::string& topic, const std::pair<const std::string, std::string>& setting);
 
 /// Whether a name matches one of these regular expressions as a whole. Throws where one is none.
 bool matches_any(const std::vector<std::string>& patterns, const std::string& name);

@@ -4,6 +4,7 @@
 
 #include "gateway/keeper.h"
 #include "gateway/office.h"
+#include "view/acl_text.h"
 
 #include <algorithm>
 
@@ -11,8 +12,6 @@ namespace gateway {
 namespace {
 
 constexpr auto between_chores = std::chrono::seconds(3);
-
-void when_done(const view::AnswerKind&) {}
 
 } // namespace
 
@@ -48,22 +47,54 @@ std::map<std::string, std::string> Mirror::copied_settings(const view::AnswerKin
     return settings;
 }
 
+std::string fact_of(const std::string& topic, const std::pair<const std::string, std::string>& setting) {
+    return topic + ' ' + setting.first + '=' + setting.second;
+}
+
+bool Mirror::is_news(const std::string& subject, const std::string& fact) const {
+    const Json* seen = object_at(*entry(), "seen").if_contains(subject);
+    return !(seen && seen->as_object().contains(fact)) && !object_at(*entry(), "echoes").contains(fact);
+}
+
+void Mirror::have_seen(const std::string& subject, const std::vector<std::string>& facts) {
+    JsonObject seen;
+    bool changes = false;
+    for (const std::string& fact : facts) {
+        seen[fact] = true;
+        changes |= make_object_at(*entry(), "echoes").erase(fact) > 0;
+    }
+    const Json* before = object_at(*entry(), "seen").if_contains(subject);
+    if (!changes && (before ? *before == seen : seen.empty())) return;
+    make_object_at(*entry(), "seen")[subject] = std::move(seen);
+    office_.keep_progress();
+}
+
+void Mirror::will_write(const std::string& fact) {
+    if (!name_at_target({}).empty()) return; // what has a prefix is never copied back
+    const std::string source = text_at(*entry(), "sourceAlias"), target = text_at(*entry(), "targetAlias");
+    for (auto& one : office_.books("replicators"))
+        if (JsonObject& other = one.value().as_object();
+            text_at(other, "sourceAlias") == target && text_at(other, "targetAlias") == source)
+            make_object_at(other, "echoes")[fact] = true;
+}
+
 void Mirror::copy_settings(const Ends& both, const std::string& topic) {
     const view::ConfigOwner copy{view::ConfigOwner::topic, name_at_target(topic)};
     if (!both.source->rows().topics.contains({topic}) || !both.target->rows().topics.contains({copy.name}))
         return;
     ask(*both.source, view::DescribeConfig{{view::ConfigOwner::topic, topic}},
-        [this, copy](const view::AnswerKind& original) {
-            const auto compare = [this, copy,
-                                  wanted = copied_settings(original)](const view::AnswerKind& described) {
-                const auto has = copied_settings(described);
-                view::AlterConfig alter{.owner = copy};
-                for (const auto& setting : wanted)
-                    if (std::ranges::count(has, setting) == 0) alter.changes[setting.first] = setting.second;
-                if (const auto still = ends(); still && !alter.changes.empty())
-                    ask(*still->target, alter, when_done);
-            };
-            if (const auto still = ends()) ask(*still->target, view::DescribeConfig{copy}, compare);
+        [this, topic, copy](const view::AnswerKind& original) {
+            view::AlterConfig alter{.owner = copy};
+            std::vector<std::string> facts;
+            for (const auto& setting : copied_settings(original))
+                if (is_news(topic, facts.emplace_back(fact_of(topic, setting)))) {
+                    alter.changes[setting.first] = setting.second;
+                    will_write(facts.back());
+                }
+            if (alter.changes.empty()) return have_seen(topic, facts);
+            if (const auto still = ends())
+                ask(*still->target, alter,
+                    [this, topic, facts](const view::AnswerKind&) { have_seen(topic, facts); });
         });
 }
 
@@ -71,7 +102,9 @@ void Mirror::copy_acls(const Ends& both) {
     ask(*both.source, view::DescribeAcls(), [this](const view::AnswerKind& original) {
         const auto now = ends();
         if (!now) return;
-        std::vector<view::Acl> wanted;
+        constexpr const char* subject = "/acls"; // no topic's name
+        view::AddAcls add;
+        std::vector<std::string> facts;
         for (view::Acl acl : std::get<view::AclsAnswer>(original).acls) {
             const auto topic = now->source->rows().topics.find({acl.resource.name});
             if (acl.resource.kind != view::ResourceKind::topic ||
@@ -80,18 +113,15 @@ void Mirror::copy_acls(const Ends& both) {
                 continue;
             // A copy is the replicator's to write.
             if (acl.allow && acl.operation == view::Operation::write) continue;
+            if (!is_news(subject, facts.emplace_back(view::acl_list({&acl, 1})))) continue;
             if (acl.allow && acl.operation == view::Operation::all) acl.operation = view::Operation::read;
+            will_write(view::acl_list({&acl, 1}));
             acl.resource.name = name_at_target(acl.resource.name);
-            wanted.push_back(std::move(acl));
+            if (std::ranges::count(add.acls, acl) == 0) add.acls.push_back(std::move(acl));
         }
-        if (wanted.empty()) return;
-        ask(*now->target, view::DescribeAcls(), [this, wanted](const view::AnswerKind& described) mutable {
-            std::erase_if(wanted, [&](const view::Acl& acl) {
-                return std::ranges::count(std::get<view::AclsAnswer>(described).acls, acl) > 0;
-            });
-            if (const auto still = ends(); still && !wanted.empty())
-                ask(*still->target, view::AddAcls{wanted}, when_done);
-        });
+        if (add.acls.empty()) return have_seen(subject, facts);
+        ask(*now->target, std::move(add),
+            [this, facts](const view::AnswerKind&) { have_seen(subject, facts); });
     });
 }
 
@@ -122,7 +152,7 @@ void Mirror::copy_offsets(const Ends& both, const std::string& group) {
         if (offset && (copy == target.groups.end() || std::ranges::none_of(copy->second.offsets, is_as_far)))
             reset.offsets.push_back(there);
     }
-    if (!reset.offsets.empty()) ask(*both.target, std::move(reset), when_done);
+    if (!reset.offsets.empty()) ask(*both.target, std::move(reset), [](const view::AnswerKind&) {});
 }
 
 } // namespace gateway

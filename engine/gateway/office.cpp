@@ -177,6 +177,11 @@ Keeper* Office::keeper(const std::string& arn) {
     return found == keepers_.end() || !books("clusters").contains(arn) ? nullptr : found->second.get();
 }
 
+const Mirror* Office::mirror(const std::string& arn) const {
+    const auto found = mirrors_.find(arn);
+    return found == mirrors_.end() ? nullptr : found->second.get();
+}
+
 void Office::run(const std::shared_ptr<Call>& call, const std::function<JsonObject(Call&)>& step) {
     std::optional<JsonObject> before;
     JsonObject out;
@@ -277,7 +282,7 @@ void Office::follow_books() {
 
 void Office::each_second() {
     scale_storage(*this);
-    for (const auto& [arn, mirror] : mirrors_) mirror->keep_positions();
+    for (const auto& [arn, mirror] : mirrors_) mirror->each_second();
     for (const auto& [arn, keeper] : keepers_) keeper->tell(nullptr); // again, where it has failed
     if (unsaved_) keep_progress();
     follow_books();

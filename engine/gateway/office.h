@@ -42,6 +42,7 @@ public:
 
     /// Null: there is no such cluster.
     Keeper* keeper(const std::string& arn);
+    const Mirror* mirror(const std::string& arn) const;
     /// Does one step of a call, and answers unless that has asked a cluster.
     void run(const std::shared_ptr<Call>& call, const std::function<JsonObject(Call&)>& step);
     void call_as_owner(const std::string& service, const std::string& operation, const std::string& json,

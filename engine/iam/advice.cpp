@@ -85,6 +85,10 @@ std::vector<std::string> advice_on(const Policy& policy) {
     for (const Statement& statement : policy.statements) {
         advise_on_actions(statement, advice);
         advise_on_resources(statement, advice);
+        for (const Condition& condition : statement.conditions)
+            if (!Question::knows(condition.key))
+                advice.push_back(
+                    fmt::format("{}: no request here has the key {}.", statement.name, condition.key));
     }
     return advice;
 }

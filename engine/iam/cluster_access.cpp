@@ -51,6 +51,12 @@ std::string_view arn_word(Resource resource) {
                                          : "transactional-id";
 }
 
+std::string_view region_of(std::string_view arn) {
+    for (int field = 0; field < 3; ++field)
+        arn.remove_prefix(arn.find(':') == arn.npos ? arn.size() : arn.find(':') + 1);
+    return arn.substr(0, arn.find(':'));
+}
+
 std::string resource_arn(std::string_view cluster_arn, Resource resource, std::string_view name) {
     const std::size_t at = cluster_arn.find(":cluster/");
     if (resource == Resource::cluster || at == cluster_arn.npos) return std::string(cluster_arn);
@@ -62,7 +68,14 @@ Decision ClusterAccess::decide(const security::Caller& caller, const ClusterActi
                                std::string_view name, base::TimestampMs now) const {
     if (serverless && !action.on_serverless) return {false, true, "Serverless has no such action"};
     const std::string resource = resource_arn(arn, action.resource, name);
-    return directory.decide({caller.principal.name, action.name, resource, caller.host, now},
+    return directory.decide({caller.principal.name,
+                             action.name,
+                             resource,
+                             caller.host,
+                             now,
+                             region_of(arn),
+                             {},
+                             action.resource == Resource::cluster ? &tags : nullptr},
                             policy ? &*policy : nullptr);
 }
 

@@ -23,6 +23,8 @@ std::span<const ClusterAction> cluster_actions();
 const ClusterAction* action_for(wire::ResourceType resource, wire::AclOperation operation);
 /// "cluster", "topic", "group", "transactional-id"
 std::string_view arn_word(wire::ResourceType resource);
+/// "us-east-1"; empty: it is no ARN, or names none.
+std::string_view region_of(std::string_view arn);
 /// Of the cluster itself, or of something in it.
 std::string resource_arn(std::string_view cluster_arn, wire::ResourceType resource, std::string_view name);
 
@@ -30,6 +32,7 @@ struct ClusterAccess {
     Directory directory;
     std::string arn = "arn:aws:kafka:us-east-1:000000000000:cluster/local/0";
     std::optional<Policy> policy; ///< PutClusterPolicy
+    base::JsonObject tags;
     bool serverless = false;
 
     Decision decide(const security::Caller& caller, const ClusterAction& action, std::string_view name,

@@ -85,6 +85,8 @@ std::string principal_arn(std::string_view caller) {
     return fmt::format("arn:aws:iam::{}:role/{}", account_id, rest.substr(0, rest.find('/')));
 }
 
+constexpr std::string_view tag_key = "aws:resourcetag/";
+
 std::optional<std::string> Question::value_of(std::string_view key) const {
     const std::string name = base::lower_case(key);
     const bool is_user = caller.find(":user/") != caller.npos;
@@ -96,7 +98,18 @@ std::optional<std::string> Question::value_of(std::string_view key) const {
     if (name == "aws:currenttime") return iso_time(now);
     if (name == "aws:epochtime") return std::to_string(now / 1000);
     if (name == "aws:securetransport") return "true";
+    if (name == "aws:requestedregion" && !region.empty()) return std::string(region);
+    if (name == "sts:externalid" && !external_id.empty()) return std::string(external_id);
+    if (tags && name.starts_with(tag_key))
+        for (const auto& tag : *tags)
+            if (base::lower_case(tag.key()) == name.substr(tag_key.size()) && tag.value().is_string())
+                return std::string(tag.value().get_string());
     return std::nullopt;
+}
+
+bool Question::knows(std::string_view key) {
+    const Question full{.caller = ":user/any", .region = "any", .external_id = "any"};
+    return full.value_of(key) || base::lower_case(key).starts_with(tag_key);
 }
 
 bool matches(std::string_view pattern, std::string_view text, bool any_case) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/json_members.h"
 #include "base/result.h"
 
 #include <optional>
@@ -21,7 +22,10 @@ struct Question {
     std::string_view resource; ///< an ARN, or "*"
     std::string_view source_ip;
     base::TimestampMs now = 0;
+    std::string_view region = {}, external_id = {}; ///< empty: it has none
+    const base::JsonObject* tags = nullptr;         ///< of the resource
 
+    static bool knows(std::string_view key);
     /// Of a key of conditions and variables, "aws:username", in any case. Nothing: it has none.
     std::optional<std::string> value_of(std::string_view key) const;
 };

@@ -15,6 +15,7 @@ base::Result<> Account::set(std::string_view document, bool strangers) {
     access->directory = std::move(*directory);
     if (!strangers) access->directory.any_credentials = false;
     access->arn = base::text_at(*told, "arn", access->arn);
+    access->tags = base::object_at(*told, "tags");
     access->serverless = base::flag_at(*told, "serverless");
     if (const std::string text = base::text_at(*told, "policy"); !text.empty()) {
         auto policy = iam::Policy::parse(text, iam::Policy::Kind::resource);

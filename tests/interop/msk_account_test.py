@@ -15,7 +15,7 @@ import aws
 import confluent_kafka
 from aws import Account, provisioned, refusal
 from by_hand import owner, until
-from server import CTL, Folder
+from server import CTL, Folder, Server
 
 
 class BadInput(unittest.TestCase):
@@ -155,6 +155,17 @@ class Lives(unittest.TestCase):
             for controller in 101, 102:
                 owner(account.data_dir('less'), 'controller', 'kill', controller)
             until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.NoController', 'it is said')
+
+    def test_a_cluster_that_was_stopped_is_followed_to_whoever_starts_it(self):
+        with Folder() as folder, Account(folder) as account:
+            arn = account.create('moves', Provisioned=provisioned(**aws.PLAIN))
+            owner(account.data_dir('moves'), 'stop')
+            until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.Stopped', 'it is said')
+            with Server(f'{folder}/clusters/moves.riparium') as elsewhere:
+                account.active(arn)
+                account.kafka.delete_cluster(ClusterArn=arn)
+                self.assertEqual(elsewhere.process.wait(60), 0)
+                until(lambda: not os.listdir(f'{folder}/clusters'), 'it is deleted')
 
     def test_storage_waits_six_hours_and_a_busy_broker_stays(self):
         with Folder() as folder, Account(folder) as account:

@@ -111,6 +111,26 @@ class Iam(WithIam, unittest.TestCase):
         until(lambda: line.metadata() is None, 'the end of its session')
         self.assertIsNone(self.enter(brief))
 
+    def test_conditions_know_the_region_the_tags_and_the_external_id(self):
+        kafka = self.account.client('kafka', self.alice)
+        self.kafka.tag_resource(ResourceArn=self.arn, Tags={'env': 'prod'})
+        for key, right in ('aws:RequestedRegion', aws.REGION), ('aws:ResourceTag/env', 'prod'):
+            for value in right, 'other':
+                statement = {'Effect': 'Allow', 'Action': '*', 'Resource': '*', 'Condition': {'StringEquals': {key: value}}}
+                self.iam.put_user_policy(UserName='alice', PolicyName='own', PolicyDocument=json.dumps({'Statement': statement}))
+                self.assertEqual(bool(self.enter(self.alice)), value == right)
+                if value == right:
+                    kafka.describe_cluster_v2(ClusterArn=self.arn)
+            self.assertEqual(aws.refusal(kafka.describe_cluster_v2, ClusterArn=self.arn)[0], 403)
+        role = self.iam.create_role(RoleName='guest', AssumeRolePolicyDocument=json.dumps({'Statement': {
+            'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': 'arn:aws:iam::000000000000:user/alice'},
+            'Condition': {'StringEquals': {'sts:ExternalId': 'agreed'}}}}))['Role']['Arn']
+        assume = self.account.client('sts', self.alice).assume_role
+        self.assertTrue(assume(RoleArn=role, RoleSessionName='one', ExternalId='agreed'))
+        self.assertEqual(aws.refusal(assume, RoleArn=role, RoleSessionName='one', ExternalId='guessed')[0], 403)
+        statement['Condition'] = {'Bool': {'aws:MultiFactorAuthPresent': 'true'}}
+        self.assertIn('MultiFactor', str(self.account.own('CheckPolicy', policy=json.dumps({'Statement': statement}))['advice']))
+
     def test_the_owners_workload_comes_in_without_a_login(self):
         owner(self.data_dir, 'workload', 'seen', '--rate', 100, '--for', '1s')
 

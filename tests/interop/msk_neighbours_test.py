@@ -51,6 +51,7 @@ class Neighbours(unittest.TestCase):
         self.assertEqual([(one['SecretArn'], 'AmazonMSK_' in one['ErrorMessage']) for one in left], [(bad, True)])
         secrets.put_secret_value(SecretId='AmazonMSK_bob', SecretString=login('new'))
         self.assertEqual(secrets.get_secret_value(SecretId=good)['SecretString'], login('new'))
+        self.assertEqual(secrets.get_secret_value(SecretId=good, VersionStage='AWSPREVIOUS')['SecretString'], login('old'))
         self.assertEqual(len(secrets.list_secrets()['SecretList']), 2)
         enters = lambda password: aws.round_trip(self.account.brokers(self.arn, 'SaslScram'), 'orders', **{
             'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'bob', 'sasl.password': password,

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """A consumer that fails over to what a replicator has copied goes on where it was, also after the account was killed."""
 import base64
+import contextlib
 import pathlib
+import time
 import unittest
 
 import aws
@@ -11,6 +13,14 @@ from aws import Account
 from by_hand import owner, until
 from confluent_kafka import TopicPartition
 from server import Folder
+
+
+def patiently(deed):
+    """What it gives once coordinators are elected and known: librdkafka asks only once."""
+    def attempt():
+        with contextlib.suppress(confluent_kafka.KafkaException):
+            return [deed()]
+    return until(attempt, 'a coordinator')[0]
 
 
 class Replicator(unittest.TestCase):
@@ -28,33 +38,89 @@ class Replicator(unittest.TestCase):
         self.addCleanup(consumer.close)
         return consumer
 
+    def replicate(self, account, name, source, target, **topics):
+        account.kafka.create_replicator(
+            ReplicatorName=name, ServiceExecutionRoleArn='arn:aws:iam::000000000000:role/any',
+            KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': one}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for one in (source, target)],
+            ReplicationInfoList=[{'SourceKafkaClusterArn': source, 'TargetKafkaClusterArn': target, 'TargetCompressionType': 'NONE',
+                                  'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'}, **topics},
+                                  'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])
+
+    def test_two_directions_undo_no_change_and_what_waits_is_told(self):
+        with Folder() as folder, Account(folder) as account:
+            both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west')]
+            for name, ends in ('there', both), ('back', both[::-1]):
+                self.replicate(account, name, *ends, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            account.kafka.create_topic(ClusterArn=both[0], TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+            until(lambda: account.kafka.list_topics(ClusterArn=both[1], TopicNameFilter='orders')['Topics'], 'the copy')
+            for turn, arn in enumerate((both[0], both[1], both[1], both[0])):
+                setting = b'retention.ms=765432%d' % turn
+                account.kafka.update_topic(ClusterArn=arn, TopicName='orders', Configs=base64.b64encode(setting).decode())
+                until(lambda: all(setting in base64.b64decode(account.kafka.describe_topic(ClusterArn=one, TopicName='orders')['Configs'])
+                                  for one in both), setting)
+            owner(account.data_dir('west'), 'stop')
+            self.write(account.brokers(both[0]), 'a', 'b')
+            watch = account.client('cloudwatch')
+            metric = watch.list_metrics(Dimensions=[{'Name': 'ReplicatorName', 'Value': 'there'}])['Metrics'][0]
+            lags = lambda: watch.get_metric_statistics(**metric, StartTime=time.time() - 60, EndTime=time.time(), Period=1, Statistics=['Maximum'])
+            until(lambda: [one['Maximum'] for one in lags()['Datapoints'][-1:]] == [3], 'two records and their marker wait')
+
+    def test_a_record_that_is_refused_is_named_and_those_before_it_are_copied_once(self):
+        with Folder() as folder, Account(folder) as account:
+            both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('roomy', 'tight')]
+            limit = lambda size: base64.b64encode(b'max.message.bytes=%d' % size).decode()
+            for arn, size in zip(both, (50000, 1000)):
+                account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2, Configs=limit(size))
+            self.write(account.brokers(both[0]), 'a', bytes(20000), 'c')
+            self.replicate(account, 'stuck', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, CopyTopicConfigurations=False)
+            arn = account.kafka.list_replicators()['Replicators'][0]['ReplicatorArn']
+            trouble = lambda: account.kafka.describe_replicator(ReplicatorArn=arn).get('StateInfo', {}).get('Message', '')
+            until(lambda: 'orders-0' in trouble(), 'it is said')
+            account.kafka.update_topic(ClusterArn=both[1], TopicName='orders', Configs=limit(50000))
+            until(lambda: not trouble(), 'it goes on')
+            self.assertEqual(clients.watermarks(self.consumer(account.brokers(both[1]), 'none'), 'orders')[1], 3)
+
+    def test_what_is_written_over_records_that_the_source_has_lost_is_copied_too(self):
+        with Folder() as folder, Account(folder) as account:
+            both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('loses', 'keeps')]
+            here, there, ctl = *map(account.brokers, both), lambda *words: owner(account.data_dir('loses'), *words)
+            account.kafka.create_topic(ClusterArn=both[0], TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+            self.replicate(account, 'copies', *both, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            reader, written = self.consumer(there, 'none'), []
+            for faults, values in ((), [b'a']), ((('kill', 2),), [b'lost'] * 3), ((('kill', 1), ('start', 2)), [b'b', b'c', b'd', b'e']):
+                for fault in faults:
+                    ctl('broker', *fault)
+                producer = confluent_kafka.Producer({'bootstrap.servers': here, 'enable.idempotence': True, 'log_level': 0})
+                for value in values:
+                    producer.produce('orders', value)
+                self.assertEqual(producer.flush(60), 0)
+                written += values
+                until(lambda: patiently(lambda: clients.watermarks(reader, 'orders'))[1] >= len(written), values)
+            reader.assign([TopicPartition('orders', 0, 0)])
+            self.assertEqual([one.value() for one in reader.consume(len(written), 60)], written)
+
     def test_groups_acls_and_later_settings_follow_the_records(self):
         with Folder() as folder:
             account = Account(folder).start()
             self.addCleanup(account.kill)
-            ends = {f'{end}KafkaClusterArn': account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('Source', 'Target')}
-            source, target = ends.values()
+            source, target = (account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('Source', 'Target'))
             here, there = account.brokers(source), account.brokers(target)
             account.kafka.create_topic(ClusterArn=source, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             self.write(here, 'a', 'b')
             self.write(here, 'c', 'd')
-            account.kafka.create_replicator(
-                ReplicatorName='copies', ServiceExecutionRoleArn='arn:aws:iam::000000000000:role/any',
-                KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': one}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for one in ends.values()],
-                ReplicationInfoList=[{**ends, 'TargetCompressionType': 'NONE',
-                                      'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'}},
-                                      'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])
+            self.replicate(account, 'copies', source, target)
             copy = until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='Source')['Topics'], 'the copy')[0]['TopicName']
             reader = self.consumer(there, 'billing')
-            until(lambda: clients.watermarks(reader, copy)[1] == 4, 'its records')
+            until(lambda: patiently(lambda: clients.watermarks(reader, copy))[1] == 4, 'its records')
             until(lambda: '"syncs"' in pathlib.Path(folder, 'account.json').read_text(), 'they are in the books')
             account.kill()
             with Account(folder) as account:
                 for group in 'apart', 'billing':
-                    self.consumer(here, group).commit(offsets=[TopicPartition('orders', 0, 4)], asynchronous=False)  # "d" is next
-                committed = lambda consumer: consumer.committed([TopicPartition(copy, 0)], 60)[0].offset
+                    consumer = self.consumer(here, group)
+                    patiently(lambda: consumer.commit(offsets=[TopicPartition('orders', 0, 4)], asynchronous=False))  # "d" is next
+                committed = lambda consumer: patiently(lambda: consumer.committed([TopicPartition(copy, 0)], 60))[0].offset
                 until(lambda: committed(reader) >= 0, 'the group is copied')
-                reader.assign([TopicPartition(copy, 0)])
+                reader.assign([TopicPartition(copy, 0, committed(reader))])
                 self.assertEqual(reader.poll(60).value(), b'd')
                 self.assertLess(committed(self.consumer(there, 'apart')), 0)
 

@@ -1,6 +1,7 @@
 // monitoring: CloudWatch's metrics and alarms, over what the clusters measure and judge themselves.
 #include "base/words.h"
 #include "gateway/keeper.h"
+#include "gateway/mirror.h"
 #include "gateway/office.h"
 #include "gateway/operations.h"
 #include "gateway/service.h"
@@ -9,6 +10,7 @@
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
+#include <numeric>
 
 namespace gateway {
 namespace {
@@ -30,6 +32,7 @@ struct Asked {
     Keeper* keeper = nullptr; ///< null: CloudWatch would have no such metric
     view::Selection what;
     std::int32_t partition = -1;
+    std::string replicator = {}; ///< instead of a keeper: the ARN of the one whose MessageLag it is
 };
 
 /// `metric`: Namespace, MetricName, Dimensions.
@@ -42,6 +45,10 @@ Asked asked_by(const Call& call, const JsonObject& metric) {
         asked.what.by = view::Dimension::partition;
         asked.partition = std::atoi(partition.c_str());
     }
+    for (const JsonObject* one : sorted(call.books("replicators")))
+        if (text_at(metric, "Namespace") == msk_namespace && asked.what.metric == "MessageLag" &&
+            dimension_of(metric, "ReplicatorName") == text_at(*one, "replicatorName"))
+            asked.replicator = text_at(*one, "replicatorArn");
     if (text_at(metric, "Namespace") != msk_namespace || !metrics::problem_of(asked.what).empty())
         return asked;
     for (const JsonObject* cluster : call.clusters())
@@ -79,6 +86,24 @@ struct Query {
                 static_cast<std::int32_t>(std::min<std::int64_t>(span + period, 31 * 86'400)), period,
                 statistic == view::Statistic::sum ? view::Statistic::average : statistic};
     }
+    Points lags(const Call& call) const {
+        const Mirror* mirror = call.office.mirror(asked.replicator);
+        std::map<std::int64_t, std::vector<double>> periods;
+        if (mirror)
+            for (const auto& [second, lag] : mirror->lags())
+                if ((second + 1) * 1000 > call.number("StartTime") && second * 1000 < call.number("EndTime"))
+                    periods[second - second % period].push_back(double(lag));
+        Points found;
+        for (const auto& [at, all] : periods) {
+            const double mean = std::reduce(all.begin(), all.end()) / double(all.size());
+            found[at] = statistic == view::Statistic::maximum ? std::ranges::max(all)
+                        : statistic == view::Statistic::minimum
+                            ? std::ranges::min(all)
+                            : (counts ? 1 : mean) *
+                                  (statistic == view::Statistic::sum ? std::max(1, period / 60) : 1);
+        }
+        return found;
+    }
     Points points(const Call& call, const view::AnswerKind& answer) const {
         Points found;
         const auto* told = std::get_if<view::CurvesAnswer>(&answer);
@@ -108,7 +133,7 @@ JsonObject read_curves(Call& call, const std::vector<Query>& queries,
         std::vector<Query::Points> points;
         auto answer = answers.begin();
         for (const Query& query : queries)
-            points.push_back(query.asked.keeper ? query.points(again, *answer++) : Query::Points());
+            points.push_back(query.asked.keeper ? query.points(again, *answer++) : query.lags(again));
         return then(again, points);
     });
 }
@@ -125,8 +150,8 @@ JsonObject metric_statistics(Call& call) {
         JsonArray all;
         for (auto& [at, point] : by_time) {
             point["Timestamp"] = again.time(at * 1000);
-            point["Unit"] =
-                base::word_of(metrics::unit_words, metrics::find_metric(again.text("MetricName"))->unit);
+            const auto* known = metrics::find_metric(again.text("MetricName"));
+            point["Unit"] = known ? base::word_of(metrics::unit_words, known->unit) : "Count";
             all.push_back(std::move(point));
         }
         return JsonObject{{"Label", again.text("MetricName")}, {"Datapoints", all}};
@@ -193,18 +218,25 @@ JsonObject list_metrics(Call& call) {
         }
     return call.ask(std::move(questions), [names](Call& again, const Call::Answers& answers) {
         JsonArray all;
-        for (std::size_t i = 0; i < answers.size(); ++i) {
-            const auto* latest = std::get_if<view::LatestAnswer>(&answers[i]);
-            for (const view::Point& point : latest ? latest->points : std::vector<view::Point>()) {
-                JsonObject metric = metric_of(names[i], point.series);
-                const auto fits = [&](const Json& filter) {
-                    const std::string value = dimension_of(metric, text_at(filter.as_object(), "Name"));
-                    return !value.empty() && text_at(filter.as_object(), "Value", value) == value;
-                };
-                if (again.text("MetricName", point.series.metric) == point.series.metric &&
-                    std::ranges::all_of(array_at(again.in, "Dimensions"), fits))
-                    all.push_back(std::move(metric));
-            }
+        const auto offer = [&](JsonObject metric) {
+            const auto fits = [&](const Json& filter) {
+                const std::string value = dimension_of(metric, text_at(filter.as_object(), "Name"));
+                return !value.empty() && text_at(filter.as_object(), "Value", value) == value;
+            };
+            const std::string name = text_at(metric, "MetricName");
+            if (again.text("Namespace", msk_namespace) == msk_namespace &&
+                again.text("MetricName", name) == name &&
+                std::ranges::all_of(array_at(again.in, "Dimensions"), fits))
+                all.push_back(std::move(metric));
+        };
+        for (std::size_t i = 0; i < answers.size(); ++i)
+            if (const auto* latest = std::get_if<view::LatestAnswer>(&answers[i]))
+                for (const view::Point& point : latest->points) offer(metric_of(names[i], point.series));
+        for (const JsonObject* one : sorted(again.books("replicators"))) {
+            JsonObject metric{{"Namespace", msk_namespace}, {"MetricName", "MessageLag"}};
+            make_array_at(metric, "Dimensions")
+                .push_back(JsonObject{{"Name", "ReplicatorName"}, {"Value", one->at("replicatorName")}});
+            offer(std::move(metric));
         }
         again.in["MaxResults"] = 500;
         return again.page("Metrics", all);
@@ -239,6 +271,10 @@ JsonObject put_alarm(Call& call) {
     return call.ask(std::move(questions), [](Call& again, const Call::Answers& answers) {
         if (const auto* failed = std::get_if<view::Failed>(&answers.back()))
             refuse_as("ValidationError", failed->detail);
+        if (again.number("DatapointsToAlarm", again.number("EvaluationPeriods")) !=
+            again.number("EvaluationPeriods"))
+            again.note("DatapointsToAlarm is kept, but the alarm rings when all of its EvaluationPeriods are "
+                       "beyond the threshold.");
         JsonObject& kept = again.books("alarms")[again.text("AlarmName")].emplace_object() = again.in;
         kept["AlarmArn"] = again.arn("cloudwatch", "alarm:" + again.text("AlarmName"));
         return JsonObject();
@@ -305,7 +341,7 @@ Service monitoring_service() {
              {"ListMetrics", "Namespace MetricName Dimensions:[{Name* Value}] NextToken", list_metrics},
              {"PutMetricAlarm",
               "AlarmName*:s(1..255) AlarmDescription ActionsEnabled:b OKActions:[s] AlarmActions:[s] "
-              "TreatMissingData Statistic* Threshold*:n "
+              "TreatMissingData DatapointsToAlarm:i(1..86400) Statistic* Threshold*:n "
               "EvaluationPeriods*:i(1..86400) "
               "ComparisonOperator*:GreaterThanThreshold|GreaterThanOrEqualToThreshold|LessThanThreshold|"
               "LessThanOrEqualToThreshold" +

@@ -1,6 +1,7 @@
 // iam and sts: users, roles, their inline policies and keys, and sessions.
 #include "gateway/office.h"
 #include "gateway/service.h"
+#include "iam/cluster_access.h"
 #include "iam/signature.h"
 #include "iam/times.h"
 
@@ -228,8 +229,15 @@ JsonObject simulate(Call& call) {
     JsonArray results;
     for (const std::string& action : texts_at(call.in, "ActionNames"))
         for (const std::string& resource : resources) {
-            const iam::Decision it = call.office.directory().decide(
-                {who, action, resource, "127.0.0.1", call.now}, of_resource ? &*of_resource : nullptr);
+            const iam::Decision it = call.office.directory().decide({who,
+                                                                     action,
+                                                                     resource,
+                                                                     "127.0.0.1",
+                                                                     call.now,
+                                                                     iam::region_of(resource),
+                                                                     {},
+                                                                     call.tags_of(resource)},
+                                                                    of_resource ? &*of_resource : nullptr);
             JsonArray matched;
             if (!it.by.empty()) matched.push_back(JsonObject{{"SourcePolicyId", it.by}});
             results.push_back(JsonObject{{"EvalActionName", action},
@@ -256,8 +264,9 @@ JsonObject assume_role(Call& call) {
                       session = call.text("RoleSessionName");
     check_iam_name(session);
     const Json* known = object_at(call.books("iam"), "roles").if_contains(name);
-    if (!known || !(call.by_owner || call.office.directory().may_assume(
-                                         {call.caller, "sts:AssumeRole", role, call.from, call.now})))
+    if (!known || !(call.by_owner ||
+                    call.office.directory().may_assume({call.caller, "sts:AssumeRole", role, call.from,
+                                                        call.now, call.region, call.text("ExternalId")})))
         throw ApiError{403,
                        "AccessDenied",
                        fmt::format("User: {} is not authorized to perform: sts:AssumeRole on resource: {}",
@@ -332,7 +341,8 @@ Service sts_service() {
             "sts",
             "ValidationError",
             {{"GetCallerIdentity", "", caller_identity},
-             {"AssumeRole", "RoleArn* RoleSessionName* DurationSeconds:i(1..43200) Policy", assume_role},
+             {"AssumeRole", "RoleArn* RoleSessionName* DurationSeconds:i(1..43200) ExternalId Policy",
+              assume_role},
              {"GetSessionToken", "DurationSeconds:i(1..129600) UserName", session_token}}};
 }
 

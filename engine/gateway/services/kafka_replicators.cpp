@@ -1,5 +1,7 @@
 // kafka: replicators between two clusters of the account. The work: mirror.h.
+#include "gateway/keeper.h"
 #include "gateway/mirror.h"
+#include "gateway/office.h"
 #include "gateway/operations.h"
 #include "gateway/service.h"
 #include "iam/times.h"
@@ -102,9 +104,16 @@ JsonObject describe_replicator(Call& call) {
     base::merge(flow, only(object_at(kept, "flow"),
                            {"consumerGroupReplication", "targetCompressionType", "topicReplication"}));
     make_array_at(out, "replicationInfoList").push_back(flow);
+    const auto runs = [&](std::string_view end) {
+        const Keeper* keeper = call.office.keeper(text_at(kept, end));
+        return keeper && keeper->is_running();
+    };
     if (text_at(out, "replicatorState") == "FAILED")
         out["stateInfo"] = {{"code", "Riparium.ClusterDeleted"},
                             {"message", "One of its clusters has been deleted."}};
+    else if (!runs("flow.sourceKafkaClusterArn") || !runs("flow.targetKafkaClusterArn"))
+        out["stateInfo"] = {{"code", "Riparium.ClusterStopped"},
+                            {"message", "One of its clusters does not run: nothing is copied."}};
     else if (kept.contains("trouble"))
         out["stateInfo"] = {{"code", "Riparium.Retrying"}, {"message", kept.at("trouble")}};
     return out;

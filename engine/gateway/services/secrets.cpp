@@ -28,6 +28,14 @@ JsonObject& secret_of(const Call& call) {
 }
 
 JsonObject change_secret(const Call& call, JsonObject& secret) {
+    if (texts_at(call.in, "VersionStages") != std::vector<std::string>{"AWSCURRENT"} &&
+        call.in.contains("VersionStages"))
+        refuse_as("InvalidParameterException",
+                  "Riparium has the staging labels AWSCURRENT and AWSPREVIOUS only.");
+    if (call.in.contains("SecretString") && secret.contains("SecretString")) {
+        JsonObject previous = only(secret, {"SecretString", "VersionId"});
+        secret["previous"] = std::move(previous);
+    }
     base::merge(secret, only(call.in, {"Description", "SecretString", "Tags"}));
     if (call.in.contains("SecretString"))
         secret["VersionId"] = call.text("ClientRequestToken", random_uuid());
@@ -61,12 +69,22 @@ JsonObject secret_summary(const Call& call, const JsonObject& secret) {
 }
 
 JsonObject secret_value(Call& call) {
-    if (!secret_of(call).contains("SecretString"))
-        refuse_as("ResourceNotFoundException",
-                  "Secrets Manager can't find the specified secret value for staging label: AWSCURRENT");
-    JsonObject out = secret_facts(call, secret_of(call), {"ARN", "Name", "VersionId", "SecretString"});
-    out["VersionStages"] = base::array_of({"AWSCURRENT"});
-    return out;
+    const JsonObject& secret = secret_of(call);
+    for (const auto& [stage, version] :
+         {std::pair{"AWSCURRENT", &secret}, {"AWSPREVIOUS", &object_at(secret, "previous")}}) {
+        const std::string id = text_at(*version, "VersionId");
+        if (id.empty() || call.text("VersionStage", stage) != stage || call.text("VersionId", id) != id)
+            continue;
+        JsonObject out = secret_facts(call, secret, {"ARN", "Name"});
+        base::merge(out, only(*version, {"VersionId", "SecretString"}));
+        out["VersionStages"] = base::array_of({stage});
+        return out;
+    }
+    refuse_as("ResourceNotFoundException",
+              "Secrets Manager can't find the specified secret value for " +
+                  (call.in.contains("VersionId")
+                       ? "VersionId: " + call.text("VersionId")
+                       : "staging label: " + call.text("VersionStage", "AWSCURRENT")));
 }
 
 JsonObject list_secrets(Call& call) {
@@ -210,8 +228,9 @@ Service secrets_service() {
         "InvalidParameterException",
         {{"CreateSecret", "Name*:s(1..512) Tags:[{Key Value}]" + value, create_secret},
          {"UpdateSecret", "SecretId*" + value, change},
-         {"PutSecretValue", "SecretId* ClientRequestToken SecretString*:s(1..65536)", change},
-         {"GetSecretValue", "SecretId*", secret_value},
+         {"PutSecretValue", "SecretId* VersionStages:[s] ClientRequestToken SecretString*:s(1..65536)",
+          change},
+         {"GetSecretValue", "SecretId* VersionId VersionStage", secret_value},
          {"DescribeSecret", "SecretId*", [](Call& call) { return secret_summary(call, secret_of(call)); }},
          {"ListSecrets", "MaxResults:i(1..100) NextToken", list_secrets},
          {"DeleteSecret", "SecretId*", delete_secret}}};
