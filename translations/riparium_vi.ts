@@ -2226,10 +2226,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Máy khách của AZ %1</translation>
     </message>
     <message>
-        <source>This window</source>
-        <translation>Cửa sổ này</translation>
-    </message>
-    <message>
         <source>no client.id</source>
         <translation>không có client.id</translation>
     </message>
@@ -2260,6 +2256,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>
             <numerusform>và %n máy khách nữa</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Riparium itself</source>
+        <translation>Chính Riparium</translation>
     </message>
 </context>
 <context>
@@ -2915,6 +2915,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Save</source>
         <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>Its brokers restart one after the other. A shorter retention deletes records for good.</source>
+        <translation>Các broker sẽ lần lượt khởi động lại. Thời gian lưu giữ ngắn hơn sẽ xóa bản ghi vĩnh viễn.</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
     </message>
 </context>
 <context>
@@ -4980,16 +4988,16 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Thông tin đăng nhập của %1</translation>
     </message>
     <message>
-        <source>They last twelve hours. Add this to ~/.aws/config, and start the client with AWS_PROFILE=riparium-%1.</source>
-        <translation>Có hiệu lực mười hai giờ. Thêm đoạn này vào ~/.aws/config, rồi chạy máy khách với AWS_PROFILE=riparium-%1.</translation>
-    </message>
-    <message>
         <source>the profile</source>
         <translation>hồ sơ</translation>
     </message>
     <message>
         <source>Copy and close</source>
         <translation>Sao chép và đóng</translation>
+    </message>
+    <message>
+        <source>They last twelve hours. Add this to ~/.aws/config, and start the client with AWS_PROFILE=riparium-%1, and without AWS_ACCESS_KEY_ID, which would count first.</source>
+        <translation>Chúng có hiệu lực mười hai giờ. Thêm đoạn này vào ~/.aws/config, rồi chạy máy khách với AWS_PROFILE=riparium-%1 và không có AWS_ACCESS_KEY_ID, vì biến đó được ưu tiên.</translation>
     </message>
 </context>
 <context>
@@ -5942,10 +5950,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>%1 đang chạy.</translation>
     </message>
     <message>
-        <source>%1 is running. Stop it and quit?</source>
-        <translation>%1 đang chạy. Dừng nó và thoát?</translation>
-    </message>
-    <message>
         <source>Stop and quit</source>
         <translation>Dừng và thoát</translation>
     </message>
@@ -5960,6 +5964,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Stop %1, and the process that serves it?</source>
         <translation>Dừng %1 và tiến trình đang phục vụ nó?</translation>
+    </message>
+    <message>
+        <source>Still running: %1. Stop and quit?</source>
+        <translation>Vẫn đang chạy: %1. Dừng và thoát?</translation>
     </message>
 </context>
 <context>
@@ -6322,6 +6330,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>%1 was not imported. %2</source>
         <translation>Không nhập được %1. %2</translation>
+    </message>
+    <message>
+        <source>A name has 1 to 64 letters, digits and hyphens, and no hyphen first.</source>
+        <translation>Tên gồm 1 đến 64 chữ cái, chữ số và dấu gạch nối, không bắt đầu bằng dấu gạch nối.</translation>
     </message>
 </context>
 <context>
@@ -12734,6 +12746,14 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
     <message>
         <source>Import CloudFormation or Terraform…</source>
         <translation>Nhập CloudFormation hoặc Terraform…</translation>
+    </message>
+    <message>
+        <source>Scripts and the AWS CLI reach this window with AWS_ENDPOINT_URL=%1; their clusters rise here.</source>
+        <translation>Tập lệnh và AWS CLI gọi tới cửa sổ này qua AWS_ENDPOINT_URL=%1; các cụm chúng tạo sẽ hiện ở đây.</translation>
+    </message>
+    <message>
+        <source>Answer as Amazon MSK</source>
+        <translation>Trả lời như Amazon MSK</translation>
     </message>
 </context>
 <context>

@@ -54,7 +54,8 @@ private slots:
     void a_client_without_a_name_and_this_window_are_told_apart() {
         ui::ClientList list;
         list.setRows(brokers({{1, {client(""), {"riparium", "riparium", "0.1.0", 1, 10, 1, 0}}}}), "a");
-        QCOMPARE(list.accessibleDescription(), u"This window writes 1\u202frec/s, no client.id connected"_s);
+        QCOMPARE(list.accessibleDescription(),
+                 u"Riparium itself writes 1\u202frec/s, no client.id connected"_s);
     }
 };
 

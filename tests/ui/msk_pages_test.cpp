@@ -90,7 +90,7 @@ private slots:
         (new ui::MskClusterDialog(window_->shelf().account(), window_.get()))->open();
         QVERIFY(soon([&] { return says(u"rate not set"_s); }));
         fillIn(u"no_underscore"_s);
-        QVERIFY(soon([&] { return says(u"must match"_s); }));
+        QVERIFY(soon([&] { return says(u"no hyphen first"_s); }));
         fillIn(u"orders"_s);
         QVERIFY(soon([&] { return window_->currentCluster() && window_->currentCluster()->isRunning(); }));
         arn_ = call(u"kafka:ListClusters"_s).value("clusterInfoList"_L1)[0]["clusterArn"_L1].toString();
@@ -102,6 +102,8 @@ private slots:
         QVERIFY(press(u"newConfiguration"_s));
         fillIn(u"own"_s);
         QVERIFY(press(u"applyConfiguration"_s));
+        QVERIFY(soon([&] { return says(u"restart one after the other"_s); }));
+        QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         QVERIFY(soon(
             [&] { return fact(u"provisioned.currentBrokerSoftwareInfo.configurationRevision"_s) == 1; }));
         window_->currentCluster()->go(u"msk"_s, {u"export"_s});

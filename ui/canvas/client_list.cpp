@@ -76,7 +76,7 @@ void ClientList::setRows(const view::RowStore& rows, const std::string& az) {
 
 ClientList::Line ClientList::describe(const view::ClientUse& client) {
     Line line;
-    line.name = isThisWindow(client)       ? tr("This window")
+    line.name = isThisWindow(client)       ? tr("Riparium itself")
                 : client.client_id.empty() ? tr("no client.id")
                                            : QString::fromStdString(client.client_id);
     const QString records = format::recordRate(client.records_in_rate);

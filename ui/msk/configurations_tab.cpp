@@ -37,12 +37,19 @@ QString ConfigurationsTab::Revision::properties() const {
 ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(page) {
     revise_ = makeButton(tr("Revise…"), "revise", this, [this] { edit(selected()); });
     apply_ = makeButton(tr("Apply to this cluster"), "applyConfiguration", this, [this] {
-        if (const Revision* it = selected())
-            page_.change(
-                u"kafka:UpdateClusterConfiguration"_s,
-                {{u"currentVersion"_s, textAt(info_, u"currentVersion"_s)},
-                 {u"configurationInfo"_s, QJsonObject{{u"arn"_s, it->arn}, {u"revision"_s, it->number}}}},
-                [this](const QJsonObject&) { page_.open({u"operations"_s}); });
+        const Revision* it = selected();
+        if (!it) return;
+        const QJsonObject in{
+            {u"clusterArn"_s, page_.arn()},
+            {u"currentVersion"_s, textAt(info_, u"currentVersion"_s)},
+            {u"configurationInfo"_s, QJsonObject{{u"arn"_s, it->arn}, {u"revision"_s, it->number}}}};
+        page_.change(
+            new FormDialog(
+                page_.cluster(), tr("Apply to this cluster"),
+                tr("Its brokers restart one after the other. A shorter retention deletes records for good."),
+                window()),
+            tr("Apply"), [in] { return std::pair(u"kafka:UpdateClusterConfiguration"_s, in); },
+            [this](const QJsonObject&) { page_.open({u"operations"_s}); });
     });
     QPushButton* add =
         makeButton(tr("New configuration…"), "newConfiguration", this, [this] { edit(nullptr); });

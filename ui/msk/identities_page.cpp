@@ -284,11 +284,12 @@ void IdentitiesPage::remove() {
 }
 
 void IdentitiesPage::showCredentials(const QString& name, const QJsonObject& credentials) {
-    auto* dialog = new FormDialog(cluster(), tr("Credentials of %1").arg(name),
-                                  tr("They last twelve hours. Add this to ~/.aws/config, and start the "
-                                     "client with AWS_PROFILE=riparium-%1.")
-                                      .arg(name),
-                                  window());
+    auto* dialog = new FormDialog(
+        cluster(), tr("Credentials of %1").arg(name),
+        tr("They last twelve hours. Add this to ~/.aws/config, and start the "
+           "client with AWS_PROFILE=riparium-%1, and without AWS_ACCESS_KEY_ID, which would count first.")
+            .arg(name),
+        window());
     auto* profile = new CopyField(tr("the profile"), CopyField::Lines::many, dialog);
     profile->setObjectName(u"profile"_s);
     profile->setText(

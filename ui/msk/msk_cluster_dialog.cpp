@@ -10,6 +10,7 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QRegularExpression>
 #include <QSpinBox>
 
 namespace ui {
@@ -47,11 +48,15 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
     problem_->hide();
     column->addStretch();
     create_ = endDialog(this, tr("Create and start"), "primary"_L1, [this] {
+        static const QRegularExpression fits(u"^[0-9A-Za-z][0-9A-Za-z-]{0,63}$"_s);
+        if (!fits.match(name_->text().trimmed()).hasMatch())
+            return say(tr("A name has 1 to 64 letters, digits and hyphens, and no hyphen first."));
         create_->setEnabled(false);
         account_.call(
             u"kafka:CreateClusterV2"_s, request(), this, [this](const QJsonObject&) { accept(); },
             [this](const QString& why) { say(why); });
     });
+    connect(name_, &QLineEdit::textEdited, problem_, &QWidget::hide);
     for (Choice* choice : findChildren<Choice*>())
         connect(choice, &Choice::changed, this, &MskClusterDialog::follow);
     for (QSpinBox* box : {brokers_, storage_})

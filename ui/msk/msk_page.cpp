@@ -239,8 +239,8 @@ void MskPage::showFacts() {
         lines.push_back(
             {query,
              {{title, qint64(lines.size())}, {valueText(value), {}, valueText(value), isBad}, {call}}});
-        commands_[query] = u"aws --endpoint-url %1 kafka %2 --cluster-arn %3 --query %4"_s.arg(
-            endpoint_, command, arn(), query);
+        commands_[query] = u"aws --endpoint-url %1 --region %5 kafka %2 --cluster-arn %3 --query %4"_s.arg(
+            endpoint_, command, arn(), query, arn().section(u':', 3, 3));
     };
     for (const auto& [title, path] : consoleFacts()) {
         add(title, valueAt(info_, path), u"DescribeClusterV2"_s, u"describe-cluster-v2"_s,

@@ -329,7 +329,7 @@ void MainWindow::closeOverRunning() {
 }
 
 void MainWindow::quit() {
-    closing_->stopThen(allClusters(), tr("%1 is running. Stop it and quit?").arg(shelf_->activeNames()),
+    closing_->stopThen(allClusters(), tr("Still running: %1. Stop and quit?").arg(shelf_->activeNames()),
                        tr("Stop and quit"), [this] { closeForGood(); });
 }
 

@@ -76,6 +76,16 @@ void exportTable(MainWindow& window) {
     window.say(WindowActions::tr("This page shows no table."));
 }
 
+void answerAsMsk(MainWindow& window) {
+    const auto answers = [&window](const QJsonObject& account) {
+        window.say(WindowActions::tr("Scripts and the AWS CLI reach this window with AWS_ENDPOINT_URL=%1; "
+                                     "their clusters rise here.")
+                       .arg(account["endpoint"_L1].toString()));
+    };
+    window.shelf().account().call(u"riparium:GetAccount"_s, {}, &window, answers,
+                                  [&window](const QString& why) { window.say(why); });
+}
+
 void addDocuments(PaneRegistry& registry, MainWindow& window) {
     registry.add(ActionInfo{.id = u"cluster.new"_s,
                             .title = WindowActions::tr("New cluster…"),
@@ -90,6 +100,11 @@ void addDocuments(PaneRegistry& registry, MainWindow& window) {
                             .run = [&window](ClusterContext*, QWidget*) {
                                 (new MskClusterDialog(window.shelf().account(), &window))->open();
                             }});
+    registry.add(ActionInfo{.id = u"cluster.answer"_s,
+                            .title = WindowActions::tr("Answer as Amazon MSK"),
+                            .menu = u"cluster"_s,
+                            .needsCluster = false,
+                            .run = [&window](ClusterContext*, QWidget*) { answerAsMsk(window); }});
     registry.add(ActionInfo{
         .id = u"cluster.import"_s,
         .title = WindowActions::tr("Import CloudFormation or Terraform…"),
