@@ -8,6 +8,8 @@
 namespace served {
 
 constexpr int too_silent_s = 4;
+constexpr const char* died =
+    "The process that served the cluster has ended without stopping it: it was killed, or has crashed.";
 
 ServedCluster::ServedCluster(Connect connect, bool with_rows, Meanwhile meanwhile)
     : connect_(std::move(connect)), with_rows_(with_rows), meanwhile_(std::move(meanwhile)) {
@@ -44,7 +46,9 @@ void ServedCluster::attach() {
     pipe_.emplace(loop_, *socket,
                   Pipe::Hearers{[this](std::string_view message) { take(message); }, [] {},
                                 [this] {
-                                    lose("The process that served the cluster has ended.",
+                                    lose(row_.state == view::ClusterState::running
+                                             ? died
+                                             : "The process that served the cluster has ended.",
                                          view::ClusterState::stopped);
                                 }});
     again_.set_after(std::chrono::seconds(10), [this] {
@@ -100,6 +104,7 @@ void ServedCluster::lose(std::string why, view::ClusterState state) {
                 .data_dir = row_.data_dir,
                 .capabilities = row_.capabilities,
                 .layout = row_.layout};
+        if (why_gone_ == died) row_.watch.troubles = {died};
         feed_.reset();
         for (const view::AzLayout& az : row_.layout.azs) {
             feed_.put(view::AzRow{az.name});

@@ -27,9 +27,10 @@ QString shape(const ClusterContext& cluster) {
     const int brokers = std::max(now.brokers, static_cast<std::int32_t>(cluster.layout().broker_count()));
     const int controllers = static_cast<int>(cluster.bridge().controllers().size());
     QStringList parts;
-    parts << (cluster.isServed()        ? StatusLine::tr("Served by another process")
-              : row.capabilities.hosted ? StatusLine::tr("Hosted here")
-                                        : StatusLine::tr("Attached"));
+    if (!cluster.isServed())
+        parts << (row.capabilities.hosted ? StatusLine::tr("Hosted here") : StatusLine::tr("Attached"));
+    else if (cluster.isActive())
+        parts << StatusLine::tr("Served by another process");
     parts << u"KRaft"_s;
     QString nodes = cluster.isRunning() && now.brokers_online < now.brokers
                         ? StatusLine::tr("%1 of %2 brokers online").arg(now.brokers_online).arg(now.brokers)

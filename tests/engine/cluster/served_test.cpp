@@ -8,6 +8,7 @@
 #include "watcher.h"
 
 #include <QTemporaryDir>
+#include <sys/socket.h>
 
 using namespace cluster_test;
 
@@ -60,6 +61,30 @@ private slots:
         QVERIFY(is<view::Failed>(guest.sees.ask(topic("late", 1))));
         host.sees.ask(view::StartCluster{});
         QVERIFY(guest.sees.wait_for_state(view::ClusterState::running));
+    }
+
+    void a_host_that_dies_is_told_from_one_that_stops() {
+        std::optional<Serving> host(std::in_place);
+        std::atomic<int> line = -1;
+        served::ServedCluster cut(
+            [&line, folder = host->folder]() -> base::Result<int> {
+                auto socket = cluster::connect_control_socket(line < 0 ? folder : folder / "gone");
+                if (socket) line = *socket;
+                return socket;
+            },
+            true);
+        Watcher sees(cut);
+        Guest guest(host->folder);
+        QVERIFY(sees.wait_for_state(view::ClusterState::running));
+        QVERIFY(guest.sees.wait_for_state(view::ClusterState::running));
+        ::shutdown(line, SHUT_RDWR);
+        QVERIFY(sees.wait_for_state(view::ClusterState::stopped));
+        QCOMPARE(sees.cluster.watch.troubles.size(), 1U);
+
+        host->sees.ask(view::StopCluster{});
+        host.reset();
+        QVERIFY(guest.sees.wait_for([&] { return !guest.sees.cluster.failure.empty(); }));
+        QVERIFY(guest.sees.cluster.watch.troubles.empty());
     }
 
     void a_produce_is_followed_to_both_followers_and_found_in_their_files() {
