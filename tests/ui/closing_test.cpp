@@ -65,6 +65,11 @@ private slots:
         f.window().shelf().close(cluster);
         QVERIFY(QDir().mkpath(folder) && f.window().openDocument(folder, false));
         QVERIFY(f.window().shelf().recent().find(document) && !f.window().shelf().recent().find(folder));
+
+        ui::RecentClusters& recent = f.window().shelf().recent();
+        recent.remember({.document = u"/b.data"_s, .dataDir = u"/b.data"_s});
+        recent.remember({.document = u"/b.riparium"_s, .dataDir = u"/b.data"_s});
+        QVERIFY(recent.find(u"/b.riparium"_s) && !recent.find(u"/b.data"_s));
     }
     void a_running_cluster_is_asked_for_once_and_stopped() {
         support::WindowFixture f;

@@ -35,7 +35,9 @@ void RecentClusters::remember(RecentCluster cluster) {
     if (const auto same = std::ranges::find(all_, cluster.document, &RecentCluster::dataDir);
         same != all_.end())
         cluster.document = same->document;
-    std::erase_if(all_, [&](const RecentCluster& c) { return c.document == cluster.document; });
+    std::erase_if(all_, [&](const RecentCluster& c) {
+        return c.document == cluster.document || c.document == cluster.dataDir;
+    });
     all_.insert(all_.begin(), std::move(cluster));
     if (all_.size() > max_recent) all_.resize(max_recent);
     save();
