@@ -8,7 +8,7 @@ import aws
 import confluent_kafka
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from by_hand import until
-from confluent_kafka.admin import AdminClient, NewPartitions, NewTopic
+from confluent_kafka.admin import AdminClient, ConfigResource, NewPartitions, NewTopic
 from msk_iam_test import WithIam
 
 INVALID_REQUEST, THROTTLING_QUOTA_EXCEEDED = 42, 89
@@ -44,6 +44,11 @@ class Limits(unittest.TestCase):
         self.assertEqual({name for name, one in told.items() if 'Serverless' in str(one.exception(60))}, {'wide', 'tuned', 'tables'})
         self.assertIn('compacted', str(admin.create_partitions([NewPartitions('table', 121)])['table'].exception(60)))
         self.assertEqual(len(until(lambda: admin.list_topics('one', 30).topics['one'].partitions, 'the topic')[0].replicas), 3)
+
+        table = ConfigResource('topic', 'table', set_config={'retention.ms': '7654321'})
+        admin.alter_configs([table])[table].result(60)
+        settings = lambda: {key: one.value for key, one in admin.describe_configs([table])[table].result(60).items()}
+        self.assertEqual(until(lambda: (now := settings())['retention.ms'] == '7654321' and now, 'the setting')['cleanup.policy'], 'compact')
 
     def test_serverless_has_room_for_five_hundred_groups(self):
         self.serverless('groups')

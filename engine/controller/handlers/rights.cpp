@@ -40,6 +40,19 @@ bool is_compacted(const metadata::ClusterImage& image, std::string_view topic) {
     return policy != configs.end() && policy->second.find("compact") != std::string::npos;
 }
 
+/// AlterConfigs resets what it does not name, and on Serverless it may not name this one.
+void keep_cleanup_policy(const metadata::ClusterImage& image, wire::AlterConfigsRequest& request) {
+    for (auto& resource : request.resources) {
+        if (resource.resource_type != static_cast<std::int8_t>(metadata::ConfigResourceType::topic)) continue;
+        const auto& configs = image.configs_of(metadata::ConfigResourceType::topic, resource.resource_name);
+        if (const auto policy = configs.find("cleanup.policy"); policy != configs.end()) {
+            auto& kept = resource.configs.emplace_back();
+            kept.name = policy->first;
+            kept.value = policy->second;
+        }
+    }
+}
+
 serverless::Partitions own_partitions(const metadata::ClusterImage& image) {
     serverless::Partitions count;
     for (const auto& [name, topic] : image.topics())
@@ -239,8 +252,11 @@ Decision<wire::CreatePartitionsResponse> create_partitions(Controller& controlle
 Decision<wire::AlterConfigsResponse> alter_configs(Controller& controller, const node::Request& asking,
                                                    const wire::AlterConfigsRequest& body) {
     return decide_on_configs<wire::AlterConfigsResponse>(
-        controller.access(), asking, body,
-        [&](const auto& allowed) { return controller.core().alter_configs(allowed); });
+        controller.access(), asking, body, [&](wire::AlterConfigsRequest allowed) {
+            if (controller.access().is_serverless(asking))
+                keep_cleanup_policy(controller.core().image(), allowed);
+            return controller.core().alter_configs(allowed);
+        });
 }
 
 Decision<wire::IncrementalAlterConfigsResponse>
