@@ -169,7 +169,7 @@ Awaitable<base::Result<>> ClusterClient::State::ask(std::optional<std::int32_t> 
 
 void ClusterClient::State::close() {
     closed = true;
-    for (Connections* each : {&connections, &record_connections})
+    for (Connections* each : {&connections, &record_connections, &spare_connections})
         for (const auto& [endpoint, connection] : std::exchange(*each, {})) connection->close();
 }
 

@@ -91,6 +91,8 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     bool closed = false;
     Connections connections;
     Connections record_connections;
+    /// Left by scans that have ended, for the next: a replicator would else shake hands for every record.
+    Connections spare_connections;
     std::map<std::int32_t, Node> nodes;
     std::map<std::string, Topic> topics;
     std::uint32_t next_partition = 0; // round robin of records without key

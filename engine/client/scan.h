@@ -2,7 +2,8 @@
 // Browsing the records of a topic: the newest, the oldest, from an offset or a time, or live as they arrive;
 // those with one key, or with a text somewhere. Every order holds over all partitions together, and the next
 // page begins where the last one ended. Reads with connections of its own, one per leader, so that long polls
-// hold nobody up. Follows leaders that move. One thread: the ClusterClient's.
+// hold nobody up, and leaves them to the next scan. Follows leaders that move. One thread: the
+// ClusterClient's.
 
 #include "client/cluster_client.h"
 

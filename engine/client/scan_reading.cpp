@@ -34,7 +34,7 @@ Awaitable<std::vector<Scan::State::ReaderPtr>> Scan::State::readers_of(ScanPosit
     }
     // Ranges that are read later go on with the connections of those before.
     for (const ReaderPtr& old : readers)
-        for (auto& [endpoint, connection] : old->connections)
+        for (auto& [endpoint, connection] : std::exchange(old->connections, {}))
             if (const auto heir = by_leader.find(endpoint); heir != by_leader.end())
                 heir->second->connections.emplace(endpoint, std::move(connection));
             else
@@ -141,6 +141,9 @@ Awaitable<base::Result<std::shared_ptr<Connection>>> Scan::State::connection(Rea
     if (!leader) co_return leader.error();
     const auto known = reader->connections.find(leader->endpoint);
     if (known != reader->connections.end() && known->second->open()) co_return known->second;
+    if (const auto spare = cluster->spare_connections.extract(leader->endpoint);
+        spare && !stopping && spare.mapped()->open() && !spare.mapped()->session_ends_soon())
+        co_return reader->connections[leader->endpoint] = spare.mapped();
     auto made = co_await cluster->own_connection(leader->endpoint);
     if (!made) co_return made.error();
     if (stopping) (*made)->close();
@@ -199,13 +202,16 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
                 positions.end());
     const auto made = co_await connection(reader);
     if (!made) co_return made.error();
+    if (stopping) co_return base::Result<>(); // the connection is no longer its own
     const std::size_t group = line_up(*reader, **made);
     const wire::FetchRequest request = request_for(*reader, group);
     const auto agreed = (*made)->version_for(wire::FetchRequest::api);
     if (!agreed) co_return agreed.error();
     const std::int16_t version = std::min(*agreed, last_fetch_by_name);
     wire::FetchResponse response;
+    reader->fetching = true;
     const auto done = co_await (*made)->call(request, response, version);
+    reader->fetching = false;
     if (!done) co_return done.error();
     const auto taken = co_await take(reader, response);
     // The others' turn; and this leader's partitions in another order, so that none starves behind full ones.
@@ -316,7 +322,10 @@ void Scan::State::stop_reading() {
     stopping = true;
     wake.cancel();
     for (const ReaderPtr& reader : readers)
-        for (const auto& [endpoint, connection] : reader->connections) connection->close();
+        for (const auto& [endpoint, connection] : std::exchange(reader->connections, {}))
+            if (reader->fetching || cluster->closed ||
+                !cluster->spare_connections.emplace(endpoint, connection).second)
+                connection->close();
 }
 
 } // namespace client

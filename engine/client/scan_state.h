@@ -17,6 +17,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
         ScanPositions positions;
         std::map<net::Endpoint, std::shared_ptr<Connection>> connections;
         std::optional<Retry> retry; // since the last success
+        bool fetching = false;
     };
     using ReaderPtr = std::shared_ptr<Reader>;
     /// What there is of one partition, and from where on it has been read when it is read from its end.

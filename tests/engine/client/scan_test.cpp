@@ -61,6 +61,17 @@ private slots:
         QVERIFY(!browser.last.failure && !browser.last.cancelled);
     }
 
+    void a_scan_goes_on_with_the_connection_of_the_one_before() {
+        ScriptedCluster scripted(1, 1);
+        scripted.append(0, {"a"}, 1000);
+        Browser browser(scripted);
+        browser.all(from(Start::oldest));
+        const int made = scripted.brokers[0]->connections();
+        for (int i = 0; i < 3; ++i) browser.all(from(Start::oldest));
+        QVERIFY(browser.last.matched == 1 && !browser.last.failure);
+        QCOMPARE(scripted.brokers[0]->connections(), made);
+    }
+
     void the_newest_of_all_partitions_are_the_newest_by_time() {
         ScriptedCluster scripted(2, 2);
         scripted.append(0, {"1", "2", "3", "4"}, 1000);
