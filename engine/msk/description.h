@@ -18,6 +18,7 @@ inline constexpr std::string_view instance_type_path = "brokerNodeGroupInfo.inst
                                       "brokerNodeGroupInfo.connectivityInfo.publicAccess.type",
                                   version_path = "currentBrokerSoftwareInfo.kafkaVersion",
                                   key_path = "encryptionInfo.encryptionAtRest.dataVolumeKMSKeyId",
+                                  default_key = "alias/aws/kafka",
                                   client_broker_path = "encryptionInfo.encryptionInTransit.clientBroker",
                                   in_cluster_path = "encryptionInfo.encryptionInTransit.inCluster",
                                   jmx_exporter_path = "openMonitoring.prometheus.jmxExporter.enabledInBroker",

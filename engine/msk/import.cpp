@@ -135,8 +135,9 @@ void take_flat(Imported& imported, const JsonObject& flat, bool serverless) {
                                     "encryptionInfo", "enhancedMonitoring", "openMonitoring", "loggingInfo",
                                     "storageMode", "kafkaVersion"});
     if (const Json* version = base::value_at(flat, version_path)) provisioned["kafkaVersion"] = *version;
+    const bool has_own_key = !base::text_at(provisioned, key_path).ends_with(default_key);
     if (provisioned.contains("encryptionInfo") &&
-        base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0)
+        base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0 && has_own_key)
         imported.guesses.emplace_back("Its key at rest is not taken over: the volumes are not encrypted.");
     base::make_object_at(provisioned, "brokerNodeGroupInfo")
         .erase("connectivityInfo"); // no import opens a port to others
@@ -246,7 +247,13 @@ std::string take_terraform(Imported& imported, const JsonObject& root) {
         object_at(root, serverless ? "resource.aws_msk_serverless_cluster" : "resource.aws_msk_cluster");
     if (clusters.empty() || !clusters.begin()->value().is_object()) return {};
     const JsonObject cluster = resolver.resource(clusters.begin()->key(), clusters.begin()->value());
-    JsonObject flat = from_terraform(cluster);
+    JsonObject flat = from_terraform(cluster), written = clusters.begin()->value().get_object();
+    for (const char* elsewhere : {"cluster_name", "tags", "configuration_info", "vpc_config", "depends_on",
+                                  "lifecycle", "timeouts", "provider"})
+        written.erase(elsewhere);
+    if (const auto unread = unread_of_terraform(written); !serverless && !unread.empty())
+        imported.guesses.push_back(fmt::format(
+            "Of the cluster these were not read, and MSK's defaults hold: {}.", fmt::join(unread, ", ")));
     flat["clusterName"] = text_at(cluster, "cluster_name");
     flat["tags"] = object_at(cluster, "tags");
     take_flat(imported, flat, serverless);
@@ -260,7 +267,8 @@ std::string take_terraform(Imported& imported, const JsonObject& root) {
 }
 
 /// What a CreateClusterV2 cannot do without.
-void complete(JsonObject& request) {
+void complete(Imported& imported) {
+    JsonObject& request = imported.request;
     if (text_at(request, "clusterName").empty()) request["clusterName"] = "imported";
     const auto subnets = [](std::size_t count) {
         base::JsonArray ids;
@@ -276,6 +284,7 @@ void complete(JsonObject& request) {
     JsonObject& it = base::make_object_at(request, "provisioned");
     const std::int64_t brokers = count_at(it, "numberOfBrokerNodes", 3);
     const std::size_t named = base::array_at(it, subnets_path).size();
+    if (!it.contains("numberOfBrokerNodes")) imported.guesses.emplace_back("Three brokers are assumed.");
     it["numberOfBrokerNodes"] = brokers;
     base::make_at(it, subnets_path) = subnets(named > 0 ? named : brokers % 3 == 0 ? 3 : 2);
     base::make_object_at(it, "brokerNodeGroupInfo").erase("securityGroups");
@@ -316,7 +325,9 @@ base::Result<Imported> import_text(std::string_view text) {
     auto settings = parse_properties(properties);
     if (!settings) return unreadable("Of its server properties: " + settings.error().detail);
     imported.settings = std::move(*settings);
-    complete(imported.request);
+    complete(imported);
+    if (imported.request.contains("serverless") && text.find("--create --topic") != text.npos)
+        imported.guesses.emplace_back("Its topics are commands in comments, and were not made.");
     const std::int64_t brokers =
         base::number_at(imported.request, "provisioned.numberOfBrokerNodes", INT16_MAX);
     std::erase_if(imported.topics, [&](const Blueprint::Topic& topic) {

@@ -75,8 +75,9 @@ Json Resolver::resolved(const Json& value, std::string_view key, int depth) {
     if (const std::string what = base::lower_case(key);
         known.is_null() && depth == 0 && what.find("subnet") == what.npos &&
         what.find("group") == what.npos && what.find("arn") == what.npos && what != "revision")
-        guesses_.push_back(fmt::format("{}: {} = {} is computed or has no default, and was left out.", label_,
-                                       key, base::json_text(value)));
+        guesses_.push_back(
+            fmt::format("{}: {} = {} is computed or has no default, and was left out.", label_, key,
+                        value.is_string() ? std::string(value.get_string()) : base::json_text(value)));
     return known;
 }
 

@@ -3,6 +3,8 @@
 #include "base/text.h"
 #include "msk/description.h"
 
+#include <algorithm>
+
 namespace msk {
 namespace {
 
@@ -22,6 +24,9 @@ base::Json respelt(const base::Json& value, bool capital) {
     }
     return object;
 }
+
+/// Before version 5 of the provider.
+constexpr std::string_view former_volume_size = "broker_node_group_info.ebs_volume_size";
 
 constexpr std::pair<std::string_view, std::string_view> terraform_paths[] = {
     {"kafkaVersion", "kafka_version"},
@@ -87,7 +92,26 @@ base::JsonObject from_terraform(const base::JsonObject& resource) {
     for (const auto& [api, terraform] : terraform_paths)
         if (const base::Json* value = base::value_at(resource, terraform))
             base::make_at(provisioned, api) = *value;
+    if (const base::Json* size = base::value_at(resource, former_volume_size))
+        base::make_at(provisioned, volume_size_path) = *size;
     return provisioned;
+}
+
+std::vector<std::string> unread_of_terraform(const base::JsonObject& resource, const std::string& within) {
+    std::vector<std::string> unread;
+    for (const auto& member : resource) {
+        const std::string path = within + std::string(member.key());
+        const auto is_it = [&](const auto& known) { return known.second == path; };
+        const auto is_in_it = [&](const auto& known) { return known.second.starts_with(path + '.'); };
+        if (path == former_volume_size || std::ranges::any_of(terraform_paths, is_it)) continue;
+        if (member.value().is_object() &&
+            (path == "dynamic" || std::ranges::any_of(terraform_paths, is_in_it)))
+            std::ranges::move(unread_of_terraform(member.value().get_object(), path + '.'),
+                              std::back_inserter(unread));
+        else
+            unread.push_back(path);
+    }
+    return unread;
 }
 
 } // namespace msk

@@ -17,5 +17,8 @@ std::optional<std::string> code_in(const base::Json& value);
 /// From `provisioned` to the arguments and blocks of aws_msk_cluster, and back.
 base::JsonObject to_terraform(const base::JsonObject& provisioned);
 base::JsonObject from_terraform(const base::JsonObject& resource);
+/// The paths of the arguments and blocks that from_terraform() does not read.
+std::vector<std::string> unread_of_terraform(const base::JsonObject& resource,
+                                             const std::string& within = {});
 
 } // namespace msk

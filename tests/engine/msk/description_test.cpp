@@ -155,8 +155,19 @@ private slots:
             QVERIFY(imported && imported->settings == (msk::Properties{{"num.partitions", "7"}}));
             QVERIFY(base::text_at(imported->request, "clusterName") == "dev-shop");
             QVERIFY(base::text_at(imported->request, "tags.t") == "a${b}");
-            QVERIFY(imported->topics.empty() && imported->guesses.size() == 1);
+            QVERIFY(imported->topics.empty() && imported->guesses.size() == 2); // and three brokers
         }
+    }
+
+    void what_is_not_read_of_a_terraform_cluster_is_named() {
+        const auto imported = msk::import_text(
+            "resource \"aws_msk_cluster\" \"x\" {\n broker_node_group_info {\n ebs_volume_size = 55\n }\n"
+            " dynamic \"client_authentication\" {\n for_each = [1]\n }\n}\n");
+        QVERIFY(imported && imported->guesses.size() == 2);
+        QVERIFY(imported->guesses[0].ends_with("hold: dynamic.client_authentication."));
+        QVERIFY(imported->guesses[1].starts_with("Three brokers"));
+        QCOMPARE(base::number_at(base::object_at(imported->request, "provisioned"), msk::volume_size_path),
+                 55);
     }
 
     void a_text_that_nests_without_end_is_refused() {
