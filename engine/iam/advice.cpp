@@ -69,6 +69,15 @@ std::vector<std::string> advice_on(const Policy& policy) {
             policy.statements, [&](const Statement& it) { return it.allows && it.covers_action(action); });
     };
     std::vector<std::string> advice;
+    for (const Statement& statement : policy.statements) {
+        advise_on_actions(statement, advice);
+        advise_on_resources(statement, advice);
+        for (const Condition& condition : statement.conditions)
+            if (!Question::knows(condition.key))
+                advice.push_back(
+                    fmt::format("{}: no request here has the key {}.", statement.name, condition.key));
+    }
+    // What is missing comes last: it often follows from what is misspelt.
     const bool for_clients = std::ranges::any_of(cluster_actions(), allows, &ClusterAction::name);
     if (!for_clients && allows("kafka:GetBootstrapBrokers"))
         advice.emplace_back("kafka:* is the control plane; clients need kafka-cluster:*.");
@@ -82,14 +91,6 @@ std::vector<std::string> advice_on(const Policy& policy) {
         if (allows(fmt::format("{}{}", data_plane, has)) && !allows(fmt::format("{}{}", data_plane, lacks)))
             advice.push_back(
                 fmt::format("{} does not imply {}{}, which most such clients need.", has, data_plane, lacks));
-    for (const Statement& statement : policy.statements) {
-        advise_on_actions(statement, advice);
-        advise_on_resources(statement, advice);
-        for (const Condition& condition : statement.conditions)
-            if (!Question::knows(condition.key))
-                advice.push_back(
-                    fmt::format("{}: no request here has the key {}.", statement.name, condition.key));
-    }
     return advice;
 }
 
