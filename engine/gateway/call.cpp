@@ -4,6 +4,7 @@
 #include "gateway/keeper.h"
 #include "gateway/office.h"
 #include "gateway/service.h"
+#include "iam/signature.h"
 #include "iam/times.h"
 #include "net/secure_random.h"
 #include "wire/json.h"
@@ -70,22 +71,50 @@ void Call::note(std::string sentence) const {
     office.note(operation->name, sentence);
 }
 
+namespace {
+
+/// What a list's item is known by, fit for a URL and in the order of those names; empty: by its place only.
+std::string mark_of(const Json& item) {
+    if (item.is_string()) return iam::hex_of(base::as_bytes(item.get_string()));
+    for (const char* key : {"operationArn", "vpcConnectionArn", "replicatorArn", "clusterArn", "topicName",
+                            "AlarmName", "logGroupName", "ResourceId", "arn", "Arn", "ARN"})
+        if (item.is_object() && item.get_object().contains(key))
+            return iam::hex_of(base::as_bytes(text_at(item.get_object(), key)));
+    return {};
+}
+
+/// A token is "PLACE-MARK" of the next item: a script may delete what it has been given, page by page.
+std::optional<std::size_t> place_of(std::string_view token, const JsonArray& all) {
+    std::size_t place = 0;
+    const std::size_t dash = token.find('-');
+    if (dash == token.npos || std::from_chars(token.data(), &token[dash], place).ptr != &token[dash])
+        return std::nullopt;
+    const std::string_view mark = token.substr(dash + 1);
+    std::vector<std::string> marks;
+    for (const Json& item : all) marks.push_back(mark_of(item));
+    if (mark.empty() || (place < marks.size() && marks[place] == mark)) return std::min(place, all.size());
+    auto found = std::ranges::find(marks, mark);
+    if (found == marks.end() && std::ranges::is_sorted(marks))
+        found = std::ranges::lower_bound(marks, mark);
+    else if (found == marks.end())
+        return std::min(place, all.size());
+    return static_cast<std::size_t>(found - marks.begin());
+}
+
+} // namespace
+
 JsonObject Call::page(std::string_view name, const JsonArray& all) const {
     const bool capitals = name[0] < 'a';
     const char* const key = capitals ? "NextToken" : "nextToken";
-    const std::string token = text(key);
-    std::size_t first = 0;
-    if (!token.empty() && (std::from_chars(token.data(), token.data() + token.size(), first).ptr !=
-                               token.data() + token.size() ||
-                           first == 0))
-        throw ApiError{400, std::string(service->invalid), "The nextToken is not valid.", key};
-    first = std::min(first, all.size());
+    const auto place = text(key).empty() ? 0 : place_of(text(key), all);
+    if (!place) throw ApiError{400, std::string(service->invalid), "The nextToken is not valid.", key};
+    const std::size_t first = *place;
     const auto most =
         static_cast<std::size_t>(number(capitals ? "MaxResults" : "maxResults", number("limit", 100)));
     const std::size_t end = std::min(all.size(), first + most);
     JsonObject out;
     out[name] = JsonArray(all.begin() + first, all.begin() + end);
-    if (end < all.size()) out[key] = std::to_string(end);
+    if (end < all.size()) out[key] = fmt::format("{}-{}", end, mark_of(all[end]));
     return out;
 }
 

@@ -251,7 +251,8 @@ void Keeper::tell(const std::shared_ptr<void>& hold) {
 void Keeper::tell_users(const std::shared_ptr<void>& hold) {
     std::map<std::string, std::string> wanted;
     for (const std::string& arn : texts_at(entry(), "secrets"))
-        if (const Json* secret = office_.books("secrets").if_contains(arn))
+        if (const Json* secret = office_.books("secrets").if_contains(arn);
+            secret && !secret->as_object().contains("deleted"))
             if (const auto login = base::parse_object(text_at(secret->as_object(), "SecretString"));
                 login && login->contains("username"))
                 wanted[text_at(*login, "username")] = text_at(*login, "password");

@@ -26,6 +26,10 @@ view::Compression compression_named(const std::string& name) {
                               : view::Compression::none;
 }
 
+bool starts_earliest(const JsonObject& replicator) {
+    return text_at(replicator, "flow.topicReplication.startingPosition.type") == "EARLIEST";
+}
+
 bool keeps_names(const JsonObject& replicator) {
     return text_at(replicator, "flow.topicReplication.topicNameConfiguration.type") == "IDENTICAL";
 }
@@ -88,7 +92,7 @@ std::int64_t Mirror::backlog(const view::TopicRow& topic, const view::PartitionR
 }
 
 void Mirror::begin(const Keeper& source) {
-    const bool earliest = text_at(*entry(), "flow.topicReplication.startingPosition.type") == "EARLIEST";
+    const bool earliest = starts_earliest(*entry());
     for (const auto& [key, partition] : source.rows().partitions)
         if (const auto topic = source.rows().topics.find({key.topic}); topic != source.rows().topics.end())
             positions_[place_of(topic->second, key.partition)] = earliest ? 0 : partition.high_watermark;
@@ -102,7 +106,14 @@ void Mirror::begin(const Keeper& source) {
 void Mirror::work() {
     const auto both = ends();
     if (busy_ || !both || office_.clock().now() < rests_until_) return;
-    if (text_at(*entry(), "state") == "CREATING") begin(*both->source);
+    if (text_at(*entry(), "state") == "CREATING") {
+        // Rows come a moment after what they tell of, and the latest offsets are read off them.
+        if (!starts_earliest(*entry()) && !std::exchange(has_waited_, true)) {
+            rests_until_ = office_.clock().now() + std::chrono::milliseconds(1500);
+            return;
+        }
+        begin(*both->source);
+    }
     if (do_chore(*both)) return;
     const view::RowStore &source = both->source->rows(), &target = both->target->rows();
     const view::PartitionRow* next = nullptr; // the first that is behind, after the one that had its turn

@@ -77,7 +77,7 @@ private:
     base::Instant chores_due_{};
     std::map<std::int64_t, std::int64_t> lags_;
     view::PartitionKey last_; ///< that had its turn
-    bool busy_ = false;
+    bool busy_ = false, has_waited_ = false;
     base::Instant rests_until_{};
 };
 

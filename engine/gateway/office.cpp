@@ -167,6 +167,11 @@ void Office::commit() {
 void Office::note(std::string_view operation, const std::string& sentence) {
     constexpr std::size_t most_kept = 100;
     JsonArray& notes = make_array_at(books("journal"), "notes");
+    const auto said = std::ranges::find_if(notes, [&](const Json& it) {
+        return text_at(it.as_object(), "operation") == operation &&
+               text_at(it.as_object(), "text") == sentence;
+    });
+    if (said != notes.end()) notes.erase(said);
     if (notes.size() >= most_kept) notes.erase(notes.begin());
     base::log::info("gateway", "{}: {}", operation, sentence);
     notes.push_back(JsonObject{{"time", now()}, {"operation", operation}, {"text", sentence}});
@@ -241,8 +246,12 @@ void Office::call_as_owner(const std::string& service, const std::string& operat
     try {
         call->service = &service_named(service);
         call->operation = &call->service->operation(operation);
-        call->in = conformed(base::parse_object(json).value_or(JsonObject()), call->operation->shape,
-                             call->service->invalid);
+        const JsonObject in = base::parse_object(json).value_or(JsonObject());
+        // A cluster's pages are in its region.
+        constexpr std::string_view kafka = "arn:aws:kafka:";
+        if (const std::string arn = text_at(in, "clusterArn"); arn.starts_with(kafka))
+            call->region = arn.substr(kafka.size(), arn.find(':', kafka.size()) - kafka.size());
+        call->in = conformed(in, call->operation->shape, call->service->invalid);
     } catch (const ApiError& error) {
         return call->answer({}, &error);
     }

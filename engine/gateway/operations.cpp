@@ -227,7 +227,7 @@ void check_tags(const JsonObject& tags) {
 void check_name(const std::string& parameter, const std::string& name) {
     const auto fits = [](unsigned char c) { return c == '-' || (c < 128 && std::isalnum(c) != 0); };
     if (name.empty() || name.size() > 64 || name[0] == '-' || !std::ranges::all_of(name, fits))
-        refuse(parameter, "The name must match ^[0-9A-Za-z][0-9A-Za-z-]*$ and have at most 64 characters.");
+        refuse(parameter, "A name has 1 to 64 letters, digits and hyphens, and no hyphen first.");
 }
 
 void check_partitions(const Call& call, const JsonObject& cluster, std::string_view instance_type) {

@@ -67,7 +67,7 @@ class BadInput(unittest.TestCase):
     def test_what_cannot_be_made_is_not_begun(self):
         unknown = provisioned()
         unknown['BrokerNodeGroupInfo']['ClientSubnets'] = ['subnet-1', 'subnet-2']
-        for name, request, words in ('kept', provisioned(), 'already exists'), ('../up', provisioned(), 'must match'), \
+        for name, request, words in ('kept', provisioned(), 'already exists'), ('../up', provisioned(), 'no hyphen first'), \
                 ('odd', provisioned(5), 'multiple of'), ('strict', unknown, "'subnet-1' does not exist"):
             self.assertIn(words, refusal(self.kafka.create_cluster, ClusterName=name, **request)[2])
         for text in b'log.dirs=/', b'num.partitions=many', b'\xff\x00':

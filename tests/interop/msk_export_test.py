@@ -10,7 +10,7 @@ import unittest
 
 import aws
 import registries
-from by_hand import owner
+from by_hand import owner, until
 from server import Folder
 
 ODD = "it's \"$(odd)\" ${x} `y`"
@@ -53,6 +53,15 @@ class Export(unittest.TestCase):
         for arn, wanted in (self.arn, ('aws_msk_cluster', 'aws_msk_configuration', 'orders.v1')), (self.serverless, ('aws_msk_serverless_cluster',)):
             read = self.lint('import hcl2, sys; print(hcl2.load(open(sys.argv[1]))["resource"])', self.exported('terraform', arn))
             self.assertEqual([one for one in wanted if one not in read], [])
+
+    def test_what_msk_cannot_hold_is_said_to_be_left_out(self):
+        arn, folder = self.account.create('by-hand', Provisioned=aws.provisioned(**aws.PLAIN)), self.account.data_dir('by-hand')
+        self.addCleanup(self.kafka.delete_cluster, ClusterArn=arn)
+        self.assertNotIn('unclean', self.exported('cli', arn).read_text())
+        owner(folder, 'config', 'roll', 'group.consumer.session.timeout.ms=50000')
+        owner(folder, 'config', 'set', 'broker', 1, 'log.cleaner.threads=2')
+        wanted = 'Left out: group.consumer.session.timeout.ms', 'Left out: log.cleaner.threads'
+        until(lambda: all(one in self.exported('cli', arn).read_text() for one in wanted), 'the settings')
 
     def test_the_scripts_make_the_same_cluster(self):
         for tool, program, listed in ('boto3', sys.executable, ','.join), ('cli', 'sh', json.dumps):

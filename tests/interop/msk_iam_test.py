@@ -131,6 +131,30 @@ class Iam(WithIam, unittest.TestCase):
         statement['Condition'] = {'Bool': {'aws:MultiFactorAuthPresent': 'true'}}
         self.assertIn('MultiFactor', str(self.account.own('CheckPolicy', policy=json.dumps({'Statement': statement}))['advice']))
 
+    def test_calls_are_decided_by_the_arn_of_what_they_name(self):
+        client = lambda service: self.account.client(service, self.alice)
+        key = self.account.client('kms').create_key()['KeyMetadata']
+        for name in 'open', 'closed':
+            self.account.client('secretsmanager').create_secret(Name=name, SecretString=name)
+        self.give(('Allow', 'secretsmanager:*', 'arn:aws:secretsmanager:*:*:secret:open-??????'), ('Allow', ['iam:*', 'kms:*'], '*'),
+                  ('Deny', '*', ['arn:aws:iam::*:user/alice', key['Arn']]))
+        self.assertEqual(client('secretsmanager').get_secret_value(SecretId='open')['SecretString'], 'open')
+        self.assertTrue(client('iam').list_users()['Users'])
+        for call, about in ((client('secretsmanager').get_secret_value, {'SecretId': 'closed'}), (client('kms').describe_key, {'KeyId': key['KeyId']}),
+                            (client('iam').create_access_key, {'UserName': 'alice'})):
+            self.assertEqual(aws.refusal(call, **about)[0], 403)
+        self.assertEqual(client('sts').get_caller_identity()['UserId'], self.iam.get_user(UserName='alice')['User']['UserId'])
+
+    def test_the_operations_on_topics_need_a_clients_rights(self):
+        kafka, topics = self.account.client('kafka', self.alice), self.arn.replace(':cluster/', ':topic/')
+        make = {'ClusterArn': self.arn, 'TopicName': 'mine', 'PartitionCount': 1, 'ReplicationFactor': 2}
+        self.give(('Allow', 'kafka:*', '*'))
+        self.assertIn('kafka-cluster:Connect', aws.refusal(kafka.create_topic, **make)[2])
+        self.give(('Allow', 'kafka-cluster:*', [self.arn, f'{topics}/mine']), ('Deny', 'kafka-cluster:DeleteTopic', '*'))
+        kafka.create_topic(**make)
+        self.assertEqual([one['TopicName'] for one in until(lambda: kafka.list_topics(ClusterArn=self.arn)['Topics'], 'it is listed')], ['mine'])
+        self.assertIn('explicit deny', aws.refusal(kafka.delete_topic, ClusterArn=self.arn, TopicName='mine')[2])
+
     def test_the_owners_workload_comes_in_without_a_login(self):
         owner(self.data_dir, 'workload', 'seen', '--rate', 100, '--for', '1s')
 

@@ -58,6 +58,27 @@ class Neighbours(unittest.TestCase):
             'ssl.ca.location': self.account.authority}) is None
         until(lambda: enters('new'), 'the new password holds')
         self.assertFalse(enters('old'))
+        secrets.delete_secret(SecretId=good)
+        until(lambda: not enters('new'), 'the user goes with the secret')
+
+    def test_a_script_that_cleans_up_deletes_what_it_has_filtered_page_by_page_and_can_take_it_back(self):
+        secrets = self.account.client('secretsmanager')
+        names = [f'test-{n}' for n in range(6)]
+        for name in names + ['kept']:
+            secrets.create_secret(Name=name, SecretString=name)
+            self.addCleanup(secrets.delete_secret, SecretId=name, ForceDeleteWithoutRecovery=True)
+        deleted = []
+        for page in secrets.get_paginator('list_secrets').paginate(Filters=[{'Key': 'name', 'Values': ['test-', '!test-5']}], PaginationConfig={'PageSize': 2}):
+            deleted += [secrets.delete_secret(SecretId=one['ARN'], RecoveryWindowInDays=7)['Name'] for one in page['SecretList']]
+        self.assertEqual(deleted, names[:5])
+        self.assertIn('marked for deletion', refusal(secrets.get_secret_value, SecretId='test-0')[2])
+        self.assertIn('scheduled for deletion', refusal(secrets.create_secret, Name='test-0')[2])
+        secrets.restore_secret(SecretId='test-0')
+        self.assertEqual(secrets.get_secret_value(SecretId='test-0')['SecretString'], 'test-0')
+
+    def test_a_parameter_without_effect_is_named(self):
+        self.account.client('secretsmanager').list_secrets(SortOrder='desc')
+        self.assertIn('SortOrder has no effect', json.dumps(self.account.own('GetAccount')))
 
     def test_a_certificate_of_the_authority_names_its_client(self):
         pca, folder = self.account.client('acm-pca'), pathlib.Path(self.account.folder)

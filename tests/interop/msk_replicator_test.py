@@ -80,6 +80,21 @@ class Replicator(unittest.TestCase):
             until(lambda: not trouble(), 'it goes on')
             self.assertEqual(clients.watermarks(self.consumer(account.brokers(both[1]), 'none'), 'orders')[1], 3)
 
+    def test_from_the_latest_nothing_is_copied_that_was_written_before(self):
+        with Folder() as folder, Account(folder) as account:
+            both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('here', 'there')]
+            for arn in both:
+                account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+            self.assertTrue(account.info(both[0])['Provisioned']['EncryptionInfo']['EncryptionAtRest']['DataVolumeKMSKeyId'].endswith('aws/kafka'))
+            self.write(account.brokers(both[0]), 'old', 'old')
+            self.replicate(account, 'late', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, StartingPosition={})
+            described = lambda: account.kafka.describe_replicator(ReplicatorArn=account.kafka.list_replicators()['Replicators'][0]['ReplicatorArn'])
+            until(lambda: described()['ReplicatorState'] == 'RUNNING', 'it runs')
+            self.assertEqual(described()['ReplicationInfoList'][0]['TopicReplication']['StartingPosition'], {'Type': 'LATEST'})
+            self.write(account.brokers(both[0]), 'new')
+            copy = self.consumer(account.brokers(both[1]), 'none')
+            self.assertEqual(until(lambda: clients.watermarks(copy, 'orders')[1], 'a copy'), 1)
+
     def test_what_is_written_over_records_that_the_source_has_lost_is_copied_too(self):
         with Folder() as folder, Account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('loses', 'keeps')]

@@ -275,6 +275,8 @@ JsonObject put_alarm(Call& call) {
             again.number("EvaluationPeriods"))
             again.note("DatapointsToAlarm is kept, but the alarm rings when all of its EvaluationPeriods are "
                        "beyond the threshold.");
+        if (again.text("TreatMissingData", "missing") != "missing")
+            again.note("TreatMissingData is kept, but an alarm without values has INSUFFICIENT_DATA.");
         JsonObject& kept = again.books("alarms")[again.text("AlarmName")].emplace_object() = again.in;
         kept["AlarmArn"] = again.arn("cloudwatch", "alarm:" + again.text("AlarmName"));
         return JsonObject();

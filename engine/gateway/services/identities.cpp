@@ -1,4 +1,5 @@
 // iam and sts: users, roles, their inline policies and keys, and sessions.
+#include "base/text.h"
 #include "gateway/office.h"
 #include "gateway/service.h"
 #include "iam/cluster_access.h"
@@ -65,6 +66,9 @@ JsonObject get_identity(Call& call) {
 JsonObject create_identity(Call& call) {
     const std::string kind = kind_of(call), name = call.text(kind + "Name");
     check_iam_name(name);
+    if (call.in.contains("PermissionsBoundary"))
+        refuse_as("ValidationError",
+                  "Riparium has no permissions boundaries: its policies alone would hold.");
     if (identities_of(call).contains(name))
         throw ApiError{
             409, "EntityAlreadyExists", fmt::format("{} with name {} already exists.", kind, name), {}};
@@ -128,6 +132,9 @@ const std::string managed_prefix = fmt::format("arn:aws:iam::{}:policy/", iam::a
 std::string managed_name(const Call& call) {
     const std::string arn = call.text("PolicyArn"),
                       name = arn.substr(std::min(arn.size(), managed_prefix.size()));
+    if (arn.starts_with("arn:aws:iam::aws:"))
+        throw ApiError{
+            404, "NoSuchEntity", "Riparium has none of AWS's own policies: make one with CreatePolicy.", {}};
     if (!arn.starts_with(managed_prefix) || !object_at(call.books("iam"), "policies").contains(name))
         no_such_entity("policy", arn);
     return name;
@@ -291,9 +298,16 @@ JsonObject session_token(Call& call) {
 }
 
 JsonObject caller_identity(Call& call) {
+    // ...:root, ...:user/NAME or ...:assumed-role/NAME/SESSION
+    const std::vector<std::string> parts = base::split(call.caller, '/');
+    const Json* known =
+        parts.size() < 2
+            ? nullptr
+            : object_at(call.books("iam"), parts.size() > 2 ? "roles" : "users").if_contains(parts[1]);
+    const std::string id = known ? text_at(known->as_object(), "id") : std::string(iam::account_id);
     return {{"Account", iam::account_id},
             {"Arn", call.caller},
-            {"UserId", call.caller.substr(call.caller.find_last_of(":/") + 1)}};
+            {"UserId", parts.size() > 2 ? id + ':' + parts[2] : id}};
 }
 
 } // namespace
@@ -302,7 +316,7 @@ Service iam_service() {
     return {"iam",
             "iam",
             "ValidationError",
-            {{"CreateUser", "UserName*", create_identity},
+            {{"CreateUser", "UserName* PermissionsBoundary", create_identity},
              {"GetUser", "UserName*", get_identity},
              {"DeleteUser", "UserName*", delete_identity},
              {"ListUsers", "", list_identities},
@@ -313,7 +327,7 @@ Service iam_service() {
              {"CreateAccessKey", "UserName*", create_access_key},
              {"ListAccessKeys", "UserName*", list_access_keys},
              {"DeleteAccessKey", "UserName* AccessKeyId*", delete_access_key},
-             {"CreateRole", "RoleName* AssumeRolePolicyDocument*", create_identity},
+             {"CreateRole", "RoleName* AssumeRolePolicyDocument* PermissionsBoundary", create_identity},
              {"GetRole", "RoleName*", get_identity},
              {"DeleteRole", "RoleName*", delete_identity},
              {"ListRoles", "", list_identities},

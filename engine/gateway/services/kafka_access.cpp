@@ -20,7 +20,7 @@ std::string user_in(const JsonObject* secret) {
 std::string against_secret(const Call& call, const std::string& arn,
                            const std::vector<std::string>& associated) {
     const JsonObject* secret = call.find("secrets", arn);
-    if (!secret) return "The secret does not exist.";
+    if (!secret || secret->contains("deleted")) return "The secret does not exist.";
     if (std::ranges::count(associated, arn) > 0)
         return "The provided secret is already associated with this cluster.";
     if (!text_at(*secret, "Name").starts_with("AmazonMSK_"))

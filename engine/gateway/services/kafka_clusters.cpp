@@ -35,6 +35,8 @@ void take_provisioned(const Call& call, JsonObject& cluster, JsonObject request)
     if (text_at(request, msk::public_access_path, "DISABLED") != "DISABLED")
         refuse("publicAccess", "When creating a cluster, the only valid value for the Type parameter in "
                                "PublicAccess is DISABLED.");
+    if (text_at(request, msk::key_path).ends_with(msk::default_key))
+        make_object_at(request, "encryptionInfo").erase("encryptionAtRest");
     JsonObject provisioned = msk::provisioned_of(std::move(request), call.region);
     if (const auto objection = msk::objection_to(provisioned))
         refuse(objection->parameter, objection->sentence);
@@ -100,12 +102,21 @@ JsonObject as_v1(JsonObject info) {
     return info;
 }
 
+/// Scripts read a key off every provisioned cluster. The window shows only one that encrypts.
+JsonObject told_of(const Call& call, const JsonObject& cluster) {
+    JsonObject info = described(call.office, cluster);
+    if (!call.by_owner && info.contains("provisioned") &&
+        text_at(object_at(info, "provisioned"), msk::key_path).empty())
+        make_at(make_object_at(info, "provisioned"), msk::key_path) = call.arn("kms", msk::default_key);
+    return info;
+}
+
 JsonObject describe_v2(Call& call) {
-    return {{"clusterInfo", described(call.office, cluster_of(call))}};
+    return {{"clusterInfo", told_of(call, cluster_of(call))}};
 }
 
 JsonObject describe_v1(Call& call) {
-    return {{"clusterInfo", as_v1(described(call.office, cluster_of(call)))}};
+    return {{"clusterInfo", as_v1(told_of(call, cluster_of(call)))}};
 }
 
 template <bool v2>
@@ -113,7 +124,7 @@ JsonObject list_clusters(Call& call) {
     const std::string type = v2 ? call.text("clusterTypeFilter", "ALL") : "PROVISIONED";
     JsonArray all;
     for (const JsonObject* cluster : call.clusters()) {
-        JsonObject info = described(call.office, *cluster);
+        JsonObject info = told_of(call, *cluster);
         if (text_at(info, "clusterName").starts_with(call.text("clusterNameFilter")) &&
             (type == "ALL" || type == text_at(info, "clusterType")))
             all.push_back(v2 ? std::move(info) : as_v1(std::move(info)));

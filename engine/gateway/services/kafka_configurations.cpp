@@ -37,6 +37,10 @@ JsonObject& configuration_of(const Call& call) {
     return *found;
 }
 
+bool is_in_region(const Call& call, const JsonObject& configuration) {
+    return text_at(configuration, "arn").starts_with(call.arn("kafka", "configuration/"));
+}
+
 JsonObject revision_summary(const Json& revision) {
     return only(revision.as_object(), {"creationTime", "description", "revision"});
 }
@@ -109,7 +113,7 @@ JsonObject list_revisions(Call& call) {
 JsonObject list_configurations(Call& call) {
     JsonArray all;
     for (const JsonObject* configuration : sorted(call.books("configurations")))
-        if (call.sees(text_at(*configuration, "arn"))) all.push_back(configuration_summary(*configuration));
+        if (is_in_region(call, *configuration)) all.push_back(configuration_summary(*configuration));
     return call.page("configurations", all);
 }
 
@@ -121,7 +125,7 @@ std::string create_configuration(const Call& call, const std::string& name, cons
     if (all.size() >= most_configurations)
         refuse("name", fmt::format("An account has at most {} configurations.", most_configurations));
     for (const JsonObject* other : sorted(all))
-        if (text_at(*other, "name") == name && call.sees(text_at(*other, "arn")))
+        if (text_at(*other, "name") == name && is_in_region(call, *other))
             throw ApiError{409, "ConflictException", "A resource with this name already exists.", "name"};
     const std::string arn = call.arn("kafka", fmt::format("configuration/{}/{}-1", name, random_uuid()));
     all[arn] = {{"arn", arn},

@@ -101,6 +101,14 @@ JsonObject describe_replicator(Call& call) {
     JsonObject out = replicator_facts(call, kept), flow = aliases_of(kept);
     base::merge(out, only(kept, {"kafkaClusters", "replicatorDescription", "serviceExecutionRoleArn", "tags",
                                  "logDelivery"}));
+    for (const char* on :
+         {"topicReplication.copyAccessControlListsForTopics", "topicReplication.copyTopicConfigurations",
+          "topicReplication.detectAndCopyNewTopics",
+          "consumerGroupReplication.detectAndCopyNewConsumerGroups",
+          "consumerGroupReplication.synchroniseConsumerGroupOffsets"})
+        make_at(flow, on) = true;
+    make_at(flow, "topicReplication.startingPosition.type") = "LATEST";
+    make_at(flow, "topicReplication.topicNameConfiguration.type") = "PREFIXED_WITH_SOURCE_CLUSTER_ALIAS";
     base::merge(flow, only(object_at(kept, "flow"),
                            {"consumerGroupReplication", "targetCompressionType", "topicReplication"}));
     make_array_at(out, "replicationInfoList").push_back(flow);

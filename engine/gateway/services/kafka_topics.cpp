@@ -152,7 +152,7 @@ JsonObject list_topics(Call& call) {
         behind[key.topic] += std::ssize(row.replicas) - std::ssize(row.isr);
     JsonArray all;
     for (const auto& [key, topic] : rows.topics)
-        if (topic.name.starts_with(call.text("topicNameFilter")))
+        if (topic.name.starts_with(call.text("topicNameFilter")) && may_describe(call, topic.name))
             all.emplace_back(topic_summary(call, topic)).get_object()["outOfSyncReplicaCount"] =
                 behind[topic.name];
     return call.page("topics", all);

@@ -128,9 +128,12 @@ void find_network(const Call& call, const std::vector<std::string>& subnets,
     std::set<std::int64_t> azs;
     if (std::set(subnets.begin(), subnets.end()).size() < subnets.size())
         refuse("clientSubnets", "A subnet is named twice.");
-    for (const std::string& id : subnets)
-        if (known.contains(id) && !azs.insert(known.at(id)).second && call.is_strict())
-            refuse("clientSubnets", "The subnets must be in different Availability Zones.");
+    for (const std::string& id : subnets) {
+        if (!known.contains(id) || azs.insert(known.at(id)).second) continue;
+        if (call.is_strict()) refuse("clientSubnets", "The subnets must be in different Availability Zones.");
+        call.note(fmt::format(
+            "{} shares its AZ with another of the subnets: it is taken for one in a free AZ.", id));
+    }
     for (const std::string& id : subnets) {
         std::int64_t az = 0;
         while (azs.contains(az)) ++az;

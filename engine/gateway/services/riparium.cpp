@@ -16,6 +16,7 @@
 #include "msk/import.h"
 #include "storage/private_files.h"
 #include "view/acl_text.h"
+#include "view/reach.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -99,7 +100,7 @@ JsonObject list_everybody(Call& call) {
     JsonArray all;
     for (const bool users : {true, false})
         for (const auto& entry : object_at(call.books("iam"), users ? "users" : "roles")) {
-            JsonObject one = only(entry.value().as_object(), {"policies", "trust"});
+            JsonObject one = only(entry.value().as_object(), {"policies", "attached", "trust"});
             base::merge(one, {{"name", entry.key()},
                               {"kind", users ? "User" : "Role"},
                               {"arn", users ? iam::user_arn(entry.key()) : iam::role_arn(entry.key())}});
@@ -133,19 +134,38 @@ msk::Properties own_settings(const view::AnswerKind& answer,
     return settings;
 }
 
+/// Leaves those settings that a configuration can hold and MSK does not have anyway.
+void fit_settings(msk::Blueprint& plan, const JsonObject& info) {
+    if (info.contains("serverless")) return plan.settings.clear();
+    plan.settings.emplace("unclean.leader.election.enable", "false"); // Kafka's default is not MSK's
+    const msk::Properties defaults = msk::default_settings(info);
+    std::erase_if(plan.settings, [&](const auto& one) {
+        if (msk::is_settable(one.first)) return std::ranges::count(defaults, one) > 0;
+        plan.remarks.push_back(
+            fmt::format("Left out: {}, which no configuration of MSK can hold.", one.first));
+        return true;
+    });
+}
+
 JsonObject export_cluster(Call& call) {
     Keeper& keeper = running_keeper(call, cluster_of(call));
     const JsonObject info = described(call.office, cluster_of(call));
     msk::Blueprint plan{.request = msk::request_of(info)};
     Call::Questions questions{{&keeper, view::DescribeUsers()},
                               {&keeper, view::DescribeAcls()},
-                              {&keeper, view::DescribeConfig{{view::ConfigOwner::all_brokers, {}}}}};
+                              {&keeper, view::DescribeConfig{{view::ConfigOwner::all_brokers, {}}}},
+                              {&keeper, view::DescribeQuotas()}};
     const std::size_t first_topic = questions.size();
     for (const auto& [key, topic] : keeper.rows().topics) {
         if (topic.internal) continue;
         plan.topics.push_back({topic.name, topic.partitions, topic.replication_factor, {}});
         questions.emplace_back(&keeper, view::DescribeConfig{{view::ConfigOwner::topic, topic.name}});
     }
+    const view::Reach reach(keeper.rows());
+    for (const auto& [key, broker] : keeper.rows().brokers)
+        if (broker.state == view::NodeState::online && reach.answers(broker.id))
+            questions.emplace_back(
+                &keeper, view::DescribeConfig{{view::ConfigOwner::broker, std::to_string(broker.id)}});
     if (base::value_at(object_at(info, "provisioned"), msk::key_path))
         plan.remarks.emplace_back("Its volumes are encrypted with a key of this machine: name one of yours "
                                   "as the KMS key of encryption at rest, or MSK takes its own.");
@@ -162,11 +182,12 @@ JsonObject export_cluster(Call& call) {
         for (const auto& [key, value] :
              own_settings(answers[2], {view::ConfigSource::dynamic_default_broker}))
             plan.settings[key] = value;
-        const msk::Properties defaults = msk::default_settings(info);
-        std::erase_if(plan.settings, [&](const auto& one) {
-            return info.contains("serverless") || !msk::is_settable(one.first) ||
-                   std::ranges::count(defaults, one) > 0;
-        });
+        fit_settings(plan, info);
+        if (!std::get<view::QuotasAnswer>(answers[3]).quotas.empty())
+            plan.remarks.emplace_back("Left out: its quotas. Set them with a Kafka client.");
+        for (std::size_t i = first_topic + plan.topics.size(); i < answers.size(); ++i)
+            for (const auto& [key, value] : own_settings(answers[i], {view::ConfigSource::dynamic_broker}))
+                plan.remarks.push_back(fmt::format("Left out: {}, which a broker has for itself.", key));
         for (std::size_t i = 0; i < plan.topics.size(); ++i)
             plan.topics[i].configs = own_settings(answers[first_topic + i], {view::ConfigSource::topic});
         JsonObject out{{"text", msk::export_text(

@@ -101,11 +101,13 @@ double seconds_kept(const view::RowStore& rows) {
     return bytes > 0 ? byte_seconds / bytes : 0;
 }
 
-/// Of the steps at which it ran.
-double mean_of(const std::vector<double>& values) {
+/// Of the steps at which it ran; of the last, `passed` (0 to 1) has gone by.
+double mean_of(const std::vector<double>& values, double passed) {
     double sum = 0, count = 0;
-    for (const double value : values)
-        if (!std::isnan(value)) sum += value, ++count;
+    for (const double& value : values) {
+        const double weight = &value == &values.back() ? passed : 1;
+        if (!std::isnan(value)) sum += weight * value, count += weight;
+    }
     return count > 0 ? sum / count : 0;
 }
 
@@ -113,14 +115,14 @@ JsonObject get_cost(Call& call) {
     const JsonObject info = described(call.office, cluster_of(call));
     Keeper& keeper = *call.office.keeper(call.text("clusterArn"));
     const auto span = static_cast<std::int32_t>(call.number("seconds", 3600));
+    const std::int64_t until = call.now / 1000 - 1;
     Call::Questions questions;
     for (const char* metric : {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec"})
-        questions.emplace_back(
-            &keeper,
-            view::WatchCommand(view::ReadCurves{
-                {metric, view::Dimension::none}, call.now / 1000 - 1, span, std::max(1, span / 120)}));
+        questions.emplace_back(&keeper,
+                               view::WatchCommand(view::ReadCurves{
+                                   {metric, view::Dimension::none}, until, span, std::max(1, span / 120)}));
     msk::Usage usage = usage_of(call, object_at(info, "provisioned"), keeper.rows());
-    return call.ask(std::move(questions), [usage, kept = seconds_kept(keeper.rows()),
+    return call.ask(std::move(questions), [usage, until, kept = seconds_kept(keeper.rows()),
                                            serverless = info.contains("serverless")](
                                               Call& again, const Call::Answers& answers) mutable {
         std::array<std::vector<double>, 3> curves;
@@ -129,8 +131,10 @@ JsonObject get_cost(Call& call) {
             if (const auto* told = std::get_if<view::CurvesAnswer>(&answers[i]);
                 told && !told->curves.empty())
                 curves[i] = told->curves[0].values;
+        const double steps = first ? double(until + 1 - first->from_s) / first->step_s : 0,
+                     passed = std::clamp(steps + 1 - double(curves[0].size()), 0.001, 1.0);
         const msk::Rates rates = rates_of(again);
-        usage.stored_bytes = std::max(usage.stored_bytes, mean_of(curves[0]) * kept);
+        usage.stored_bytes = std::max(usage.stored_bytes, mean_of(curves[0], passed) * kept);
         JsonArray as_provisioned, as_serverless;
         for (std::size_t at = 0; at < std::min(curves[0].size(), curves[1].size()); ++at) {
             usage.bytes_in = curves[0][at];
@@ -141,13 +145,13 @@ JsonObject get_cost(Call& call) {
             as_serverless.push_back(ran ? amount(msk::total_of(msk::serverless_month(usage, rates)))
                                         : Json());
         }
-        usage.bytes_in = mean_of(curves[0]);
-        usage.bytes_out = mean_of(curves[1]);
+        usage.bytes_in = mean_of(curves[0], passed);
+        usage.bytes_out = mean_of(curves[1], passed);
         JsonObject out = bills_of(usage, rates);
         make_at(out, "provisioned.curve") = as_provisioned;
         make_at(out, "serverless.curve") = as_serverless;
         base::merge(out, {{"isServerless", serverless},
-                          {"replicationBytes", mean_of(curves[2])},
+                          {"replicationBytes", mean_of(curves[2], passed)},
                           {"instanceType", usage.instance_type},
                           {"from", first ? first->from_s : 0},
                           {"step", first ? first->step_s : 1}});

@@ -37,7 +37,10 @@ JsonObject put_scaling_policy(Call& call) {
             *base::real_at(call.in, "TargetTrackingScalingPolicyConfiguration.TargetValue");
         percent > 80 || percent < (call.is_strict() ? 10 : 0))
         refuse_as("ValidationException", "The target utilization is 10 to 80 percent.");
-    JsonObject& policy = make_object_at(scaled_cluster(call, true), "scaling.policy") = call.in;
+    JsonObject& policy = make_object_at(scaled_cluster(call, true), "scaling.policy");
+    const bool is_new = text_at(policy, "PolicyName") != call.text("PolicyName");
+    base::merge(policy, call.in);
+    if (!is_new) return only(policy, {"PolicyARN"});
     policy["PolicyARN"] = call.arn(
         "autoscaling", fmt::format("scalingPolicy:{}:policyName/{}", random_uuid(), call.text("PolicyName")));
     policy["CreationTime"] = call.time(call.now);
@@ -50,7 +53,8 @@ JsonObject describe_scaling(const Call& call, const char* list, const std::strin
     JsonArray all;
     for (const JsonObject* cluster : sorted(call.books("clusters")))
         if (const Json* one = base::value_at(*cluster, member);
-            one && (wanted.empty() || std::ranges::count(wanted, text_at(*cluster, "info.clusterArn")) > 0))
+            one && call.text("ServiceNamespace") == "kafka" &&
+            (wanted.empty() || std::ranges::count(wanted, text_at(*cluster, "info.clusterArn")) > 0))
             all.push_back(*one);
     return call.page(list, all);
 }
@@ -84,9 +88,9 @@ Service scaling_service() {
                   target,
               put_scaling_policy},
              {"DeleteScalingPolicy", target, delete_scaling_policy},
-             {"DescribeScalableTargets", "ResourceIds:[s] NextToken",
+             {"DescribeScalableTargets", "ServiceNamespace* ResourceIds:[s] NextToken",
               [](Call& call) { return describe_scaling(call, "ScalableTargets", "scaling.target"); }},
-             {"DescribeScalingPolicies", "ResourceId NextToken",
+             {"DescribeScalingPolicies", "ServiceNamespace* ResourceId NextToken",
               [](Call& call) { return describe_scaling(call, "ScalingPolicies", "scaling.policy"); }}}};
 }
 

@@ -7,6 +7,7 @@
 #include "gateway/service.h"
 #include "storage/private_files.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace gateway {
@@ -14,17 +15,31 @@ namespace {
 
 // ---- secretsmanager
 
+/// Deleted, and too late to restore it.
+bool is_past(const Call& call, const JsonObject& secret) {
+    return number_at(secret, "until", call.now + 1) <= call.now;
+}
+
 JsonObject* secret_named(const Call& call, const std::string& id) {
     for (auto& entry : call.books("secrets"))
-        if (entry.key() == id || text_at(entry.value().as_object(), "Name") == id)
-            return &entry.value().as_object();
+        if (JsonObject& secret = entry.value().as_object();
+            (entry.key() == id || text_at(secret, "Name") == id) && !is_past(call, secret))
+            return &secret;
     return nullptr;
 }
 
-JsonObject& secret_of(const Call& call) {
+JsonObject& any_secret_of(const Call& call) {
     JsonObject* secret = secret_named(call, call.text("SecretId"));
     if (!secret) refuse_as("ResourceNotFoundException", "Secrets Manager can't find the specified secret.");
     return *secret;
+}
+
+JsonObject& secret_of(const Call& call) {
+    JsonObject& secret = any_secret_of(call);
+    if (secret.contains("deleted"))
+        refuse_as("InvalidRequestException",
+                  "You can't perform this operation on the secret because it was marked for deletion.");
+    return secret;
 }
 
 JsonObject change_secret(const Call& call, JsonObject& secret) {
@@ -50,7 +65,13 @@ JsonObject change_secret(const Call& call, JsonObject& secret) {
 JsonObject create_secret(Call& call) {
     const std::string name = call.text("Name"),
                       arn = call.arn("secretsmanager", fmt::format("secret:{}-{}", name, random_id(6)));
-    if (secret_named(call, name))
+    for (const auto& entry : JsonObject(call.books("secrets")))
+        if (is_past(call, entry.value().as_object())) call.books("secrets").erase(entry.key());
+    const JsonObject* same = secret_named(call, name);
+    if (same && same->contains("deleted"))
+        refuse_as("InvalidRequestException", "You can't create this secret because a secret with this name "
+                                             "is already scheduled for deletion.");
+    if (same)
         refuse_as("ResourceExistsException",
                   fmt::format("The operation failed because the secret {} already exists.", name));
     call.books("secrets")[arn] = {{"ARN", arn}, {"Name", name}, {"created", call.now}};
@@ -61,6 +82,7 @@ JsonObject secret_facts(const Call& call, const JsonObject& secret,
                         std::initializer_list<std::string_view> members) {
     JsonObject facts = only(secret, members);
     facts["CreatedDate"] = call.time(number_at(secret, "created"));
+    if (secret.contains("deleted")) facts["DeletedDate"] = call.time(number_at(secret, "deleted"));
     return facts;
 }
 
@@ -87,18 +109,64 @@ JsonObject secret_value(Call& call) {
                        : "staging label: " + call.text("VersionStage", "AWSCURRENT")));
 }
 
+/// One of its values begins a text of the secret, and none of those with "!" does.
+bool passes(const JsonObject& secret, const JsonObject& filter) {
+    const std::string key = text_at(filter, "Key");
+    const bool any_case = key == "all" || key == "description";
+    std::vector<std::string> texts;
+    const auto offer = [&](std::string_view kind, const std::string& text) {
+        if (key == kind || key == "all") texts.push_back(any_case ? base::lower_case(text) : text);
+    };
+    offer("name", text_at(secret, "Name"));
+    offer("description", text_at(secret, "Description"));
+    for (const Json& tag : array_at(secret, "Tags")) {
+        offer("tag-key", text_at(tag.as_object(), "Key"));
+        offer("tag-value", text_at(tag.as_object(), "Value"));
+    }
+    bool asks = false, found = false;
+    for (const std::string& value : texts_at(filter, "Values")) {
+        const bool negated = value.starts_with('!');
+        const std::string prefix = (any_case ? base::lower_case(value) : value).substr(negated ? 1 : 0);
+        const bool begins =
+            std::ranges::any_of(texts, [&](const auto& it) { return it.starts_with(prefix); });
+        if (negated && begins) return false;
+        asks |= !negated;
+        found |= begins;
+    }
+    return found || !asks;
+}
+
 JsonObject list_secrets(Call& call) {
     JsonArray all;
     for (const JsonObject* secret : sorted(call.books("secrets")))
-        all.push_back(secret_summary(call, *secret));
+        if (!is_past(call, *secret) &&
+            (!secret->contains("deleted") || flag_at(call.in, "IncludePlannedDeletion")) &&
+            std::ranges::all_of(array_at(call.in, "Filters"),
+                                [&](const Json& filter) { return passes(*secret, filter.as_object()); }))
+            all.push_back(secret_summary(call, *secret));
     return call.page("SecretList", all);
 }
 
 JsonObject delete_secret(Call& call) {
-    JsonObject out = only(secret_of(call), {"ARN", "Name"});
-    call.books("secrets").erase(text_at(out, "ARN"));
-    out["DeletionDate"] = call.time(call.now);
+    constexpr base::TimestampMs day = 86'400'000;
+    const bool at_once = flag_at(call.in, "ForceDeleteWithoutRecovery");
+    if (at_once && call.in.contains("RecoveryWindowInDays"))
+        refuse_as("InvalidParameterException",
+                  "You can't use ForceDeleteWithoutRecovery in conjunction with RecoveryWindowInDays.");
+    JsonObject& secret = at_once ? any_secret_of(call) : secret_of(call);
+    const base::TimestampMs until = call.now + (at_once ? 0 : call.number("RecoveryWindowInDays", 30) * day);
+    JsonObject out = only(secret, {"ARN", "Name"});
+    out["DeletionDate"] = call.time(until);
+    base::merge(secret, {{"deleted", call.now}, {"until", until}});
+    if (at_once) call.books("secrets").erase(text_at(out, "ARN"));
     return out;
+}
+
+JsonObject restore_secret(Call& call) {
+    JsonObject& secret = any_secret_of(call);
+    secret.erase("deleted");
+    secret.erase("until");
+    return only(secret, {"ARN", "Name"});
 }
 
 // ---- kms
@@ -202,6 +270,11 @@ JsonObject authority_certificate(Call& call) {
 
 } // namespace
 
+std::string secret_arn(const Call& call, const std::string& id) {
+    if (const JsonObject* secret = secret_named(call, id)) return text_at(*secret, "ARN");
+    return id.starts_with("arn:") ? id : call.arn("secretsmanager", fmt::format("secret:{}-XXXXXX", id));
+}
+
 std::string key_arn(const Call& call, const std::string& id) {
     const std::size_t alias = id.find("alias/");
     for (const JsonObject* key : sorted(call.books("keys")))
@@ -222,18 +295,23 @@ std::string create_key(const Call& call, std::string arn, std::string descriptio
 Service secrets_service() {
     const std::string value = " Description KmsKeyId ClientRequestToken SecretString:s(1..65536)";
     const auto change = [](Call& call) { return change_secret(call, secret_of(call)); };
-    return {
-        "secretsmanager",
-        "secretsmanager",
-        "InvalidParameterException",
-        {{"CreateSecret", "Name*:s(1..512) Tags:[{Key Value}]" + value, create_secret},
-         {"UpdateSecret", "SecretId*" + value, change},
-         {"PutSecretValue", "SecretId* VersionStages:[s] ClientRequestToken SecretString*:s(1..65536)",
-          change},
-         {"GetSecretValue", "SecretId* VersionId VersionStage", secret_value},
-         {"DescribeSecret", "SecretId*", [](Call& call) { return secret_summary(call, secret_of(call)); }},
-         {"ListSecrets", "MaxResults:i(1..100) NextToken", list_secrets},
-         {"DeleteSecret", "SecretId*", delete_secret}}};
+    return {"secretsmanager",
+            "secretsmanager",
+            "InvalidParameterException",
+            {{"CreateSecret", "Name*:s(1..512) Tags:[{Key Value}]" + value, create_secret},
+             {"UpdateSecret", "SecretId*" + value, change},
+             {"PutSecretValue", "SecretId* VersionStages:[s] ClientRequestToken SecretString*:s(1..65536)",
+              change},
+             {"GetSecretValue", "SecretId* VersionId VersionStage", secret_value},
+             {"DescribeSecret", "SecretId*",
+              [](Call& call) { return secret_summary(call, any_secret_of(call)); }},
+             {"ListSecrets",
+              "MaxResults:i(1..100) NextToken IncludePlannedDeletion:b "
+              "Filters:[{Key*:name|description|tag-key|tag-value|all Values*:[s]}]",
+              list_secrets},
+             {"DeleteSecret", "SecretId* RecoveryWindowInDays:i(7..30) ForceDeleteWithoutRecovery:b",
+              delete_secret},
+             {"RestoreSecret", "SecretId*", restore_secret}}};
 }
 
 Service kms_service() {
