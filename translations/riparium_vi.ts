@@ -2924,6 +2924,26 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Apply</source>
         <translation>Áp dụng</translation>
     </message>
+    <message>
+        <source>Apply %1, revision %2, to %3</source>
+        <translation>Áp dụng %1, bản sửa %2, cho %3</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>Xóa %1</translation>
+    </message>
+    <message>
+        <source>With all of its revisions. No cluster may use it.</source>
+        <translation>Cùng mọi bản sửa của nó. Không cụm nào được đang dùng nó.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Xóa</translation>
+    </message>
 </context>
 <context>
     <name>ui::ConnectDialog</name>
@@ -3338,10 +3358,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Hãy đặt các đơn giá còn thiếu theo bảng giá của AWS: không con số nào được bịa ra.</translation>
     </message>
     <message>
-        <source>Provisioned is cheaper at any traffic.</source>
-        <translation>Cấp trước rẻ hơn ở mọi lưu lượng.</translation>
-    </message>
-    <message>
         <source>Provisioned is cheaper from %1 written.</source>
         <translation>Cấp trước rẻ hơn khi ghi từ %1 trở lên.</translation>
     </message>
@@ -3368,6 +3384,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>What would this cluster cost on AWS?</source>
         <translation>Cụm này sẽ tốn bao nhiêu trên AWS?</translation>
+    </message>
+    <message>
+        <source>Provisioned is cheaper at any traffic that its brokers and volumes can take.</source>
+        <translation>Cấp trước rẻ hơn ở mọi lưu lượng mà các broker và ổ đĩa của nó chịu được.</translation>
     </message>
 </context>
 <context>
@@ -4999,6 +5019,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>They last twelve hours. Add this to ~/.aws/config, and start the client with AWS_PROFILE=riparium-%1, and without AWS_ACCESS_KEY_ID, which would count first.</source>
         <translation>Chúng có hiệu lực mười hai giờ. Thêm đoạn này vào ~/.aws/config, rồi chạy máy khách với AWS_PROFILE=riparium-%1 và không có AWS_ACCESS_KEY_ID, vì biến đó được ưu tiên.</translation>
     </message>
+    <message>
+        <source>And %1 more, shown when these are mended.</source>
+        <translation>Và %1 điều nữa, sẽ hiện khi những điều này được sửa.</translation>
+    </message>
+    <message>
+        <source>It has no inline policy. Attached are: %1.</source>
+        <translation>Nó không có chính sách nội tuyến. Các chính sách được gắn: %1.</translation>
+    </message>
 </context>
 <context>
     <name>ui::JsonModel</name>
@@ -6334,6 +6362,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>A name has 1 to 64 letters, digits and hyphens, and no hyphen first.</source>
         <translation>Tên gồm 1 đến 64 chữ cái, chữ số và dấu gạch nối, không bắt đầu bằng dấu gạch nối.</translation>
+    </message>
+    <message>
+        <source>IAM only, over TLS</source>
+        <translation>Chỉ IAM, qua TLS</translation>
+    </message>
+    <message>
+        <source>The cluster is imported as %1.</source>
+        <translation>Cụm đã được nhập với tên %1.</translation>
     </message>
 </context>
 <context>
@@ -10877,16 +10913,16 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>%1 không được %2, vì bị cấm: %3</translation>
     </message>
     <message>
-        <source>Compare its credentials and policies with those under Identities.</source>
-        <translation>Hãy so thông tin đăng nhập và chính sách của nó với trang Danh tính.</translation>
-    </message>
-    <message>
         <source>Allow that action in one of its policies, under Identities: no action implies another.</source>
         <translation>Hãy cho phép thao tác đó trong một chính sách của nó, ở trang Danh tính: không thao tác nào bao hàm thao tác khác.</translation>
     </message>
     <message>
         <source>A statement that denies holds before all that allow.</source>
         <translation>Câu lệnh cấm được ưu tiên hơn mọi câu lệnh cho phép.</translation>
+    </message>
+    <message>
+        <source>Compare its AWS_REGION with the cluster&apos;s, and its credentials and policies with those under Identities.</source>
+        <translation>Hãy so AWS_REGION của nó với vùng của cụm, và thông tin đăng nhập cùng chính sách của nó với trang Danh tính.</translation>
     </message>
 </context>
 <context>

@@ -13,9 +13,11 @@
 #include "ui/widgets/copy_field.h"
 #include "ui/windows/main_window.h"
 
+#include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QScopedValueRollback>
 #include <QSettings>
 #include <QTemporaryDir>
 
@@ -114,6 +116,14 @@ private slots:
         QCOMPARE(ui::differenceText(u"a=1\nb=2"_s, u"a=1\nb=3"_s), u"  a=1\n+ b=3\n− b=2"_s);
     }
 
+    void a_configuration_that_is_in_use_is_not_deleted() {
+        window_->currentCluster()->go(u"msk"_s, {u"configurations"_s});
+        QVERIFY(press(u"deleteConfiguration"_s));
+        QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
+        QVERIFY(soon([&] { return says(u"in use by one or more clusters"_s); }));
+        seen<QDialog>()->reject();
+    }
+
     void an_identity_gets_a_policy_advice_and_credentials() {
         window_->currentCluster()->go(u"identities"_s);
         QVERIFY(press(u"addIdentity"_s));
@@ -153,10 +163,52 @@ private slots:
         QVERIFY(soon([&] { return refusal.endsWith(u"--account "_s + dir_.filePath(u"account"_s)); }));
     }
 
+    void configurations_are_those_of_the_clusters_region() {
+        QCOMPARE(call(u"kafka:ListConfigurations"_s).value("configurations"_L1).toArray().size(), 1);
+        const QScopedValueRollback elsewhere(arn_, QString(arn_).replace("us-east-1"_L1, "eu-west-1"_L1));
+        QCOMPARE(call(u"kafka:ListConfigurations"_s).value("configurations"_L1).toArray().size(), 0);
+    }
+
+    void who_works_on_a_page_is_shown_the_wizards_cluster_and_not_a_scripts() {
+        ui::ClusterContext* first = window_->currentCluster();
+        first->go(u"topics"_s);
+        const auto remove = [&](const QString& arn) {
+            const QScopedValueRollback other(arn_, arn);
+            if (!soon([&] { return fact(u"state"_s) == "ACTIVE"_L1; })) return false;
+            call(u"kafka:DeleteCluster"_s);
+            return soon([&] { return window_->shelf().clusters().size() == 1; });
+        };
+        const QJsonObject info = call(u"kafka:DescribeClusterV2"_s);
+        const QJsonObject made =
+            call(u"riparium:ImportCluster"_s, {{u"text"_s, QString::fromUtf8(QJsonDocument(info).toJson())}});
+        QVERIFY(soon([&] { return window_->shelf().clusters().size() == 2; }));
+        QCOMPARE(window_->currentCluster(), first);
+        QVERIFY(remove(made["clusterArn"_L1].toString()));
+
+        (new ui::MskClusterDialog(window_->shelf().account(), window_.get()))->open();
+        QVERIFY(soon([&] { return says(u"On AWS"_s); }));
+        fillIn(u"second"_s);
+        QVERIFY(soon([&] { return window_->currentCluster()->name() == "second"_L1; }));
+        for (const QJsonValue it : call(u"kafka:ListClusters"_s).value("clusterInfoList"_L1).toArray())
+            if (it["clusterName"_L1] == "second"_L1) QVERIFY(remove(it["clusterArn"_L1].toString()));
+    }
+
     void a_cluster_that_the_api_deletes_leaves_the_window() {
         const QString folder = window_->currentCluster()->dataDir();
         call(u"kafka:DeleteCluster"_s);
         QVERIFY(soon([&] { return window_->shelf().clusters().empty() && !QFile::exists(folder); }));
+    }
+
+    void a_drawn_cluster_is_exported_with_its_clean_elections_which_are_not_msks() {
+        ui::ClusterContext* drawn = window_->shelf().create(
+            *view::preset("single"), dir_.filePath(u"drawn.riparium"_s), dir_.filePath(u"drawn.data"_s));
+        drawn->start();
+        QVERIFY(soon([&] { return drawn->isRunning(); }));
+        drawn->go(u"msk"_s, {u"export"_s});
+        QVERIFY(soon([&] {
+            const auto* text = seen<ui::CopyField>(u"exported"_s);
+            return text && text->text().contains(u"unclean.leader.election.enable=false"_s);
+        }));
     }
 
     void cleanupTestCase() { window_.reset(); }

@@ -7,6 +7,7 @@
 #include <QJsonObject>
 #include <QObject>
 #include <functional>
+#include <utility>
 
 namespace ui {
 
@@ -43,6 +44,10 @@ public:
     void adopt(const QString& document, const QString& dataDir, QObject* context, Done done,
                Failed failed = {});
 
+    /// The person has asked for the next cluster that is wished, no script: it is to be shown.
+    void expectCluster() { expects_ = true; }
+    bool takeExpectation() { return std::exchange(expects_, false); }
+
 signals:
     void opened();
     void wished(const ui::AccountWish& wish);
@@ -53,6 +58,7 @@ private:
 
     AccountPort port_;
     AccountPort::Call call_;
+    bool expects_ = false;
 };
 
 } // namespace ui

@@ -27,11 +27,12 @@ public:
     void set(const view::TopicRow& row, double largest) {
         name_ = QString::fromStdString(row.name);
         rate_ = row.records_in_rate > 0 ? format::recordRate(row.records_in_rate)
-                : row.records == 1      ? TopTopics::tr("1 record")
-                                        : (row.cleanup_policy.find("compact") == std::string::npos
-                                               ? TopTopics::tr("%1 records")
-                                               : TopTopics::tr("at most %1 records"))
-                                         .arg(format::shortNumber(static_cast<double>(row.records)));
+                : row.records == 1
+                    ? TopTopics::tr("1 record")
+                    : (row.records == 0 || row.cleanup_policy.find("compact") == std::string::npos
+                           ? TopTopics::tr("%1 records")
+                           : TopTopics::tr("at most %1 records"))
+                          .arg(format::shortNumber(static_cast<double>(row.records)));
         share_ = largest > 0 ? row.records_in_rate / largest : 0;
         setAccessibleName(name_ + u", "_s + rate_);
         update();

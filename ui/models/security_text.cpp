@@ -387,7 +387,8 @@ QString refusalRemedy(const view::AccessRefused& it) {
         return SecurityText::tr(
             "Compare security.protocol and sasl.mechanism of the client with what Connect shows.");
     case view::RefusalCause::iam_refused:
-        return SecurityText::tr("Compare its credentials and policies with those under Identities.");
+        return SecurityText::tr("Compare its AWS_REGION with the cluster's, and its credentials and policies "
+                                "with those under Identities.");
     case view::RefusalCause::policy_missing:
         return SecurityText::tr(
             "Allow that action in one of its policies, under Identities: no action implies another.");

@@ -81,7 +81,8 @@ void AccountPage::change(FormDialog* dialog, const QString& deed,
                          std::function<std::pair<QString, QJsonObject>()> what, AccountLink::Done done) {
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
     dialog->askLater(deed, [=, this](const std::function<void(const QString&)>& conclude) {
-        const auto [operation, in] = what();
+        auto [operation, in] = what();
+        in["clusterArn"_L1] = arn_;
         const auto changed = [=, this](const QJsonObject& answer) {
             conclude({});
             if (done) done(answer);

@@ -45,16 +45,26 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
             {u"configurationInfo"_s, QJsonObject{{u"arn"_s, it->arn}, {u"revision"_s, it->number}}}};
         page_.change(
             new FormDialog(
-                page_.cluster(), tr("Apply to this cluster"),
+                page_.cluster(),
+                tr("Apply %1, revision %2, to %3").arg(it->name).arg(it->number).arg(page_.cluster().name()),
                 tr("Its brokers restart one after the other. A shorter retention deletes records for good."),
                 window()),
             tr("Apply"), [in] { return std::pair(u"kafka:UpdateClusterConfiguration"_s, in); },
             [this](const QJsonObject&) { page_.open({u"operations"_s}); });
     });
+    delete_ = makeButton(tr("Delete…"), "deleteConfiguration", this, [this] {
+        const Revision* it = selected();
+        if (!it) return;
+        page_.change(new FormDialog(page_.cluster(), tr("Delete %1").arg(it->name),
+                                    tr("With all of its revisions. No cluster may use it."), window()),
+                     tr("Delete"), [arn = it->arn] {
+                         return std::pair(u"kafka:DeleteConfiguration"_s, QJsonObject{{u"arn"_s, arn}});
+                     });
+    });
     QPushButton* add =
         makeButton(tr("New configuration…"), "newConfiguration", this, [this] { edit(nullptr); });
     QVBoxLayout* column = beginTab(this);
-    column->addLayout(lineOf({}, {revise_, apply_, add}));
+    column->addLayout(lineOf({}, {delete_, revise_, apply_, add}));
     column->addWidget(list_ = new LinesCard(
                           u"mskConfigurations"_s, tr("Configurations"),
                           {{tr("Configuration")}, {tr("Revision"), true}, {tr("Made")}, {tr("This cluster")}},
@@ -118,6 +128,7 @@ void ConfigurationsTab::showSelected() {
     const Revision* it = selected();
     const QString none = it ? QString() : tr("Select a revision first."), state = textAt(info_, u"state"_s);
     enableUnless(revise_, none);
+    enableUnless(delete_, none);
     enableUnless(apply_,
                  !it                               ? none
                  : isInUse(*it)                    ? tr("The cluster runs with it already.")

@@ -31,7 +31,7 @@ private:
     std::map<QString, Revision> revisions_; ///< by "ARN NUMBER"
     LinesCard* list_;
     QPlainTextEdit* text_;
-    QPushButton *revise_, *apply_;
+    QPushButton *revise_, *apply_, *delete_;
 };
 
 /// The lines of `after`, those that `before` has not behind "+", then those that are gone behind "−".

@@ -122,7 +122,7 @@ void CostPage::showCost(const QJsonObject& cost) {
         !priced            ? tr("Set the missing rates from AWS's price list: none is invented.")
         : !even.isDouble() ? QString()
         : even.toDouble() == 0
-            ? tr("Provisioned is cheaper at any traffic.")
+            ? tr("Provisioned is cheaper at any traffic that its brokers and volumes can take.")
             : tr("Provisioned is cheaper from %1 written.").arg(format::byteRate(even.toDouble()));
     remark_->setText(tr("While it ran in the last hour: %1 written, %2 read, and %3 replicated, which is "
                         "free. Rates of %4. %5")
@@ -136,13 +136,13 @@ void CostPage::showCost(const QJsonObject& cost) {
             const double quantity = it["quantity"_L1].toDouble(),
                          amount = quantity * it["rate"_L1].toDouble();
             const bool known = it["rate"_L1].isDouble() || quantity == 0;
-            lines.push_back(
-                {item,
-                 {{itemText(item), qint64(lines.size())},
-                  {quantity < 10 ? QString::number(quantity, 'f', 2) : format::number(std::llround(quantity)),
-                   quantity},
-                  rateCell(it["rate"_L1]),
-                  {known ? moneyText(amount) : QString(format::none), amount}}});
+            lines.push_back({item,
+                             {{itemText(item), qint64(lines.size())},
+                              {quantity < 100 ? QString::number(quantity, 'f', 2)
+                                              : format::number(std::llround(quantity)),
+                               quantity},
+                              rateCell(it["rate"_L1]),
+                              {known ? moneyText(amount) : QString(format::none), amount}}});
         }
     const QString first = lines.empty() ? QString() : lines.front().key;
     bill_->set(std::move(lines));

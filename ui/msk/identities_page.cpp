@@ -208,13 +208,21 @@ void IdentitiesPage::check() {
                             : isKept                 ? tr("Nothing has been changed.")
                                                      : QString());
     };
+    const QStringList attached = selected().value("attached"_L1).toVariant().toStringList();
     if (text.trimmed().isEmpty())
-        return say(tr("Without a policy it may do nothing: begin with a template."), style::Tone::muted);
+        return say(attached.isEmpty()
+                       ? tr("Without a policy it may do nothing: begin with a template.")
+                       : tr("It has no inline policy. Attached are: %1.").arg(attached.join(u", "_s)),
+                   style::Tone::muted);
     ask(u"riparium:CheckPolicy"_s, {{u"policy"_s, text}}, [this, say, text](const QJsonObject& answer) {
         if (text != editor_->toPlainText()) return;
-        const QStringList advice = answer["advice"_L1].toVariant().toStringList();
+        constexpr qsizetype most = 5;
+        QStringList advice = answer["advice"_L1].toVariant().toStringList();
+        if (advice.size() > most)
+            advice = advice.first(most - 1)
+                     << tr("And %1 more, shown when these are mended.").arg(advice.size() - most + 1);
         if (answer.contains("error"_L1)) return say(textAt(answer, u"error"_s), style::Tone::bad);
-        say(advice.isEmpty() ? tr("No mistake is known in it.") : advice.mid(0, 4).join(u'\n'),
+        say(advice.isEmpty() ? tr("No mistake is known in it.") : advice.join(u'\n'),
             advice.isEmpty() ? style::Tone::ok : style::Tone::warning);
     });
 }

@@ -43,7 +43,6 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
     column->addWidget(price_ = new QLabel(this));
     column->addWidget(problem_ = new QLabel(this));
     for (QLabel* label : {price_, problem_}) label->setWordWrap(true);
-    style::dress(price_, style::Text::strong);
     style::setTone(problem_, style::Tone::bad);
     problem_->hide();
     column->addStretch();
@@ -52,9 +51,13 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
         if (!fits.match(name_->text().trimmed()).hasMatch())
             return say(tr("A name has 1 to 64 letters, digits and hyphens, and no hyphen first."));
         create_->setEnabled(false);
+        account_.expectCluster();
         account_.call(
             u"kafka:CreateClusterV2"_s, request(), this, [this](const QJsonObject&) { accept(); },
-            [this](const QString& why) { say(why); });
+            [this](const QString& why) {
+                account_.takeExpectation();
+                say(why);
+            });
     });
     connect(name_, &QLineEdit::textEdited, problem_, &QWidget::hide);
     for (Choice* choice : findChildren<Choice*>())
@@ -64,7 +67,7 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
     // A login needs TLS.
     for (QCheckBox* login : {iam_, scram_})
         connect(login, &QCheckBox::toggled, this, [this](bool on) {
-            if (on && encryption_->text() == "PLAINTEXT") encryption_->choose(u"TLS"_s);
+            if (on) encryption_->choose(u"TLS"_s);
         });
     name_->selectAll();
     learnChoices();
@@ -105,6 +108,7 @@ void MskClusterDialog::buildForm() {
         tr("Monitoring"),
         asTheyAre({u"DEFAULT"_s, u"PER_BROKER"_s, u"PER_TOPIC_PER_BROKER"_s, u"PER_TOPIC_PER_PARTITION"_s}));
     form_->addRow(QString(), prometheus_ = new QCheckBox(tr("Open monitoring with Prometheus"), this));
+    form_->addRow(tr("Access control"), new QLabel(tr("IAM only, over TLS"), this));
 }
 
 void MskClusterDialog::learnChoices() {
@@ -137,13 +141,18 @@ void MskClusterDialog::learnChoices() {
 void MskClusterDialog::follow() {
     const bool serverless = kind_->number() == 1, express = type_->text().starts_with("express.");
     for (int row = 2; row < form_->rowCount(); ++row) form_->setRowVisible(row, !serverless);
+    form_->setRowVisible(form_->rowCount() - 1, serverless);
     form_->setRowVisible(storage_, !serverless && !express);
     problem_->hide();
+    layout()->activate();
+    resize(width(), heightForWidth(width()));
     const QJsonObject shape{{u"instanceType"_s, qt(type_->text())},
                             {u"brokers"_s, zones_->number() * brokers_->value()},
                             {u"volumeSize"_s, storage_->value()}};
     account_.call(u"riparium:GetEstimate"_s, shape, this, [this, serverless](const QJsonObject& cost) {
         const QJsonValue total = valueAt(cost, serverless ? u"serverless.total"_s : u"provisioned.total"_s);
+        style::dress(price_, total.isDouble() ? style::Text::strong : style::Text::body,
+                     total.isDouble() ? style::Tone::normal : style::Tone::muted);
         price_->setText(total.isDouble()
                             ? tr("On AWS, at rest: %1 a month").arg(moneyText(total))
                             : tr("On AWS: rate not set. Rates are set on a cluster's page Cost."));
@@ -196,16 +205,21 @@ void importCluster(AccountLink& account, QWidget* window) {
             "CloudFormation, Terraform, DescribeClusterV2 (*.yaml *.yml *.json *.template *.tf)"),
         MskClusterDialog::tr("All files (*)")};
     askWhatToOpen(window, title, filters, [&account, window, title](const QString& path) {
-        const auto refused = [=](const QString& why) {
+        const auto refused = [=, &account](const QString& why) {
+            account.takeExpectation();
             tell(window, title, MskClusterDialog::tr("%1 was not imported. %2").arg(path, why));
         };
         const auto done = [=](const QJsonObject& answer) {
             if (const QStringList guesses = answer["guesses"_L1].toVariant().toStringList();
                 !guesses.isEmpty())
-                tell(window, title, guesses.join(u'\n'));
+                tell(window, title,
+                     MskClusterDialog::tr("The cluster is imported as %1.")
+                         .arg(answer["clusterArn"_L1].toString().section(u'/', 1, 1)),
+                     u"• "_s + guesses.join(u"\n• "_s));
         };
         QFile file(path);
         if (!file.open(QIODevice::ReadOnly)) return refused(file.errorString());
+        account.expectCluster();
         account.call(u"riparium:ImportCluster"_s, {{u"text"_s, QString::fromUtf8(file.read(1 << 20))}},
                      window, done, refused);
     });

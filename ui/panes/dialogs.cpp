@@ -74,8 +74,9 @@ void popUp(QMenu* menu, const QPoint& globalPos) {
     menu->popup(globalPos);
 }
 
-void tell(QWidget* window, const QString& title, const QString& sentence) {
+void tell(QWidget* window, const QString& title, const QString& sentence, const QString& more) {
     auto* box = new QMessageBox(QMessageBox::Information, title, sentence, QMessageBox::Ok, window);
+    box->setInformativeText(more);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->open();
 }

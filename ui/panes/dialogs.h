@@ -33,8 +33,8 @@ QPushButton* endDialog(QDialog* dialog, const QString& deed, QLatin1StringView k
 /// Shows a context menu, which deletes itself when it is closed.
 void popUp(QMenu* menu, const QPoint& globalPos);
 
-/// Says one sentence in a box over the window.
-void tell(QWidget* window, const QString& title, const QString& sentence);
+/// Says one sentence in a box over the window, and below it `more`.
+void tell(QWidget* window, const QString& title, const QString& sentence, const QString& more = {});
 
 /// Asks for a file to write. `then` gets its path and the chosen one of `filters`, if `context` still lives.
 void askWhereToSave(QWidget* context, const QString& title, const QString& proposal,

@@ -168,7 +168,7 @@ void RefusalsTab::refresh() {
         lines.push_back(
             {it.key,
              {{format::relativeTime(it.lastMs, now), it.lastMs, format::absoluteTime(it.lastMs)},
-              {refusedWho(it.fact), {}, {}},
+              {refusedWho(it.fact).remove(QLatin1StringView("assumed-role/")), {}, refusedWho(it.fact)},
               {it.key, {}, it.key},
               {format::number(it.times), it.times, tr("Since %1").arg(format::absoluteTime(it.firstMs))}}});
     std::ranges::sort(lines, {}, &Line::key);

@@ -29,7 +29,7 @@ QStatusBar { background: $menuBar; border-top: 1px solid $line; color: $textMute
 QStatusBar::item { border: none; }
 QStatusBar QLabel { color: $textMuted; padding: 0 8px; }
 QToolTip { background: $surface; color: $text; border: 1px solid $line; padding: 5px 8px; }
-QDialogButtonBox { button-layout: 3; }
+QDialogButtonBox { button-layout: 3; dialogbuttonbox-buttons-have-icons: 0; }
 QMessageBox { messagebox-question-icon: url(:/icons/$mode/question.svg); messagebox-information-icon: url(:/icons/$mode/info.svg);
   messagebox-warning-icon: url(:/icons/$mode/warning.svg); messagebox-critical-icon: url(:/icons/$mode/warning.svg); }
 QSplitter::handle { background: transparent; }

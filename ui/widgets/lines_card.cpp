@@ -22,6 +22,12 @@ LinesCard::LinesCard(const QString& name, const QString& title, std::vector<Line
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->horizontalHeader()->setSortIndicator(0, Qt::AscendingOrder);
     table_->present(&sorted_, widths, true);
+    // Lines come in an order of their own, which need not be the alphabet's.
+    QHeaderView* header = table_->horizontalHeader();
+    header->setSortIndicatorShown(header->sortIndicatorSection() != 0 ||
+                                  header->sortIndicatorOrder() != Qt::AscendingOrder);
+    connect(header, &QHeaderView::sortIndicatorChanged, header,
+            [header] { header->setSortIndicatorShown(true); });
     table_->fitTexts();
     // Later: who hears of it may set other lines, and the model is in the middle of a change.
     connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this,

@@ -1,5 +1,6 @@
 #include "ui/windows/cluster_shelf.h"
 
+#include <QApplication>
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
@@ -57,7 +58,11 @@ void ClusterShelf::host(const AccountWish& wish) {
     }
     ClusterContext* cluster = open(wish.document);
     if (!cluster || cluster->isActive()) return;
-    cluster->go(u"home"_s);
+    // A script's cluster rises before who watches, and does not disturb who works.
+    const QString page = navigator_.current().page;
+    if (account_.takeExpectation() || clusters_.size() == 1 ||
+        (!QApplication::activeModalWidget() && (page == "home"_L1 || page == "welcome"_L1)))
+        cluster->go(u"home"_s);
     if (wish.masterKey.isEmpty()) return cluster->start();
     cluster->bridge().submit(view::UseMasterKey{{wish.masterKey.toStdString(), {}}, {}}, this,
                              [this, cluster](const view::AnswerKind& answer) {
