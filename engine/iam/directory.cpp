@@ -86,7 +86,9 @@ Directory::holder_of(const std::string& access_key, const std::string& token, ba
             return Holder{parts[1], seal("secret", claim).substr(0, secret_length), until};
         }
     }
-    if (any_credentials) return Holder{std::string(root_arn), std::nullopt, std::nullopt};
+    // A session's key whose token was forgotten must not become the root's.
+    if (any_credentials && !(token.empty() && access_key.starts_with("ASIA")))
+        return Holder{std::string(root_arn), std::nullopt, std::nullopt};
     return token.empty() ? Flaw::unknown_key : Flaw::unknown_token;
 }
 

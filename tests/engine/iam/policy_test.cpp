@@ -85,6 +85,9 @@ private slots:
         QVERIFY(directory.holder_of("ASIA1", given.token, 1000).error() ==
                 iam::Directory::Flaw::expired_token);
         QVERIFY(!directory.holder_of("ASIA2", given.token, 999));
+        iam::Directory open = directory;
+        open.any_credentials = true;
+        QVERIFY(open.holder_of("AKIA1", "", 999) && !open.holder_of("ASIA1", "", 999));
         QVERIFY(!directory.holder_of("ASIA1", iam::Directory().session(alice_arn, "ASIA1", 1000).token, 999));
     }
 
