@@ -119,7 +119,8 @@ private slots:
     void a_configuration_that_is_in_use_is_not_deleted() {
         window_->currentCluster()->go(u"msk"_s, {u"configurations"_s});
         QVERIFY(press(u"deleteConfiguration"_s));
-        QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
+        for (QPushButton* it : seen<QDialog>()->findChildren<QPushButton*>())
+            if (!it->isDefault()) it->click();
         QVERIFY(soon([&] { return says(u"in use by one or more clusters"_s); }));
         seen<QDialog>()->reject();
     }
@@ -143,6 +144,15 @@ private slots:
         QVERIFY(soon([&] { return seen<ui::CopyField>(u"profile"_s); }));
         QVERIFY(seen<ui::CopyField>(u"profile"_s)->text().contains(u"aws_access_key_id = ASIA"_s));
         seen<QDialog>()->reject();
+    }
+
+    void lines_that_change_places_are_there_once() {
+        ui::LinesModel model({{u"Name"_s}});
+        const auto line = [](QChar key) { return ui::Line{key, {{key}}}; };
+        model.set({line(u'a'), line(u'b'), line(u'c')});
+        model.set({line(u'c'), line(u'b')});
+        QCOMPARE(model.rowCount(), 2);
+        QCOMPARE(model.index(1, 0).data().toString(), u"b"_s);
     }
 
     void a_total_is_shown_when_every_rate_is_set() {

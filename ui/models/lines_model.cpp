@@ -46,6 +46,11 @@ void LinesModel::set(std::vector<Line> lines) {
             emit dataChanged(index(row, 0), index(row, columnCount() - 1));
         }
     }
+    if (lines_.size() == lines.size()) return;
+    // Those that have changed places have been inserted anew.
+    beginRemoveRows({}, static_cast<int>(lines.size()), rowCount() - 1);
+    lines_.resize(lines.size());
+    endRemoveRows();
 }
 
 int LinesModel::rowCount(const QModelIndex& parent) const {

@@ -34,7 +34,7 @@ public:
 
     explicit LinesModel(std::vector<Column> columns, QObject* parent = nullptr);
 
-    /// Lines that were there before come in the same order as then.
+    /// A line that changes its place among the others is a new one, and no longer selected.
     void set(std::vector<Line> lines);
 
     int rowCount(const QModelIndex& parent = {}) const override;

@@ -6,6 +6,7 @@
 #include "ui/widgets/empty_state.h"
 
 #include <QDateTime>
+#include <QFormLayout>
 #include <QPlainTextEdit>
 #include <cmath>
 
@@ -80,16 +81,19 @@ void AccountPage::change(const QString& operation, QJsonObject in, AccountLink::
 void AccountPage::change(FormDialog* dialog, const QString& deed,
                          std::function<std::pair<QString, QJsonObject>()> what, AccountLink::Done done) {
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
-    dialog->askLater(deed, [=, this](const std::function<void(const QString&)>& conclude) {
-        auto [operation, in] = what();
-        in["clusterArn"_L1] = arn_;
-        const auto changed = [=, this](const QJsonObject& answer) {
-            conclude({});
-            if (done) done(answer);
-            poll();
-        };
-        cluster_.account().call(operation, in, dialog, changed, conclude);
-    });
+    // Enter deletes nothing.
+    const bool deletes = dialog->form().rowCount() == 0 && what().first.contains(":Delete"_L1);
+    dialog->askLater(deed, deletes ? "danger"_L1 : "primary"_L1,
+                     [=, this](const std::function<void(const QString&)>& conclude) {
+                         auto [operation, in] = what();
+                         in["clusterArn"_L1] = arn_;
+                         const auto changed = [=, this](const QJsonObject& answer) {
+                             conclude({});
+                             if (done) done(answer);
+                             poll();
+                         };
+                         cluster_.account().call(operation, in, dialog, changed, conclude);
+                     });
 }
 
 QJsonValue valueAt(const QJsonObject& object, const QString& path) {

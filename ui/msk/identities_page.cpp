@@ -8,6 +8,7 @@
 #include "ui/widgets/copy_field.h"
 
 #include <QFormLayout>
+#include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -28,6 +29,13 @@ Choice::Items policyUses() {
     return {{IdentitiesPage::tr("Producer"), u"producer"_s},
             {IdentitiesPage::tr("Consumer"), u"consumer"_s},
             {IdentitiesPage::tr("Admin"), u"admin"_s}};
+}
+
+/// A policy that a script has written in one line is shown in several.
+QString readable(const QJsonObject& identity, const QString& policy) {
+    const QString text = identity["policies"_L1][policy].toString();
+    const QJsonDocument parsed = QJsonDocument::fromJson(text.toUtf8());
+    return text.contains(u'\n') || parsed.isNull() ? text : QString::fromUtf8(parsed.toJson());
 }
 
 } // namespace
@@ -190,15 +198,15 @@ void IdentitiesPage::followSelection() {
 void IdentitiesPage::showPolicy() {
     const QString key = list_->key() + u' ' + qt(policy_->text());
     shown_ = key;
-    const QString kept = selected()["policies"_L1].toObject().value(qt(policy_->text())).toString();
-    const QString text = drafts_.contains(key) ? drafts_[key] : kept;
+    const QString text = drafts_.contains(key) ? drafts_[key] : readable(selected(), qt(policy_->text()));
     if (text != editor_->toPlainText()) editor_->setPlainText(text);
     check();
 }
 
 void IdentitiesPage::check() {
     const QString text = editor_->toPlainText();
-    const bool isKept = text == selected()["policies"_L1].toObject().value(qt(policy_->text())).toString();
+    const bool isKept = text == readable(selected(), qt(policy_->text())) ||
+                        text == selected().value("policies"_L1)[qt(policy_->text())].toString();
     drafts_.erase(shown_);
     if (!isKept) drafts_[shown_] = text;
     const auto say = [this, isKept](const QString& sentences, style::Tone tone) {

@@ -64,6 +64,8 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
         connect(choice, &Choice::changed, this, &MskClusterDialog::follow);
     for (QSpinBox* box : {brokers_, storage_})
         connect(box, &QSpinBox::valueChanged, this, &MskClusterDialog::follow);
+    for (QCheckBox* way : {anybody_, iam_, scram_})
+        connect(way, &QCheckBox::toggled, problem_, &QWidget::hide);
     // A login needs TLS.
     for (QCheckBox* login : {iam_, scram_})
         connect(login, &QCheckBox::toggled, this, [this](bool on) {

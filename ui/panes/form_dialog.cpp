@@ -86,9 +86,9 @@ void FormDialog::askHere(const QString& deed, std::function<QString()> act) {
     openDialog(cluster_, this);
 }
 
-void FormDialog::askLater(const QString& deed,
+void FormDialog::askLater(const QString& deed, QLatin1StringView kind,
                           std::function<void(const std::function<void(const QString&)>&)> act) {
-    deed_ = endDialog(this, deed, QLatin1StringView("primary"), [this, act = std::move(act)] {
+    deed_ = endDialog(this, deed, kind, [this, act = std::move(act)] {
         deed_->setEnabled(false);
         act([this](const QString& problem) { conclude(problem); });
     });

@@ -29,7 +29,8 @@ public:
     /// The same for what the window does itself: `act` gives why it cannot, or nothing.
     void askHere(const QString& deed, std::function<QString()> act);
     /// The same for who answers later: `act` is given what it then calls, with why it could not, or nothing.
-    void askLater(const QString& deed, std::function<void(const std::function<void(const QString&)>&)> act);
+    void askLater(const QString& deed, QLatin1StringView kind,
+                  std::function<void(const std::function<void(const QString&)>&)> act);
 
 private:
     void conclude(const QString& problem);
