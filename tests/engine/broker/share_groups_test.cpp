@@ -90,12 +90,11 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(rig.coordinator(1, "workers", 0), 1, shares_patience_ms);
         wire::ShareGroupHeartbeatResponse last;
         QTRY_VERIFY_WITH_TIMEOUT((last = rig.beat(0)).error_code == 0, shares_patience_ms);
-        std::vector<std::int32_t> partitions; // an assignment is told once
+        std::vector<std::int32_t> partitions; // an assignment is told once, perhaps to the join already
         const auto has_partitions = [&] {
-            const auto next = rig.beat(last.member_epoch);
-            if (next.error_code == 0) last = next;
-            if (next.assignment && !next.assignment->topic_partitions.empty())
-                partitions = next.assignment->topic_partitions[0].partitions;
+            if (last.assignment && !last.assignment->topic_partitions.empty())
+                partitions = last.assignment->topic_partitions[0].partitions;
+            if (const auto next = rig.beat(last.member_epoch); next.error_code == 0) last = next;
             return !partitions.empty();
         };
         QTRY_VERIFY_WITH_TIMEOUT(has_partitions(), shares_patience_ms);
