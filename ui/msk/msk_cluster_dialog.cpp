@@ -217,7 +217,7 @@ void importCluster(AccountLink& account, QWidget* window) {
                 tell(window, title,
                      MskClusterDialog::tr("The cluster is imported as %1.")
                          .arg(answer["clusterArn"_L1].toString().section(u'/', 1, 1)),
-                     u"• "_s + guesses.join(u"\n• "_s));
+                     u"• "_s + guesses.join(u"\n\n• "_s));
         };
         QFile file(path);
         if (!file.open(QIODevice::ReadOnly)) return refused(file.errorString());
