@@ -279,7 +279,7 @@ private slots:
 
     void who_does_not_say_in_time_who_it_is_must_go() {
         net::ListenerConfig hasty;
-        hasty.login_timeout = 60ms;
+        hasty.login_timeout = 600ms; // enough for a handshake on a busy machine
         SecureServer server(server_, Server::echo, hasty);
         RawClient silent(server.endpoint());
         QVERIFY(silent.ended());
@@ -288,7 +288,7 @@ private slots:
         QVERIFY(quick.shake_hands());
         QVERIFY(quick.send(frame("x")));
         QCOMPARE(quick.receive_frame(), std::string("x"));
-        QVERIFY(!quick.raw().readable(300)); // it may stay
+        QVERIFY(!quick.raw().readable(900)); // it may stay
     }
 
     void before_a_login_requests_are_short() {

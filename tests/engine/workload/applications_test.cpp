@@ -78,6 +78,11 @@ class ApplicationsTest : public QObject {
     };
 
 private slots:
+    void initTestCase() {
+#ifdef __SANITIZE_THREAD__
+        QSKIP("librdkafka starts its threads with thrd_create, which the thread sanitizer does not see.");
+#endif
+    }
     void what_a_producer_writes_its_group_reads_once() {
         Shop shop;
         shop.produce("shop", 500);
