@@ -52,7 +52,8 @@ class Disks(unittest.TestCase):
         lock = open(pathlib.Path(folder.path, 'lock'), 'w')
         self.addCleanup(lock.close)
         subprocess.run(['cc', '-shared', '-fPIC', '-x', 'c', '-', '-o', library, '-ldl'], input=HANGS.encode(), check=True)
-        environment = {**os.environ, 'LD_PRELOAD': str(library), 'HANG_BELOW': '/broker-2/', 'HANG_WHILE': lock.name}
+        environment = {**os.environ, 'LD_PRELOAD': str(library), 'HANG_BELOW': '/broker-2/', 'HANG_WHILE': lock.name,
+                       'ASAN_OPTIONS': 'verify_asan_link_order=0'}
         data = str(pathlib.Path(folder.path, 'data'))
         with Server('--preset', 'ha', '--data-dir', data, '--loops', '6', environment=environment) as running:
             survivor.create(running, TOPIC, PARTITIONS, 3)
