@@ -35,8 +35,17 @@ class Replicator(unittest.TestCase):
 
     def consumer(self, brokers, group):
         consumer = confluent_kafka.Consumer({'bootstrap.servers': brokers, 'group.id': group, 'enable.auto.commit': False, 'log_level': 0})
-        self.addCleanup(consumer.close)
+        self.clients.callback(consumer.close)
         return consumer
+
+    @contextlib.contextmanager
+    def account(self, folder):
+        """Consumers are closed before it ends: librdkafka may wait for ever when their brokers are gone."""
+        with Account(folder) as account, self.clients:
+            yield account
+
+    def setUp(self):
+        self.clients = self.enterContext(contextlib.ExitStack())
 
     def replicate(self, account, name, source, target, **topics):
         account.kafka.create_replicator(
@@ -47,7 +56,7 @@ class Replicator(unittest.TestCase):
                                   'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])
 
     def test_two_directions_undo_no_change_and_what_waits_is_told(self):
-        with Folder() as folder, Account(folder) as account:
+        with Folder() as folder, self.account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west')]
             for name, ends in ('there', both), ('back', both[::-1]):
                 self.replicate(account, name, *ends, TopicNameConfiguration={'Type': 'IDENTICAL'})
@@ -66,7 +75,7 @@ class Replicator(unittest.TestCase):
             until(lambda: [one['Maximum'] for one in lags()['Datapoints'][-1:]] == [3], 'two records and their marker wait')
 
     def test_a_record_that_is_refused_is_named_and_those_before_it_are_copied_once(self):
-        with Folder() as folder, Account(folder) as account:
+        with Folder() as folder, self.account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('roomy', 'tight')]
             limit = lambda size: base64.b64encode(b'max.message.bytes=%d' % size).decode()
             for arn, size in zip(both, (50000, 1000)):
@@ -81,7 +90,7 @@ class Replicator(unittest.TestCase):
             self.assertEqual(clients.watermarks(self.consumer(account.brokers(both[1]), 'none'), 'orders')[1], 3)
 
     def test_from_the_latest_nothing_is_copied_that_was_written_before(self):
-        with Folder() as folder, Account(folder) as account:
+        with Folder() as folder, self.account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('here', 'there')]
             for arn in both:
                 account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
@@ -96,7 +105,7 @@ class Replicator(unittest.TestCase):
             self.assertEqual(until(lambda: clients.watermarks(copy, 'orders')[1], 'a copy'), 1)
 
     def test_what_is_written_over_records_that_the_source_has_lost_is_copied_too(self):
-        with Folder() as folder, Account(folder) as account:
+        with Folder() as folder, self.account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('loses', 'keeps')]
             here, there, ctl = *map(account.brokers, both), lambda *words: owner(account.data_dir('loses'), *words)
             account.kafka.create_topic(ClusterArn=both[0], TopicName='orders', PartitionCount=1, ReplicationFactor=2)
@@ -129,7 +138,7 @@ class Replicator(unittest.TestCase):
             until(lambda: patiently(lambda: clients.watermarks(reader, copy))[1] == 4, 'its records')
             until(lambda: '"syncs"' in pathlib.Path(folder, 'account.json').read_text(), 'they are in the books')
             account.kill()
-            with Account(folder) as account:
+            with self.account(folder) as account:
                 for group in 'apart', 'billing':
                     consumer = self.consumer(here, group)
                     patiently(lambda: consumer.commit(offsets=[TopicPartition('orders', 0, 4)], asynchronous=False))  # "d" is next
