@@ -8,6 +8,7 @@
 #include "gateway/protocols.h"
 #include "gateway/service.h"
 #include "gateway/shape.h"
+#include "iam/cluster_access.h"
 #include "storage/private_files.h"
 
 #include <algorithm>
@@ -248,9 +249,8 @@ void Office::call_as_owner(const std::string& service, const std::string& operat
         call->operation = &call->service->operation(operation);
         const JsonObject in = base::parse_object(json).value_or(JsonObject());
         // A cluster's pages are in its region.
-        constexpr std::string_view kafka = "arn:aws:kafka:";
-        if (const std::string arn = text_at(in, "clusterArn"); arn.starts_with(kafka))
-            call->region = arn.substr(kafka.size(), arn.find(':', kafka.size()) - kafka.size());
+        if (const std::string arn = text_at(in, "clusterArn"); !iam::region_of(arn).empty())
+            call->region = iam::region_of(arn);
         call->in = conformed(in, call->operation->shape, call->service->invalid);
     } catch (const ApiError& error) {
         return call->answer({}, &error);

@@ -150,12 +150,13 @@ void read_call(const HttpRequest& request, Call& call) {
     }
     call.in = conformed(given, call.operation->shape, call.service->invalid);
     authorize(call);
-    for (const auto& member : given)
-        if (const std::string_view name = member.key(); !call.in.contains(name) &&
-                                                        !member.value().is_null() && name != "Action" &&
-                                                        name != "Version" && !name.ends_with("Token"))
-            call.note(fmt::format("The parameter {} has no effect here.",
-                                  as_utf8(std::string(name.substr(0, 64)))));
+    int room = 8; // a request may have thousands
+    for (const auto& member : given) {
+        const std::string_view name = member.key();
+        const bool of_protocol = name == "Action" || name == "Version" || name.ends_with("Token");
+        if (!of_protocol && !call.in.contains(name) && !member.value().is_null() && room-- > 0)
+            call.note(fmt::format("The parameter {} has no effect here.", as_utf8(name.substr(0, 64))));
+    }
 }
 
 net::HttpServer::Page page_of(const HttpRequest& request, const Call& call, const JsonObject& out,
