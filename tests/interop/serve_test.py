@@ -86,10 +86,12 @@ class Serve(unittest.TestCase):
         with Server('--preset', 'single', '--data-dir', self.folder) as running:
             clients.create_topic(running, 'mine', 1)
             clients.Confluent.produce(running, 'mine', RECORDS)
-            before = snapshot(self.folder)
+            # The first server goes on writing its metrics.
+            others = lambda: {path: facts for path, facts in snapshot(self.folder).items() if '/watch.db' not in path}
+            before = others()
             error = refused('--preset', 'single', '--data-dir', self.folder)
             self.assertIn(self.folder, error)
-            self.assertEqual(snapshot(self.folder), before)
+            self.assertEqual(others(), before)
             self.assertEqual(clients.Confluent.consume(running, 'mine', 100), RECORDS)
 
     def test_a_second_cluster_takes_a_range_of_its_own(self):
