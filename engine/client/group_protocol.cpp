@@ -19,7 +19,7 @@ std::optional<Message> read(const std::vector<base::Byte>& bytes) {
     const std::int16_t version =
         std::clamp<std::int16_t>(base::load_be<std::int16_t>(bytes.data()), 0, Message::api.versions.max);
     Message message;
-    if (!wire::decode(base::Buffer::copy_of(bytes).slice(version_size), version, message))
+    if (!wire::decode_prefix(base::Buffer::copy_of(bytes).slice(version_size), version, message))
         return std::nullopt;
     return message;
 }

@@ -20,7 +20,8 @@ std::optional<Message> embedded(const std::vector<base::Byte>& bytes) {
     const auto version = std::min(base::load_be<std::int16_t>(bytes.data()), Message::api.versions.max);
     if (version < 0) return std::nullopt;
     Message message;
-    if (wire::decode(base::Buffer::copy_of(base::Bytes(bytes).subspan(version_size)), version, message))
+    if (wire::decode_prefix(base::Buffer::copy_of(base::Bytes(bytes).subspan(version_size)), version,
+                            message))
         return message;
     return std::nullopt;
 }

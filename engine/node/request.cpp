@@ -1,8 +1,12 @@
 #include "node/request.h"
 
+#include "base/log.h"
 #include "node/codes.h"
 #include "tap/tap.h"
+#include "wire/api_table.h"
 #include "wire/messages/cluster.h"
+
+#include <fmt/format.h>
 
 namespace node {
 namespace {
@@ -47,9 +51,10 @@ kafka::ErrorCode Request::injected(std::string_view topic) const {
 }
 
 bool Request::read(wire::Message& message) {
-    const auto decoded = wire::decode(body_, version(), message);
+    const auto decoded = wire::decode_prefix(body_, version(), message);
     if (decoded.has_value()) return true;
-    close_connection(decoded.error().detail);
+    close_connection(fmt::format("its {} request (version {}) is malformed: {}", wire::api_name(key()),
+                                 version(), decoded.error().detail));
     return false;
 }
 
@@ -77,6 +82,7 @@ void Request::finish_silently() {
 void Request::close_connection(std::string_view reason) {
     if (!envelope_) return exchange_.close_connection(reason);
     // The broker that forwarded is not to blame: it closes its client's connection itself.
+    base::log::debug("net", "rejected a request forwarded for {}: {}", forwarded_for_.host, reason);
     wire::EnvelopeResponse response;
     response.error_code = to_wire(kafka::ErrorCode::invalid_request);
     envelope_->reply(response);

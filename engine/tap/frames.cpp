@@ -167,7 +167,8 @@ view::Frame keep_request(const base::Buffer& frame, std::vector<base::Byte> room
     if (api != wire::ProduceRequest::api.key) return frame_of(frame.size(), {frame});
     const auto parsed = wire::parse_request(frame);
     wire::ProduceRequest request;
-    if (!parsed || !parsed->known || !wire::decode(parsed->body, parsed->header.request_api_version, request))
+    if (!parsed || !parsed->known ||
+        !wire::decode_prefix(parsed->body, parsed->header.request_api_version, request))
         return frame_of(frame.size(), {frame});
     for (auto& topic : request.topic_data)
         for (auto& partition : topic.partition_data) cut(partition.records);

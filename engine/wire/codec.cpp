@@ -24,6 +24,23 @@ bool flexible(const Api& api, std::int16_t version) {
     return version >= api.flexible_since;
 }
 
+enum class TrailingBytes { reject, ignore };
+
+base::Result<> decode_body(base::Buffer body, std::int16_t version, Message& message,
+                           TrailingBytes trailing) {
+    const Api& api = message.info();
+    if (!api.versions.contain(version)) {
+        return base::Error(kafka::ErrorCode::unsupported_version,
+                           fmt::format("version {} of key {} is not between {} and {}", version, api.key,
+                                       api.versions.min, api.versions.max));
+    }
+    Decoder decoder(std::move(body), version, flexible(api, version));
+    decoder.read(message);
+    if (trailing == TrailingBytes::reject) decoder.expect_end();
+    if (decoder.failed()) return decoder.error();
+    return {};
+}
+
 } // namespace
 
 void RequestHeader::fields(Visitor& v) {
@@ -38,17 +55,11 @@ void ResponseHeader::fields(Visitor& v) {
 }
 
 base::Result<> decode(base::Buffer body, std::int16_t version, Message& message) {
-    const Api& api = message.info();
-    if (!api.versions.contain(version)) {
-        return base::Error(kafka::ErrorCode::unsupported_version,
-                           fmt::format("version {} of key {} is not between {} and {}", version, api.key,
-                                       api.versions.min, api.versions.max));
-    }
-    Decoder decoder(std::move(body), version, flexible(api, version));
-    decoder.read(message);
-    decoder.expect_end();
-    if (decoder.failed()) return decoder.error();
-    return {};
+    return decode_body(std::move(body), version, message, TrailingBytes::reject);
+}
+
+base::Result<> decode_prefix(base::Buffer body, std::int16_t version, Message& message) {
+    return decode_body(std::move(body), version, message, TrailingBytes::ignore);
 }
 
 base::Buffers encode(const Message& message, std::int16_t version) {

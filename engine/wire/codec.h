@@ -11,6 +11,10 @@ namespace wire {
 /// Records in it are slices of `body`. Errors: INVALID_REQUEST (malformed), UNSUPPORTED_VERSION.
 base::Result<> decode(base::Buffer body, std::int16_t version, Message& message);
 
+/// Like decode(), but ignores bytes after the last field, as Kafka does. Use it for everything that a client
+/// wrote: librdkafka pads its Metadata request, and newer consumers extend their subscriptions.
+base::Result<> decode_prefix(base::Buffer body, std::int16_t version, Message& message);
+
 /// The body alone. Records of `message` are chained, not copied. REQUIRES: a version of the message.
 base::Buffers encode(const Message& message, std::int16_t version);
 

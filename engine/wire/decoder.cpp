@@ -8,6 +8,8 @@ namespace {
 
 /// Elements for which room is made at once; more grow as they arrive.
 constexpr std::int64_t first_elements = 1024;
+/// Charged for each tagged field, which bounds the time spent on a message made of empty tags.
+constexpr std::size_t tag_cost = 64;
 
 } // namespace
 
@@ -45,47 +47,26 @@ void Decoder::read(Struct& part) {
 }
 
 void Decoder::read_tags(Struct& part) {
-    const std::uint32_t count = uvarint("(tagged fields)");
-    if (count == 0 || failed_) return;
-    std::vector<Tag> tags;
-    for (std::uint32_t i = 0; i < count && !failed_; ++i) {
-        const std::uint32_t number = uvarint("(tag)");
-        if (!tags.empty() && number <= tags.back().number) fail("(tag)", "tags are not ascending");
-        const std::uint32_t size = uvarint("(tag size)");
-        const Byte* begin = take("(tagged field)", size);
-        if (begin != nullptr && charge("(tag)", sizeof(Tag))) tags.push_back({number, begin, begin + size});
-    }
-    if (failed_) return;
-    std::vector<Tag>* outer = std::exchange(tags_, &tags);
+    const auto count = static_cast<std::int32_t>(uvarint("(tagged fields)"));
     plain_fields_ = false;
     tagged_fields_ = true;
-    part.fields(*this);
-    tags_ = outer;
-    for (const Tag& tag : tags) {
-        const auto offset = [&](const Byte* p) { return static_cast<std::size_t>(p - body_.data()); };
-        if (!tag.known) unknown_tag(tag.number, offset(tag.begin), offset(tag.end));
+    for (std::int32_t i = 0; i < count && charge("(tag)", tag_cost); ++i) {
+        Tag tag{.number = uvarint("(tag)")};
+        const std::uint32_t size = uvarint("(tag size)");
+        Tag* outer = std::exchange(tag_, &tag);
+        part.fields(*this);
+        tag_ = outer;
+        // As in Kafka, the declared size matters only for skipping an unknown tag.
+        const std::size_t begin = position();
+        if (!tag.known && !failed_ && take("(tagged field)", size) != nullptr)
+            unknown_tag(tag.number, begin, position());
     }
 }
 
-bool Decoder::begin_tag(const char* name, const FieldSpec& spec) {
-    if (failed_) return false;
-    const auto wanted = static_cast<std::uint32_t>(spec.tag);
-    const auto tag =
-        std::find_if(tags_->begin(), tags_->end(), [&](const Tag& t) { return t.number == wanted; });
-    if (tag == tags_->end()) return false;
-    tag->known = true;
-    resume_.push_back({at_, end_, name});
-    at_ = tag->begin;
-    end_ = tag->end;
+bool Decoder::begin_tag(const char*, const FieldSpec& spec) {
+    if (failed_ || tag_->number != static_cast<std::uint32_t>(spec.tag)) return false;
+    tag_->known = true;
     return true;
-}
-
-void Decoder::end_tag(const FieldSpec&) {
-    const Resume resume = resume_.back();
-    resume_.pop_back();
-    if (at_ != end_) fail(resume.name, "bytes are left over in a tagged field");
-    end_ = resume.end;
-    at_ = failed_ ? end_ : resume.at;
 }
 
 const Byte* Decoder::take(const char* name, std::size_t n) {
@@ -109,18 +90,17 @@ std::uint32_t Decoder::uvarint(const char* name) {
     for (unsigned shift = 0; shift < 35; shift += 7) {
         const Byte* p = take(name, 1);
         if (p == nullptr) return 0;
-        if (shift == 28 && *p > 0x0fU) break; // more than 32 bits
-        v |= (*p & 0x7fU) << shift;
+        v |= (*p & 0x7fU) << shift; // Kafka also drops the bits of the fifth byte that do not fit.
         if (*p < 0x80U) return v;
     }
-    fail(name, "a length takes more than 32 bits");
+    fail(name, "a varint is longer than five bytes");
     return 0;
 }
 
 std::int64_t Decoder::checked(const char* name, std::int64_t length, bool nullable) {
     if (failed_) return -1;
     if (length < 0) {
-        if (length < -1 || !nullable) fail(name, "the length is negative");
+        if (!nullable) fail(name, "the length is negative");
         return -1;
     }
     if (length > static_cast<std::int64_t>(left())) {
@@ -131,7 +111,7 @@ std::int64_t Decoder::checked(const char* name, std::int64_t length, bool nullab
 }
 
 std::int64_t Decoder::length32(const char* name, bool nullable) {
-    if (flexible()) return checked(name, std::int64_t{uvarint(name)} - 1, nullable);
+    if (flexible()) return checked(name, static_cast<std::int32_t>(uvarint(name) - 1), nullable);
     std::int32_t length = -1;
     number(name, length);
     return checked(name, length, nullable);

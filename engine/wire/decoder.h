@@ -1,7 +1,8 @@
 #pragma once
 // Decoder: bytes to a message. Input is hostile: lengths are believed only as far as bytes remain, the first
 // failure sticks and nothing is read after it. Records stay slices of the input. One thread, used once.
-// Source: reference 2.2.
+// It accepts what Kafka's generated readers (MessageDataGenerator) accept: tagged fields in any order or
+// repeated, a wrong size on a known tag, and any negative length for null.
 
 #include "base/result.h"
 #include "wire/visitor.h"
@@ -49,20 +50,11 @@ protected:
     /// A tagged field that `part` does not declare, or not in this version.
     virtual void unknown_tag(std::uint32_t /*tag*/, std::size_t /*begin*/, std::size_t /*end*/) {}
     bool begin_tag(const char* name, const FieldSpec& spec) override;
-    void end_tag(const FieldSpec& spec) override;
 
 private:
     struct Tag {
         std::uint32_t number;
-        const Byte* begin;
-        const Byte* end;
         bool known = false;
-    };
-    /// What is restored when a tagged field has been read.
-    struct Resume {
-        const Byte* at;
-        const Byte* end;
-        const char* name;
     };
 
     void fail(const char* name, const char* why);
@@ -91,8 +83,7 @@ private:
     const char* failed_why_ = "";
     std::size_t failed_at_ = 0;
     std::size_t memory_ = 0;
-    std::vector<Tag>* tags_ = nullptr; ///< of the struct whose tagged fields are being read
-    std::vector<Resume> resume_;
+    Tag* tag_ = nullptr; ///< The tagged field that is being read.
 };
 
 } // namespace wire

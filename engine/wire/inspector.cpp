@@ -180,7 +180,6 @@ Inspection inspect(base::Buffer body, std::int16_t version, Message& message) {
     Inspector inspector(std::move(body), version, version >= message.info().flexible_since, inspection.root);
     inspector.read(message);
     inspection.root.end = inspector.position();
-    inspector.expect_end();
     inspection.shortened = inspector.shortened();
     if (inspector.failed()) inspection.error = inspector.error();
     return inspection;

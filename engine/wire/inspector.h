@@ -33,7 +33,8 @@ struct Inspection {
     std::optional<base::Error> error; ///< the body is malformed behind what the tree shows
 };
 
-/// Takes `body` apart and fills `message`, which must be fresh. REQUIRES: a version of the message.
+/// Takes `body` apart and fills `message`, which must be fresh. Trailing bytes are ignored.
+/// REQUIRES: a version of the message.
 Inspection inspect(base::Buffer body, std::int16_t version, Message& message);
 
 /// The tree in the JSON of `to_json`, record content left out.

@@ -19,12 +19,12 @@ void parse_frame(const base::Buffer& frame) {
     const auto request = wire::parse_request(frame);
     if (!request || !request->known) return;
     const auto message = wire::make_request(request->header.request_api_key);
-    if (message) (void)wire::decode(request->body, request->header.request_api_version, *message);
+    if (message) (void)wire::decode_prefix(request->body, request->header.request_api_version, *message);
 }
 
 void decode_body(const wire::MessageType& type, std::int16_t version, const base::Buffer& body) {
     const auto message = type.make();
-    const auto decoded = wire::decode(body, version, *message);
+    const auto decoded = wire::decode_prefix(body, version, *message);
     const wire::Inspection inspection = wire::inspect(body, version, *type.make());
     RIPARIUM_ASSERT(decoded.has_error() == inspection.error.has_value(), "decoder and inspector disagree");
     if (!decoded) return;

@@ -54,14 +54,14 @@ private slots:
     }
     void a_compact_count_beyond_the_bytes_left_allocates_nothing() {
         wire::MetadataRequest request;
-        const std::vector<base::Byte> hostile = {0xff, 0xff, 0xff, 0xff, 0x0f, 0, 0, 0};
+        const std::vector<base::Byte> hostile = {0xff, 0xff, 0xff, 0xff, 0x07, 0, 0, 0};
         allocated = 0;
         QVERIFY(decode(hostile, 12, request).has_error());
         QVERIFY(allocated < 1000);
     }
-    void a_length_of_more_than_32_bits_is_refused() {
+    void a_varint_has_at_most_five_bytes() {
         wire::MetadataRequest request;
-        QVERIFY(decode({0x82, 0x80, 0x80, 0x80, 0x10, 1, 1, 1, 1, 1, 1, 1}, 12, request).has_error());
+        QVERIFY(decode({0x81, 0x80, 0x80, 0x80, 0x10, 1, 0, 0}, 12, request).has_value());
         QVERIFY(decode({0x82, 0x80, 0x80, 0x80, 0x80, 0x01, 1, 1, 1, 1, 1}, 12, request).has_error());
     }
     void arrays_of_one_message_are_bounded_together() {
@@ -98,12 +98,13 @@ private slots:
         QVERIFY(decode({0xff, 0xff, 0xff, 0xff}, 1, request).has_value());
         QVERIFY(!request.topics.has_value());
     }
-    void unknown_tags_are_skipped_and_tags_out_of_order_refused() {
+    void unknown_tags_are_skipped_in_any_order() {
         wire::ProduceRequest request;
         QVERIFY(decode({0, 0, 1, 0, 0, 0, 9, 1, 2, 5, 2, 7, 7, 9, 0}, 9, request).has_value());
         QCOMPARE(request.timeout_ms, 9);
-        QVERIFY(decode({0, 0, 1, 0, 0, 0, 9, 1, 2, 9, 0, 5, 0}, 9, request).has_error());
-        QVERIFY(decode({0, 0, 1, 0, 0, 0, 9, 1, 2, 5, 0, 5, 0}, 9, request).has_error());
+        QVERIFY(decode({0, 0, 1, 0, 0, 0, 9, 1, 2, 9, 0, 5, 0}, 9, request).has_value());
+        QVERIFY(decode({0, 0, 1, 0, 0, 0, 9, 1, 2, 5, 0, 5, 0}, 9, request).has_value());
+        QVERIFY(decode({0, 0, 1, 0, 0, 0, 9, 1, 1, 5, 2, 7}, 9, request).has_error());
     }
     void a_text_that_is_too_long_is_refused_and_never_sent() {
         constexpr std::int16_t compact = 9;
@@ -120,12 +121,25 @@ private slots:
         wire::MetadataRequest received;
         QVERIFY(decode(hostile, compact, received).error().detail.starts_with("the text is too long"));
     }
-    void a_tagged_field_that_is_longer_than_its_value_is_refused() {
+    void a_known_tag_is_read_whatever_its_size_says_and_the_last_one_wins() {
         wire::FetchRequest request;
         std::vector<base::Byte> bytes = support::flat(wire::encode(request, 12));
-        bytes.back() = 1;
-        for (const int b : {0, 3, 2, 97, 98}) bytes.push_back(static_cast<base::Byte>(b));
-        QVERIFY(decode(bytes, 12, request).has_error());
+        bytes.back() = 3;
+        for (const int b : {9, 0, /**/ 0, 2, 2, 97, /**/ 0, 77, 2, 98})
+            bytes.push_back(static_cast<base::Byte>(b));
+        QVERIFY(decode(bytes, 12, request).has_value());
+        QCOMPARE(request.cluster_id.value_or(""), std::string("b"));
+    }
+    void any_negative_length_means_null() {
+        wire::MetadataRequest plain, compact;
+        QVERIFY(decode({0xff, 0xff, 0xff, 0xf0}, 1, plain).has_value());
+        QVERIFY(decode({0xff, 0xff, 0xff, 0xff, 0x0f, 0, 0, 0}, 12, compact).has_value());
+        QVERIFY(!plain.topics && !compact.topics);
+    }
+    void the_padded_metadata_request_of_librdkafka_asks_for_all_topics() {
+        wire::MetadataRequest request;
+        QVERIFY(wire::decode_prefix(base::Buffer::of({0, 0, 0, 0, 1, 0, 0}), 12, request).has_value());
+        QVERIFY(!request.topics.has_value());
     }
     void the_error_names_the_field_and_the_byte() {
         wire::ProduceRequest request;

@@ -71,7 +71,7 @@ private slots:
             }
         });
     }
-    void bytes_that_are_left_over_are_refused() {
+    void trailing_bytes_fail_only_the_strict_decoder() {
         base::Rng rng(3);
         for_every_version([&](const wire::MessageType& type, std::int16_t version, const std::string& what) {
             const auto sent = type.make();
@@ -79,6 +79,11 @@ private slots:
             auto bytes = flat(wire::encode(*sent, version));
             bytes.push_back(0);
             QVERIFY2(wire::decode(base::Buffer::of(bytes), version, *type.make()).has_error(), what.c_str());
+            const auto received = type.make();
+            QVERIFY2(wire::decode_prefix(base::Buffer::of(bytes), version, *received).has_value(),
+                     what.c_str());
+            bytes.pop_back();
+            QVERIFY2(flat(wire::encode(*received, version)) == bytes, what.c_str());
         });
     }
     void damaged_messages_do_no_harm() {
