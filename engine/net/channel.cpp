@@ -59,6 +59,7 @@ void Channel::start() {
 }
 
 void Channel::close(std::string_view reason) {
+    if (open_) owner_->close_log.write(listener_, remote_, reason, owner_->loop.turn_time());
     shut(CloseKind::graceful, reason);
 }
 
@@ -462,7 +463,7 @@ void Channel::wait_writable() {
 /// A client that has shut its sending side still gets the answers to what it sent.
 void Channel::finish_if_drained() {
     if (open_ && eof_ && first_ == next_ && !has_output() && late_.empty() && !blocked_)
-        close("the client closed it");
+        shut(CloseKind::graceful, "the client closed it");
 }
 
 } // namespace net

@@ -2,6 +2,7 @@
 // The inside of an accepted connection: its socket, the bytes that came, the answers that wait for their turn
 // and those on their way out. Private to engine/net. Loop thread only.
 
+#include "net/close_log.h"
 #include "net/frame_buffer.h"
 #include "net/handshakes.h"
 #include "net/links.h"
@@ -167,6 +168,7 @@ struct Listener::State : std::enable_shared_from_this<Listener::State> {
     boost::asio::ip::tcp::acceptor acceptor;
     std::vector<std::shared_ptr<Channel>> channels;
     ListenerCounters counters;
+    CloseLog close_log;
     Timer retry, sweeper;
     base::Duration retry_delay{};
     bool paused = false, closed = false, accepting = false;

@@ -41,7 +41,7 @@ public:
     const std::string& listener() const { return listener_; }
 
     bool open() const { return open_; }
-    /// `reason` goes to the log at debug level. Frames that are still waiting are not handed out; on_close()
+    /// `reason` is logged (see net/close_log.h). Frames that are still waiting are not handed out; on_close()
     /// is called before this returns.
     virtual void close(std::string_view reason) = 0;
     /// Frames already received and all later ones wait for `duration` (KIP-219 throttling); answers still

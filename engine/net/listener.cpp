@@ -202,7 +202,7 @@ void Listener::State::sweep() {
         const std::string_view why = channel->overdue(now);
         if (why == too_slow)
             refused({channel->remote(), config.name, RefusalKind::too_slow, {}, std::string(why)});
-        if (!why.empty()) channel->shut(CloseKind::graceful, why);
+        if (!why.empty()) channel->close(why);
     }
     if (!closed && !channels.empty()) sweep_later();
 }

@@ -1,6 +1,5 @@
 #include "node/api_handlers.h"
 
-#include "base/log.h"
 #include "node/codes.h"
 #include "wire/api_table.h"
 
@@ -24,15 +23,9 @@ bool is_software_name(std::string_view text) {
 } // namespace
 
 void refuse_unserved(net::Exchange exchange, const wire::RequestHeader& header) {
-    const std::string why =
-        fmt::format("{} ({}) version {} is not served", wire::api_name(header.request_api_key),
-                    header.request_api_key, header.request_api_version);
-    // The client only sees its connection end, and tries again and again.
-    thread_local std::string said;
-    if (std::exchange(said, why) != why)
-        base::log::info("net", "closing the connection from {}: {}", exchange.connection().remote().text(),
-                        why);
-    exchange.close_connection(why);
+    exchange.close_connection(fmt::format("{} ({}) version {} is not served",
+                                          wire::api_name(header.request_api_key), header.request_api_key,
+                                          header.request_api_version));
 }
 
 ApiVersionsAnswer begin_api_versions(Request& request, wire::Versions own) {
