@@ -87,23 +87,39 @@ std::optional<Objection> objection_to_brokers(const JsonObject& it) {
     return std::nullopt;
 }
 
-std::optional<Objection> objection_to_security(const JsonObject& it) {
+Objection objection_for(view::ListenerRule rule) {
+    switch (rule) {
+    case view::ListenerRule::nothing_open:
+        return {"clientAuthentication", "At least one method of access control must be turned on."};
+    case view::ListenerRule::network_needs_authentication:
+    case view::ListenerRule::public_access_excludes_unauthenticated:
+        return {"publicAccess", "To turn on public access, clients must be authenticated and use TLS only."};
+    case view::ListenerRule::public_access_needs_deny_by_default:
+        return {"publicAccess", "To turn on public access with SCRAM or certificates, set "
+                                "allow.everyone.if.no.acl.found to false."};
+    case view::ListenerRule::login_needs_in_cluster_tls:
+    case view::ListenerRule::no_login_without_encryption:
+    case view::ListenerRule::certificates_need_tls_listener:
+        break;
+    }
+    return {"encryptionInTransit", "To turn on client authentication, you must turn on TLS between "
+                                   "clients and brokers, and within the cluster."};
+}
+
+/// The first three checks reject members that contradict each other and so describe no set of listeners.
+/// view::broken_rules decides which listeners may be combined.
+std::optional<Objection> objection_to_security(const JsonObject& it, bool allow_without_acl) {
     const std::string clients = text_at(it, client_broker_path);
     const bool sasl = flag_at(it, scram_path) || flag_at(it, iam_path);
-    if (!asks_who(it) && !lets_anybody_in(it))
-        return Objection{"clientAuthentication", "At least one method of access control must be turned on."};
-    if (asks_who(it) && (clients == "PLAINTEXT" || !flag_at(it, in_cluster_path)))
-        return Objection{"encryptionInTransit",
-                         "To turn on client authentication, you must turn on TLS between "
-                         "clients and brokers, and within the cluster."};
+    if (!asks_who(it) && !lets_anybody_in(it)) return objection_for(view::ListenerRule::nothing_open);
+    if (asks_who(it) && clients == "PLAINTEXT")
+        return objection_for(view::ListenerRule::no_login_without_encryption);
     if (sasl && clients == "TLS_PLAINTEXT" && !lets_anybody_in(it))
         return Objection{"clientAuthentication", "You must enable unauthenticated traffic explicitly to use "
                                                  "client-authentication using SASL over TLS_PLAINTEXT."};
-    const std::string access = text_at(it, public_access_path, "DISABLED");
-    if (access != "DISABLED" && (clients != "TLS" || lets_anybody_in(it)))
-        return Objection{"publicAccess",
-                         "To turn on public access, clients must be authenticated and use TLS only."};
-    return std::nullopt;
+    const auto broken = view::broken_rules(listeners_of(it), allow_without_acl);
+    if (broken.empty()) return std::nullopt;
+    return objection_for(broken.front());
 }
 
 void take_listeners(JsonObject& provisioned, const view::ListenerPlan& plan) {
@@ -116,8 +132,7 @@ void take_listeners(JsonObject& provisioned, const view::ListenerPlan& plan) {
     make_at(provisioned, iam_path) = plan.iam;
     make_at(provisioned, "clientAuthentication.tls.enabled") =
         plan.certificate != view::ClientCertificate::none;
-    make_at(provisioned, anybody_path) =
-        plan.plaintext || (plan.tls && plan.certificate != view::ClientCertificate::required);
+    make_at(provisioned, anybody_path) = plan.allows_unauthenticated();
     make_at(provisioned, public_access_path) =
         plan.reach == view::ListenerReach::network ? "SERVICE_PROVIDED_EIPS" : "DISABLED";
 }
@@ -174,9 +189,9 @@ JsonObject request_of(const JsonObject& info) {
     return request;
 }
 
-std::optional<Objection> objection_to(const JsonObject& provisioned) {
+std::optional<Objection> objection_to(const JsonObject& provisioned, bool allow_without_acl) {
     auto objection = objection_to_brokers(provisioned);
-    return objection ? objection : objection_to_security(provisioned);
+    return objection ? objection : objection_to_security(provisioned, allow_without_acl);
 }
 
 view::ListenerPlan listeners_of(const JsonObject& provisioned) {

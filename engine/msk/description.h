@@ -34,7 +34,8 @@ base::JsonObject request_of(const base::JsonObject& info);
 struct Objection {
     std::string parameter, sentence;
 };
-std::optional<Objection> objection_to(const base::JsonObject& provisioned);
+/// Pass the cluster's allow.everyone.if.no.acl.found as `allow_without_acl` where it is known.
+std::optional<Objection> objection_to(const base::JsonObject& provisioned, bool allow_without_acl = false);
 
 view::ListenerPlan listeners_of(const base::JsonObject& provisioned);
 /// Of each broker. Express has no volumes; here its brokers show the largest.

@@ -23,6 +23,10 @@ bool ListenerPlan::is_public(ListenerKind kind) const {
            (kind == ListenerKind::tls && certificate == ClientCertificate::required);
 }
 
+bool ListenerPlan::allows_unauthenticated() const {
+    return plaintext || (tls && certificate != ClientCertificate::required);
+}
+
 bool ListenerPlan::is_open(ListenerKind kind) const {
     switch (kind) {
     case ListenerKind::plaintext:
@@ -59,7 +63,7 @@ void ListenerPlan::open(ListenerKind kind, bool open) {
     }
 }
 
-std::vector<ListenerRule> broken_rules(const ListenerPlan& plan) {
+std::vector<ListenerRule> broken_rules(const ListenerPlan& plan, bool allow_without_acl) {
     std::vector<ListenerRule> broken;
     const bool certificates = plan.certificate != ClientCertificate::none;
     if (!plan.plaintext && !plan.tls && !plan.scram && !plan.iam && !plan.sasl_plaintext)
@@ -68,7 +72,12 @@ std::vector<ListenerRule> broken_rules(const ListenerPlan& plan) {
     if (certificates && !plan.tls) broken.push_back(ListenerRule::certificates_need_tls_listener);
     if ((plan.scram || plan.iam || (certificates && plan.tls)) && !plan.in_cluster_tls)
         broken.push_back(ListenerRule::login_needs_in_cluster_tls);
-    if ((plan.scram || plan.iam) && plan.plaintext) broken.push_back(ListenerRule::scram_excludes_plaintext);
+    if (plan.reach == ListenerReach::network) {
+        if (plan.allows_unauthenticated())
+            broken.push_back(ListenerRule::public_access_excludes_unauthenticated);
+        if (allow_without_acl && (plan.scram || (certificates && plan.tls)))
+            broken.push_back(ListenerRule::public_access_needs_deny_by_default);
+    }
     if (plan.sasl_plaintext) broken.push_back(ListenerRule::no_login_without_encryption);
     return broken;
 }
@@ -81,7 +90,11 @@ ListenerPlan as_on_msk(ListenerPlan plan) {
     const bool certificates = plan.certificate != ClientCertificate::none;
     if (certificates) plan.tls = true;
     if (lacks_authentication(plan)) plan.scram = true;
-    if (plan.scram || plan.iam) plan.plaintext = false;
+    if (plan.reach == ListenerReach::network) {
+        plan.plaintext = false;
+        plan.tls = certificates;
+        if (certificates) plan.certificate = ClientCertificate::required;
+    }
     if (plan.scram || plan.iam || certificates) plan.in_cluster_tls = true;
     if (!plan.plaintext && !plan.tls && !plan.scram && !plan.iam) plan.tls = true; // MSK's default
     return plan;

@@ -50,6 +50,8 @@ struct ListenerPlan {
 
     /// Open to those beyond 127.x too.
     bool is_public(ListenerKind kind) const;
+    /// Whether a client can connect without authenticating (MSK's `unauthenticated.enabled`).
+    bool allows_unauthenticated() const;
     bool is_open(ListenerKind kind) const;
     void open(ListenerKind kind, bool open);
     bool operator==(const ListenerPlan&) const = default;
@@ -57,14 +59,19 @@ struct ListenerPlan {
 
 /// What MSK would not do; here it works all the same, except for the first two.
 enum class ListenerRule {
-    nothing_open,                  ///< no client could connect
-    network_needs_authentication,  ///< SCRAM over TLS, IAM, or certificates that are required
-    login_needs_in_cluster_tls,    ///< SCRAM, IAM or client certificates without it
-    scram_excludes_plaintext,      ///< with SCRAM or IAM, clients speak TLS only
-    no_login_without_encryption,   ///< there is no such listener on MSK
-    certificates_need_tls_listener ///< client certificates are asked for, and nobody asks
+    nothing_open,                           ///< no client could connect
+    network_needs_authentication,           ///< SCRAM over TLS, IAM, or certificates that are required
+    login_needs_in_cluster_tls,             ///< SCRAM, IAM or client certificates without it
+    public_access_excludes_unauthenticated, ///< public access beside a listener without authentication
+    public_access_needs_deny_by_default,    ///< public SCRAM or mTLS while resources without ACLs are open
+    no_login_without_encryption,            ///< there is no such listener on MSK
+    certificates_need_tls_listener          ///< client certificates are asked for, and nobody asks
 };
-std::vector<ListenerRule> broken_rules(const ListenerPlan& plan);
+/// The rules that `plan` violates, in the order of the enum. The Security page and the MSK API both use this.
+/// Pass allow.everyone.if.no.acl.found as `allow_without_acl` where it is known.
+/// Sources: the MSK API Reference, ClientAuthentication (SASL may be combined with TLS_PLAINTEXT when
+/// unauthenticated access is on), and the MSK Developer Guide, "Turn on public access".
+std::vector<ListenerRule> broken_rules(const ListenerPlan& plan, bool allow_without_acl = false);
 /// The nearest plan that keeps them all; what a person opened for its safety stays open.
 ListenerPlan as_on_msk(ListenerPlan plan);
 

@@ -107,10 +107,12 @@ private slots:
         QVERIFY(!apply->isEnabled());
         named<QCheckBox>(tab, u"listener.2"_s)->click();
         QVERIFY(!apply->isEnabled());
-        QVERIFY(says(tab, ui::ruleText(view::ListenerRule::scram_excludes_plaintext)));
+        QVERIFY(says(tab, ui::ruleText(view::ListenerRule::login_needs_in_cluster_tls)));
         named<QPushButton>(tab, u"asMskHasIt"_s)->click();
         QVERIFY(apply->isEnabled());
-        QVERIFY(says(tab, u"is cut off"_s)); // plaintext closes
+        QVERIFY(says(tab, u"MSK allows this"_s)); // with plaintext beside SCRAM, as the API does
+        named<QCheckBox>(tab, u"listener.0"_s)->click();
+        QVERIFY(says(tab, u"is cut off"_s));
         apply->click();
         const auto sent = rig.sent<view::SwitchListeners>();
         QCOMPARE(sent.size(), std::size_t{1});
@@ -146,6 +148,10 @@ private slots:
         QCOMPARE(apply->toolTip(), ui::ruleText(view::ListenerRule::network_needs_authentication));
         QVERIFY(says(tab, u"can try passwords"_s));
         named<QPushButton>(tab, u"asMskHasIt"_s)->click();
+        QVERIFY(says(tab, ui::ruleText(view::ListenerRule::public_access_needs_deny_by_default)));
+        QVERIFY(!apply->isEnabled());
+        rig.next().open_without_acl = false;
+        rig.drain();
         apply->click();
         QVERIFY(rig.sent<view::SwitchListeners>().at(0).second.plan.is_public(view::ListenerKind::scram));
     }

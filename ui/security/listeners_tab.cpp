@@ -30,8 +30,11 @@ QString ruleText(view::ListenerRule rule) {
             "The network comes in only by SCRAM over TLS, by IAM, or with certificates that are required.");
     case view::ListenerRule::login_needs_in_cluster_tls:
         return ListenersTab::tr("SCRAM, IAM and client certificates need TLS among the brokers, too.");
-    case view::ListenerRule::scram_excludes_plaintext:
-        return ListenersTab::tr("With SCRAM or IAM there is no plaintext listener: clients speak TLS only.");
+    case view::ListenerRule::public_access_excludes_unauthenticated:
+        return ListenersTab::tr("Public access requires authentication on every listener.");
+    case view::ListenerRule::public_access_needs_deny_by_default:
+        return ListenersTab::tr("Public access with SCRAM or client certificates requires “Deny by default”. "
+                                "Turn it on in the tab with the ACLs.");
     case view::ListenerRule::no_login_without_encryption:
         return ListenersTab::tr("There is no SCRAM without TLS.");
     case view::ListenerRule::certificates_need_tls_listener:
@@ -145,7 +148,7 @@ void ListenersTab::refresh() {
     if (reason.isEmpty() && cluster_.bridge().cluster().maintenance)
         reason = tr("Brokers are being restarted.");
     picture_->setReason(reason);
-    const std::vector<view::ListenerRule> broken = view::broken_rules(picture_->plan());
+    const std::vector<view::ListenerRule> broken = view::broken_rules(picture_->plan(), row.open_without_acl);
     QStringList lines;
     for (const view::ListenerRule rule : broken) lines << u"• "_s + ruleText(rule);
     const bool impossible =
@@ -158,7 +161,7 @@ void ListenersTab::refresh() {
                  broken.empty()         ? style::Tone::ok
                  : forbidden && changes ? style::Tone::warning
                                         : style::Tone::muted);
-    mend_->setVisible(!broken.empty() && reason.isEmpty());
+    mend_->setVisible(view::as_on_msk(picture_->plan()) != picture_->plan() && reason.isEmpty());
     consequence_->setText(reason.isEmpty() ? consequence() : reason);
     discard_->setVisible(changes);
     enableUnless(apply_, !reason.isEmpty()                                           ? reason

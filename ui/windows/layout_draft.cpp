@@ -65,6 +65,7 @@ void LayoutDraft::setAddressRange(int range) {
 void LayoutDraft::setSecure(bool secure) {
     view::ListenerPlan plan;
     if (secure) {
+        plan.plaintext = false;
         plan.tls = plan.scram = true;
         plan.certificate = view::ClientCertificate::required;
         plan = view::as_on_msk(plan);

@@ -214,7 +214,7 @@ JsonObject update_security(Call& call) {
         call.in.contains("clientAuthentication")) {
         const view::ListenerPlan plan = msk::listeners_of(update.is);
         make_at(update.wanted, "clientAuthentication.unauthenticated.enabled") =
-            plan.plaintext || (plan.tls && plan.certificate != view::ClientCertificate::required);
+            plan.allows_unauthenticated();
     }
     base::merge(update.wanted, only(call.in, {"clientAuthentication", "encryptionInfo"}));
     return update.begin("UPDATE_SECURITY", "UPDATE_SECURITY",
@@ -226,12 +226,10 @@ JsonObject update_connectivity(Call& call) {
     Update update(call);
     constexpr std::string_view path = "brokerNodeGroupInfo.connectivityInfo";
     base::merge(make_object_at(update.wanted, path), object_at(call.in, "connectivityInfo"));
-    const view::ListenerPlan plan = msk::listeners_of(update.wanted);
     const view::SecurityRow& security = running_keeper(call, update.cluster).rows().cluster.security;
-    if (plan.reach == view::ListenerReach::network && (plan.scram || plan.tls) && security.open_without_acl &&
-        !msk::objection_to(update.wanted))
-        refuse("publicAccess", "To turn on public access with SCRAM or certificates, set "
-                               "allow.everyone.if.no.acl.found to false.");
+    // begin() reports the objections that do not depend on the ACL default.
+    const auto objection = msk::objection_to(update.wanted, security.open_without_acl);
+    if (objection && !msk::objection_to(update.wanted)) refuse(objection->parameter, objection->sentence);
     JsonObject target = only(call.in, {"zookeeperAccess"});
     target["connectivityInfo"] = object_at(update.wanted, path);
     return update.begin({"UPDATE_CONNECTIVITY",

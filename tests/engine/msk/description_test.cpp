@@ -95,6 +95,33 @@ private slots:
         QVERIFY(objected_to(msk::client_broker_path, "PLAINTEXT") == "encryptionInTransit");
     }
 
+    void the_api_and_the_security_page_allow_the_same_listeners() {
+        const base::JsonObject info = described(usual_request());
+        view::ClusterLayout layout = msk::layout_of(info);
+        int allowed = 0;
+        for (int bits = 0; bits < 128 * 3; ++bits) {
+            const auto bit = [&](int index) { return (bits >> index & 1) != 0; };
+            layout.listeners = {.plaintext = bit(0),
+                                .tls = bit(1),
+                                .certificate = static_cast<view::ClientCertificate>(bits >> 7),
+                                .scram = bit(2),
+                                .iam = bit(3),
+                                .in_cluster_tls = bit(4) || !bit(0),
+                                .reach =
+                                    bit(5) ? view::ListenerReach::network : view::ListenerReach::machine};
+            // The API has no way to ask for client certificates without the TLS listener.
+            if (!layout.listeners.tls && layout.listeners.certificate != view::ClientCertificate::none)
+                continue;
+            base::JsonObject provisioned = base::object_at(info, "provisioned");
+            msk::follow(provisioned, layout);
+            const bool page_allows = view::broken_rules(layout.listeners, bit(6)).empty();
+            QVERIFY2(page_allows == !msk::objection_to(provisioned, bit(6)),
+                     qPrintable(QString::number(bits)));
+            allowed += page_allows && layout.listeners.plaintext && layout.listeners.scram;
+        }
+        QVERIFY(allowed > 0);
+    }
+
     void what_is_exported_is_imported_as_the_same_cluster() {
         const base::JsonObject info = described(usual_request());
         const view::Acl acl{{view::ResourceKind::transactional_id, "pay", view::PatternKind::prefixed},
