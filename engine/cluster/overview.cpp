@@ -141,6 +141,8 @@ void Overview::silence(base::BrokerId id) {
             const std::int32_t leader = topic.partitions[i].leader;
             if ((leader >= 0 && leader != id.value) || report.bytes_in_rate == 0) continue;
             report.bytes_in_rate = report.records_in_rate = 0;
+            topic.partitions[i].bytes_in_rate = 0;
+            feed_.put(topic.partitions[i]);
             flowed = true;
         }
         if (flowed) publish_topic(topic);
@@ -472,6 +474,7 @@ void Overview::take(const node::PartitionReport& report, view::NodeState leader,
     row.last_stable_offset = report.last_stable_offset;
     row.log_end_offset = report.log_end_offset;
     row.size = report.size;
+    row.bytes_in_rate = report.bytes_in_rate;
     row.progress = report.progress;
     row.damaged = report.damaged;
     row.unreadable = report.unreadable;
@@ -577,6 +580,8 @@ void Overview::take(const node::TopicReport& report) {
     topic.row.cleanup_policy = report.cleanup_policy;
     topic.row.retention_ms = report.retention_ms;
     topic.row.retention_bytes = report.retention_bytes;
+    topic.row.segment_bytes = report.segment_bytes;
+    topic.row.segment_ms = report.segment_ms;
     topic.row.configs_overridden = report.configs_overridden;
     const std::size_t known = topic.partitions.size();
     topic.partitions.resize(report.partitions.size());
@@ -590,6 +595,7 @@ void Overview::take(const node::TopicReport& report) {
         row.key = {report.name, static_cast<std::int32_t>(i)};
         row.leader = partition.leader;
         if (row.leader < 0) topic.reports[i].bytes_in_rate = topic.reports[i].records_in_rate = 0;
+        row.bytes_in_rate = topic.reports[i].bytes_in_rate;
         row.leader_epoch = partition.leader_epoch;
         row.replicas = partition.replicas;
         row.isr = partition.isr;

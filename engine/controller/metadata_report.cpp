@@ -28,6 +28,8 @@ node::TopicReport describe(const metadata::ClusterImage& image, const metadata::
         config.cleanup_compact ? (config.cleanup_delete ? "compact,delete" : "compact") : "delete";
     report.retention_ms = config.retention_ms;
     report.retention_bytes = config.retention_bytes;
+    report.segment_bytes = config.segment_bytes;
+    report.segment_ms = config.segment_ms;
     report.min_insync_replicas = config.min_insync_replicas;
     report.configs_overridden =
         static_cast<std::int32_t>(image.configs_of(metadata::ConfigResourceType::topic, topic.name).size());

@@ -59,6 +59,8 @@ public:
 
     bool is_ready() const { return current() != nullptr; }
     bool is_server() const { return server_; }
+    /// Whether a server context asks clients for a certificate.
+    ClientCertificate client_auth() const { return clients_; }
     bool checks_name() const { return checks_name_; }
     /// REQUIRES: a server that asks for certificates.
     base::Result<TlsPeer> identify(const x509_st& certificate) const { return identify_(certificate); }

@@ -98,6 +98,8 @@ struct TopicReport {
     std::int64_t retention_bytes = -1;
     std::int32_t configs_overridden = 0;
     std::int32_t min_insync_replicas = 1;
+    std::int64_t segment_bytes = 0;
+    std::int64_t segment_ms = 0;
 };
 
 /// A broker as the controller sees it.

@@ -158,8 +158,11 @@ struct AlarmStatus {
     AlarmState state = AlarmState::insufficient_data;
     std::int64_t since_ms = 0; ///< 0: it has never changed
     Series series;             ///< the worst of the last period
-    std::optional<double> value;
+    std::optional<double> value; ///< the alarm's statistic of `series` over the last complete period
     std::string action_failure; ///< why its command or webhook failed the last time
+    /// The most recent one-second sample, from the series that is furthest in the alarm's direction. Empty if
+    /// the metric has no recent sample.
+    std::optional<Point> latest;
 };
 
 struct WatchAnswer {

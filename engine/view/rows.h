@@ -172,6 +172,8 @@ struct TopicRow {
     std::int64_t retention_ms = -1;             ///< effective
     std::int64_t retention_bytes = -1;          ///< effective
     std::int32_t configs_overridden = 0;
+    std::int64_t segment_bytes = 0; ///< effective segment.bytes
+    std::int64_t segment_ms = 0;    ///< effective segment.ms
 };
 
 struct PartitionKey {
@@ -220,6 +222,7 @@ struct PartitionRow {
     RecordLoss lost;
     bool damaged = false;    ///< of groups or transactions: its coordinator cannot read it
     bool unreadable = false; ///< a fetch has met a place in its leader's log that cannot be read
+    double bytes_in_rate = 0; ///< produced to the leader; every replica grows at this rate
 };
 
 /// Keys of rows that are gone.
