@@ -85,11 +85,10 @@ void Coordinator::handle_init(const Now& now, At at, Request request) {
 
 void Coordinator::fence(const Now& now, At at) {
     Transaction next = at->second.now;
-    // A producer of version 2 takes the next epoch for its own: it is what its EndTxn would have brought.
-    const bool twice = next.client_version >= 2 && next.producer_epoch < Transaction::last_epoch;
-    if (!RIPARIUM_PLANTED(timeout_fences_nobody))
-        next.producer_epoch = static_cast<std::int16_t>(next.producer_epoch + (twice ? 2 : 1));
-    next.previous_epoch = -1;
+    // One bump, as the producer's own abort would make (KAFKA-19367). A producer that only timed out can then
+    // abort or re-initialize with its old epoch and continue; a successor bumps the epoch again in renew().
+    next.previous_epoch = next.producer_epoch;
+    if (next.producer_epoch < INT16_MAX && !RIPARIUM_PLANTED(timeout_fences_nobody)) ++next.producer_epoch;
     next.state = State::prepare_abort;
     write(now, at, std::move(next), std::nullopt);
 }
@@ -97,15 +96,18 @@ void Coordinator::fence(const Now& now, At at) {
 void Coordinator::renew(const Now& now, At at, Request request) {
     const Transaction& had = at->second.now;
     const bool known = had.producer_epoch >= 0;
-    const bool expects = known && request.producer.id != base::no_producer && !request.has_fenced;
+    const bool expects = known && request.producer.id != base::no_producer;
     // A producer id whose epochs are used up was replaced, and the answer was lost.
     const bool was_replaced =
         request.producer.id == had.previous_producer_id && request.producer.epoch >= Transaction::last_epoch;
     if (expects && request.producer.id != had.producer_id && !was_replaced)
         return answer(request.token, ErrorCode::producer_fenced);
     const bool fits = !expects || request.producer.epoch == had.producer_epoch;
+    // The epoch with which fence() aborted at the limit must never reach a client (KAFKA-20090).
+    const bool overflowed =
+        had.producer_epoch > Transaction::last_epoch && request.producer.epoch == had.previous_epoch;
     Transaction next = had;
-    if (!known || (had.epoch_exhausted() && fits)) {
+    if (!known || (had.epoch_exhausted() && fits) || overflowed) {
         const auto fresh = take_producer_id(at, request);
         if (!fresh) return;
         next.producer_id = *fresh;
@@ -181,6 +183,12 @@ void Coordinator::handle_end_2(const Now& now, At at, Request request) {
     const bool again = ended && (after_rotation || had.producer_epoch == by.epoch + 1);
     if (!again && had.producer_epoch != by.epoch) return answer(request.token, ErrorCode::producer_fenced);
     if (had.state == State::ongoing) return decide(now, at, std::move(request));
+    // The coordinator may have aborted it. Kafka Streams recovers only from this error (KAFKA-20785).
+    if (again && request.committed && !had.committed())
+        return answer(request.token, ErrorCode::producer_fenced);
+    // fence() used up the epochs, so the producer continues with a new id (KAFKA-20090).
+    if (again && !request.committed && had.producer_epoch > Transaction::last_epoch)
+        return decide(now, at, std::move(request));
     if (again && request.committed == had.committed())
         return answer(request.token, ErrorCode::none, {had.producer_id, had.producer_epoch});
     // There is nothing to commit; to abort nothing is allowed, and renews the epoch.

@@ -140,6 +140,42 @@ private slots:
         IS(copy.commit(), "PRODUCER_FENCED");
     }
 
+    void a_producer_aborts_its_timed_out_transaction_and_continues() {
+        Copy copy;
+        copy.begin(2);
+        copy.pass(seconds(60));
+        IS(copy.commit(2), "PRODUCER_FENCED");
+        IS(copy.abort(2), "NONE 100/1");
+        IS(copy.said(copy.asks_to_begin(copy.with_epoch(1), 2)), "NONE");
+    }
+
+    void an_older_producer_reinitializes_after_a_timeout_unless_it_has_a_successor() {
+        Copy copy;
+        copy.begin();
+        copy.pass(seconds(60));
+        IS(copy.said(copy.init("copy", copy.me)), "NONE 100/1");
+        IS(copy.said(copy.init("copy")), "NONE 100/2");
+        IS(copy.said(copy.init("copy", copy.me)), "PRODUCER_FENCED");
+    }
+
+    void a_producer_that_was_replaced_cannot_abort_and_continue() {
+        Copy copy;
+        copy.begin(2);
+        IS(copy.said(copy.init("copy")), "NONE 100/2");
+        IS(copy.abort(2), "PRODUCER_FENCED");
+    }
+
+    void a_timeout_at_the_last_epoch_leads_to_a_new_producer_id() {
+        for (const bool aborts : {true, false}) {
+            Copy copy;
+            copy.use_up_epochs();
+            copy.begin(2);
+            copy.pass(seconds(60));
+            for (int attempt = 0; attempt < 2; ++attempt)
+                IS(aborts ? copy.abort(2) : copy.said(copy.init("copy", copy.me)), "NONE 101/0");
+        }
+    }
+
     void an_id_that_nobody_used_for_a_week_is_forgotten() {
         Copy copy;
         copy.pass(hours(24 * 7) - seconds(1));
