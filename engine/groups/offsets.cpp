@@ -4,6 +4,7 @@
 #include "groups/coordinator.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace groups {
@@ -110,8 +111,14 @@ void Coordinator::commit(const Now& now, const Caller& caller, const wire::Offse
         Group& here = find_or_make(id);
         note(id);
         --here.writing;
-        if (code == ErrorCode::none)
-            for (const auto& [key, committed] : taken) take_offset(here, key, committed, producer);
+        std::vector<OffsetKey> orphaned; // Their topic was deleted while they were being written.
+        if (code == ErrorCode::none) {
+            for (const auto& [key, committed] : taken) {
+                take_offset(here, key, committed, producer);
+                if (!topics_.has(key.topic, key.partition)) orphaned.push_back(key);
+            }
+        }
+        if (!orphaned.empty()) append(tombstones(here, orphaned), forget(id, orphaned));
         drop_if_blank(id);
     };
     append(now, std::move(records), then, {caller.token, std::move(response)});
@@ -238,7 +245,8 @@ void Coordinator::delete_offsets(const Now& now, Token token, const wire::Offset
                 row.error_code = to_wire(ErrorCode::unknown_topic_or_partition);
             else if (group->subscribed_to(topic.name))
                 row.error_code = to_wire(ErrorCode::group_subscribed_to_topic);
-            else if (committed != group->offsets.end() && committed->second.contains(asked.partition_index))
+            else if (group->in_transaction(topic.name, asked.partition_index) ||
+                     (committed != group->offsets.end() && committed->second.contains(asked.partition_index)))
                 gone.push_back({topic.name, asked.partition_index});
         }
     }
@@ -265,10 +273,17 @@ void Coordinator::delete_group(const Now& now, Token token, const std::string& g
 
 void Coordinator::topic_deleted(const Now&, const std::string& topic) {
     for (const auto& [id, group] : groups_) {
-        const auto found = group->offsets.find(topic);
-        if (found == group->offsets.end() || group->removing) continue;
+        if (group->removing) continue;
+        std::set<std::int32_t> partitions;
+        const auto collect = [&](const Group::Offsets& offsets) {
+            if (const auto found = offsets.find(topic); found != offsets.end())
+                for (const auto& [index, committed] : found->second) partitions.insert(index);
+        };
+        collect(group->offsets);
+        for (const auto& [producer, pending] : group->unfinished) collect(pending);
+        if (partitions.empty()) continue;
         std::vector<OffsetKey> gone;
-        for (const auto& [index, committed] : found->second) gone.push_back({topic, index});
+        for (const std::int32_t index : partitions) gone.push_back({topic, index});
         auto records = tombstones(*group, gone);
         append(std::move(records), forget(id, std::move(gone)));
     }

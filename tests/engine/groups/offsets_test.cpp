@@ -165,6 +165,32 @@ private slots:
         QCOMPARE(world.committed("other"), std::int64_t{6});
     }
 
+    void a_deleted_topic_takes_pending_transactional_offsets_along() {
+        for (const bool fails_over : {false, true}) {
+            GroupWorld world;
+            world.commit(8, {.transaction = groups::Producer{77, 0}});
+            world.coordinator->topic_deleted(world.now, "t");
+            world.perform();
+            if (fails_over) world.take_over();
+            world.coordinator->transaction_ended(77, true);
+            QCOMPARE(world.committed(), std::int64_t{-1});
+        }
+    }
+
+    void offset_delete_removes_a_pending_transactional_offset() {
+        GroupWorld world;
+        world.commit(8, {.transaction = groups::Producer{77, 0}});
+        wire::OffsetDeleteRequest request;
+        request.group_id = "orders";
+        auto& topic = request.topics.emplace_back();
+        topic.name = "t";
+        topic.partitions.emplace_back().partition_index = 0;
+        world.coordinator->delete_offsets(world.now, 4711, request);
+        world.perform();
+        world.coordinator->transaction_ended(77, true);
+        QCOMPARE(world.committed(), std::int64_t{-1});
+    }
+
     void offsets_of_a_transaction_count_when_it_is_committed() {
         GroupWorld world;
         world.commit(5);
