@@ -160,10 +160,9 @@ void SharePartition::decide(Offset first, Offset last, AcknowledgeType type, Ins
 
 // ---- records that come back
 
-void SharePartition::set_free(Offset first, Run& run, bool delivered) {
+void SharePartition::set_free(Offset first, Run& run) {
     Record& record = run.value;
-    if (!delivered && record.deliveries > 0) --record.deliveries;
-    const bool too_often = delivered && record.deliveries >= settings_.max_deliveries;
+    const bool too_often = record.deliveries >= settings_.max_deliveries;
     record.state = too_often ? RecordState::archived : RecordState::available;
     record.member.clear();
     record.until = {};
@@ -173,7 +172,7 @@ void SharePartition::set_free(Offset first, Run& run, bool delivered) {
 
 void SharePartition::release(const std::string& member) {
     for (auto& [first, run] : records_)
-        if (run.value.held_by(member)) set_free(first, run, false);
+        if (run.value.held_by(member)) set_free(first, run);
     advance();
     verify();
 }
@@ -183,7 +182,7 @@ void SharePartition::expire(Instant now) {
         const Record& record = run.value;
         // What is decided waits for the share coordinator: see stored().
         if (record.state == RecordState::acquired && !record.decided && record.until <= now)
-            set_free(first, run, true);
+            set_free(first, run);
     }
     advance();
     verify();
@@ -277,7 +276,7 @@ void SharePartition::stored(ErrorCode code, Instant now) {
             record.member.clear();
             record.until = {};
         } else if (record.until <= now) {
-            set_free(first, run, true);
+            set_free(first, run);
         }
     }
     if (code != ErrorCode::none) save_all();

@@ -110,7 +110,8 @@ public:
     /// yet. Records before the start are passed over. REQUIRES: well_formed().
     Outcome acknowledge(const std::string& member, std::span<const Acknowledgement> acknowledgements,
                         base::Instant now);
-    /// The member is gone: what it has was never delivered.
+    /// Releases the records of a member whose share session ended. The delivery counts, so a record that
+    /// crashes its consumers is archived at the delivery limit (KIP-932).
     void release(const std::string& member);
     /// Gives back what members have had for too long.
     void expire(base::Instant now);
@@ -185,7 +186,7 @@ private:
 
     Outcome check(const std::string& member, std::span<const Acknowledgement> acknowledgements) const;
     void decide(base::Offset first, base::Offset last, AcknowledgeType type, base::Instant now);
-    void set_free(base::Offset first, Run& run, bool delivered);
+    void set_free(base::Offset first, Run& run);
     void advance();
     void save_all();
     void verify() const;

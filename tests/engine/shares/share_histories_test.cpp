@@ -178,10 +178,7 @@ private:
 
     void leave(const std::string& member) {
         world_.shared.release(member);
-        for (const Offset at : held_by(member)) {
-            holds_.erase(at);
-            --delivered_[at]; // it does not count
-        }
+        for (const Offset at : held_by(member)) holds_.erase(at);
     }
 
     void delete_records() {

@@ -195,14 +195,26 @@ private slots:
         QCOMPARE(world.say("a", 0, 0, renew).code, ErrorCode::invalid_record_state);
     }
 
-    void a_member_that_leaves_never_had_its_records() {
+    void the_records_of_a_member_that_leaves_are_delivered_again() {
         ShareWorld world;
         world.produce({2, 2});
         (void)world.fetch("a", 1);
         (void)world.fetch("b", 1);
         world.shared.release("a");
-        QCOMPARE(text_of(world.fetch("b")), "0-1");
+        QCOMPARE(world.fetch("b"), (std::vector<shares::Acquired>{{base::Offset(0), base::Offset(1), 2}}));
         QCOMPARE(world.say("b", 0, 3, accept).code, ErrorCode::none);
+    }
+
+    void a_record_whose_members_keep_leaving_is_archived_at_the_delivery_limit() {
+        ShareWorld world;
+        world.produce({1});
+        for (std::int16_t delivery = 1; delivery <= world.settings.max_deliveries; ++delivery) {
+            QCOMPARE(world.fetch("a"),
+                     (std::vector<shares::Acquired>{{base::Offset(0), base::Offset(0), delivery}}));
+            world.shared.release("a");
+        }
+        QVERIFY(world.fetch("a").empty());
+        QCOMPARE(world.shared.start().value, 1);
     }
 
     void records_of_others_cannot_be_acknowledged() {
