@@ -53,6 +53,15 @@ void advise_on_actions(const Statement& statement, std::vector<std::string>& adv
     }
 }
 
+bool allows_writing_all_topics(const Statement& statement) {
+    const auto all_topics = [](const std::string& arn) {
+        return could_name(arn, "topic") && (arn == "*" || arn.ends_with("/*") || arn.ends_with(":*"));
+    };
+    return statement.allows && !statement.not_resource &&
+           statement.covers_action("kafka-cluster:WriteData") &&
+           std::ranges::any_of(statement.resources, all_topics);
+}
+
 std::string statement_text(const std::vector<std::string_view>& actions,
                            const std::vector<std::string>& resources) {
     return fmt::format("    {{\n      \"Effect\": \"Allow\",\n      \"Action\": [\"kafka-cluster:{}\"],\n"
@@ -84,13 +93,20 @@ std::vector<std::string> advice_on(const Policy& policy) {
     if (for_clients && !allows("kafka-cluster:Connect"))
         advice.emplace_back("Without kafka-cluster:Connect on the cluster no client gets in.");
     constexpr std::pair<std::string_view, std::string_view> needs[] = {
-        {"WriteData", "DescribeTopic"},  {"WriteData", "WriteDataIdempotently"},
-        {"ReadData", "DescribeTopic"},   {"ReadData", "AlterGroup"},
-        {"AlterGroup", "DescribeGroup"}, {"AlterTransactionalId", "DescribeTransactionalId"}};
+        {"WriteData", "DescribeTopic"},
+        {"ReadData", "DescribeTopic"},
+        {"ReadData", "AlterGroup"},
+        {"AlterGroup", "DescribeGroup"},
+        {"AlterTransactionalId", "DescribeTransactionalId"}};
     for (const auto& [has, lacks] : needs)
         if (allows(fmt::format("{}{}", data_plane, has)) && !allows(fmt::format("{}{}", data_plane, lacks)))
             advice.push_back(
                 fmt::format("{} does not imply {}{}, which most such clients need.", has, data_plane, lacks));
+    if (allows("kafka-cluster:WriteData") && !allows("kafka-cluster:WriteDataIdempotently") &&
+        std::ranges::none_of(policy.statements, allows_writing_all_topics))
+        advice.emplace_back(
+            "Idempotent producers, which are Java's default, need kafka-cluster:WriteDataIdempotently "
+            "on the cluster or WriteData on all topics.");
     return advice;
 }
 

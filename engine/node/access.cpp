@@ -153,10 +153,12 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
 }
 
 kafka::ErrorCode AccessControl::to_producer_id(const Request& request) {
-    if (may_cluster(request, Operation::idempotent_write) ||
-        (!is_by_iam(request.caller()) &&
-         authorizer_.allowed_somewhere(request.caller(), Operation::write, wire::ResourceType::topic)))
-        return kafka::ErrorCode::none;
+    // IAM cannot search policies for some writable topic. As on MSK, WriteData must cover every topic.
+    const security::Caller& caller = request.caller();
+    const bool writes = is_by_iam(caller) ? allows(caller, Operation::write, wire::ResourceType::topic, "*")
+                                          : authorizer_.allowed_somewhere(caller, Operation::write,
+                                                                          wire::ResourceType::topic);
+    if (writes || may_cluster(request, Operation::idempotent_write)) return kafka::ErrorCode::none;
     return to_cluster(request, Operation::idempotent_write);
 }
 

@@ -87,11 +87,18 @@ class Policies(WithIam, unittest.TestCase):
             name = f'kafka-cluster:{action}'
             for statements, refused in (([], True), ([('Allow', name, own + 'x')], True), ([('Allow', '*', '*'), ('Deny', name, own)], True),
                                         ([('Allow', name, own), ('Deny', name, own + 'x')], False)):
-                self.give(('Allow', [f'kafka-cluster:{it}' for it in ('Connect', *NEEDS) if it != action], '*'), *statements)
+                self.give(('Allow', [f'kafka-cluster:{it}' for it in ('Connect', *NEEDS) if it != action], '*'), *statements,
+                          *[('Deny', 'kafka-cluster:WriteData', '*')] * (action == 'WriteDataIdempotently'))
                 for probe in probes:
                     with self.subTest(action=action, statements=statements, probe=probe):
                         told = self.refusals(probe)
                         self.assertEqual(set(told.values()), {refused}, told)
+
+    def test_write_data_on_all_topics_allows_an_idempotent_producer(self):
+        topics = self.arn.replace(':cluster/', ':topic/')
+        for resource, refused in (topics + '/*', False), ('*', False), (topics + '/t', True), (topics + '/t*', True):
+            self.give(('Allow', 'kafka-cluster:Connect', '*'), ('Allow', 'kafka-cluster:WriteData', resource))
+            self.assertEqual(set(self.refusals('InitProducerId').values()), {refused}, resource)
 
     def test_no_policy_makes_a_client_a_broker_or_gets_it_a_token(self):
         self.give(('Allow', '*', '*'))

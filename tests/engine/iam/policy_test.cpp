@@ -109,6 +109,12 @@ private slots:
         QVERIFY(is_advised(policy_of({statement_of("Allow", "kafka:*", "*")}), "is the control plane"));
         QVERIFY(is_advised(policy_of({statement_of("Allow", "kafka-cluster:WriteData", demo_arn)}),
                            "is about a topic"));
+        for (const std::string topics : {"orders*", "*"}) {
+            const std::string arn = iam::resource_arn(demo_arn, wire::ResourceType::topic, topics);
+            QCOMPARE(
+                is_advised(policy_of({statement_of("Allow", "kafka-cluster:WriteData", arn)}), "Idempotent"),
+                topics != "*");
+        }
         QVERIFY(is_advised(policy_of({statement_of("Allow", "kafka-cluster:Write", "*")}), "no action"));
         for (const auto use : {iam::PolicyUse::producer, iam::PolicyUse::consumer, iam::PolicyUse::admin}) {
             const std::string policy = iam::policy_for(use, demo_arn);
