@@ -15,7 +15,7 @@ struct HostingWords {
     base::log::Level level = base::log::Level::info;
 };
 
-/// --loops, --log-level and the --config settings added to the layout. Error: a sentence.
+/// --loops, --log-level, and the --timings and --config settings added to the layout. Error: a sentence.
 base::Result<HostingWords> hosting_words(const Call& call, view::ClusterLayout layout,
                                          base::log::Level level);
 

@@ -10,6 +10,7 @@
 #include "base/words.h"
 #include "cluster/document.h"
 #include "cluster/node_list.h"
+#include "cluster/timings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -121,6 +122,9 @@ base::Result<HostingWords> hosting_words(const Call& call, view::ClusterLayout l
     }
     if (const auto text = call.value("--log-level"))
         words.level = base::from_word<base::log::Level>(base::log::level_words, *text).value_or(level);
+    if (const auto timings = call.value("--timings"))
+        cluster::use_timings(*timings == "kafka" ? cluster::Timings::kafka : cluster::Timings::fast,
+                             words.layout);
     for (const std::string& setting : call.values("--config")) {
         const auto equals = setting.find('=');
         if (equals == std::string::npos || equals == 0)

@@ -14,6 +14,9 @@ const Option as_json_option{"--json", "", "as JSON"};
 const Option yes_option{"--yes", "", "does not ask"};
 const Option broker_config_option{"--config", "KEY=VALUE", "a setting of every broker, as num.partitions=6",
                                   true};
+const Option timings_option{"--timings", "fast|kafka",
+                            "Use short heartbeats and timeouts (default), or Apache Kafka's defaults and a "
+                            "constant delay after failed logins"};
 const Option loops_option{"--loops", "N", "threads that host the nodes (default: by the number of cores)"};
 const Option listeners_option{
     "--listeners", "LISTENERS",
@@ -45,7 +48,7 @@ std::vector<Command> hosting_commands() {
          {{"--preset", "single|dev|ha|ha6", "1 AZ with 1 broker, 1 with 3, 3 with 1 each, 3 with 2 each (default: ha)"},
           {"--document", "FILE", "the shape and the settings of a .riparium document instead"},
           {"--topic", "NAME:PARTITIONS", "one that is there from the start, as orders:6, or orders:6:3 with replicas", true},
-          listeners_option, in_cluster_option, reach_option, broker_config_option, loops_option,
+          listeners_option, in_cluster_option, reach_option, broker_config_option, timings_option, loops_option,
           {"--log-level", levels, "what the cluster says on standard error (default: error)"}},
          "COMMAND finds the brokers in KAFKA_BOOTSTRAP_SERVERS and, for faults, the folder of the cluster in "
          "RIPARIUM_DATA_DIR; ripariumctl looks there too. `run` ends as COMMAND does, with its exit code, or 128 and the "
@@ -63,7 +66,7 @@ std::vector<Command> hosting_commands() {
                                 "alone it brings back the cluster that DIR holds"},
           {"--metrics", "", "opens 11001 and 11002 on every broker's address for Prometheus, this time; `metrics open` keeps them open"},
           {"--new-addresses", "", "other addresses than the cluster had, from now on: when a program has taken one"},
-          listeners_option, in_cluster_option, reach_option, master_key_option, broker_config_option, loops_option,
+          listeners_option, in_cluster_option, reach_option, master_key_option, broker_config_option, timings_option, loops_option,
           {"--log-level", levels, "what is said on standard error (default: info)"}},
          "FILE is a .riparium document. Without --data-dir its cluster keeps its data beside it, and a preset in a "
          "temporary folder that goes with it. Prints one line of JSON when the cluster takes records. SIGTERM or SIGINT "

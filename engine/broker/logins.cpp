@@ -242,7 +242,10 @@ LoginDialog::Step Logins::take_step(Session& session, net::Connection& connectio
 void Logins::refuse(Session& session, net::Connection& connection, const security::Refusal& refusal,
                     std::function<void()> end) {
     const std::string& host = connection.remote().host;
-    const base::Duration wait = failed_.wait(host, refusal.user, first_wait_, broker_.loop().turn_time());
+    // A delay that is configured explicitly is constant, as in Kafka (decision 0045).
+    const bool constant = broker_.config().settings.contains("connection.failed.authentication.delay.ms");
+    const base::Duration wait =
+        constant ? first_wait_ : failed_.wait(host, refusal.user, first_wait_, broker_.loop().turn_time());
     base::log::debug("security", "{} on {}: a login as '{}' failed: {}", host, connection.listener(),
                      refusal.user, refusal.told);
     view::AccessRefused fact = refused_login(connection, cause_of_login(refusal.problem), refusal.user,

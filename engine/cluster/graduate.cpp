@@ -4,13 +4,13 @@
 #include "cluster/at_rest.h"
 #include "cluster/secrets.h"
 #include "cluster/survey.h"
+#include "cluster/timings.h"
 #include "node/identity.h"
 #include "storage/posix_disk.h"
 #include "storage/private_files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <set>
 
 namespace cluster {
 
@@ -23,20 +23,10 @@ namespace {
 
 /// What a hosted cluster sets so that a fault shows at once. A JVM that collects garbage would be fenced by
 /// it: Kafka starts with its own.
-const std::set<std::string, std::less<>> hosted_only{"broker.heartbeat.interval.ms",
-                                                     "broker.session.timeout.ms",
-                                                     "controller.quorum.election.timeout.ms",
-                                                     "controller.quorum.fetch.timeout.ms",
-                                                     "group.consumer.assignment.interval.ms",
-                                                     "group.consumer.heartbeat.interval.ms",
-                                                     "group.consumer.min.heartbeat.interval.ms",
-                                                     "group.share.assignment.interval.ms",
-                                                     "group.share.heartbeat.interval.ms",
-                                                     "group.share.min.heartbeat.interval.ms",
-                                                     "group.initial.rebalance.delay.ms",
-                                                     "leader.imbalance.check.interval.seconds",
-                                                     "metadata.log.max.record.bytes.between.snapshots",
-                                                     "replica.fetch.wait.max.ms"};
+bool is_hosted_only(std::string_view key) {
+    return key == "metadata.log.max.record.bytes.between.snapshots" || key == "replica.fetch.wait.max.ms" ||
+           std::ranges::count(fast_timings(), key, &TimingSetting::key) > 0;
+}
 
 using Properties = std::map<std::string, std::string, std::less<>>;
 
@@ -76,7 +66,7 @@ Properties settings_of(const NodeList& list) {
         {"share.coordinator.state.topic.min.isr", in_sync},
     };
     for (const auto& [key, value] : list.settings)
-        if (!hosted_only.contains(key)) settings[key] = value;
+        if (!is_hosted_only(key)) settings[key] = value;
     return settings;
 }
 

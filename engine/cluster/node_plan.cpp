@@ -1,5 +1,6 @@
 #include "cluster/node_plan.h"
 
+#include "cluster/timings.h"
 #include "metadata/controller.h"
 #include "net/interfaces.h"
 #include "security/authorizer.h"
@@ -268,14 +269,9 @@ std::map<std::string, std::string, std::less<>> node_settings(const view::Cluste
     const std::int32_t replicas = default_replication_factor(layout);
     const std::string in_sync = replicas >= most_replicas ? "2" : "1";
     std::map<std::string, std::string, std::less<>> settings{
-        {"broker.heartbeat.interval.ms", "150"},
-        {"broker.session.timeout.ms", "600"},
-        {"controller.quorum.election.timeout.ms", "200"},
-        {"controller.quorum.fetch.timeout.ms", "600"},
         {"replica.fetch.wait.max.ms", "500"},
         {"metadata.log.max.record.bytes.between.snapshots",
          "2097152"}, // every node replays the rest at a start
-        {"leader.imbalance.check.interval.seconds", "20"},
         {"default.replication.factor", std::to_string(replicas)},
         {"min.insync.replicas", in_sync},
         {"unclean.leader.election.enable", "false"},
@@ -284,14 +280,8 @@ std::map<std::string, std::string, std::less<>> node_settings(const view::Cluste
         {"transaction.state.log.min.isr", in_sync},
         {"share.coordinator.state.topic.replication.factor", std::to_string(replicas)},
         {"share.coordinator.state.topic.min.isr", in_sync},
-        {"group.initial.rebalance.delay.ms", "0"},
-        {"group.consumer.assignment.interval.ms", "0"},
-        {"group.consumer.heartbeat.interval.ms", "500"},
-        {"group.consumer.min.heartbeat.interval.ms", "500"},
-        {"group.share.assignment.interval.ms", "0"},
-        {"group.share.heartbeat.interval.ms", "500"},
-        {"group.share.min.heartbeat.interval.ms", "500"},
     };
+    for (const auto& [key, value] : fast_timings()) settings.emplace(key, value);
     for (const auto& [key, value] : layout.broker_config) settings[key] = value;
     return settings;
 }
