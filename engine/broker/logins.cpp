@@ -6,6 +6,7 @@
 #include "iam/login.h"
 #include "metadata/configs.h"
 #include "metadata/scram_credentials.h"
+#include "net/peer_user.h"
 #include "net/secure_random.h"
 #include "node/codes.h"
 #include "node/token_secrets.h"
@@ -118,13 +119,16 @@ std::unique_ptr<Logins::Session> Logins::session_for(const net::Connection& conn
     security::Accounts& accounts = *this;
     auto session = std::make_unique<Session>(accounts, rules_, broker_.loop());
     if (!asks_for_iam(connection)) return session;
-    session->dialog.use([this, here = connection.local().host,
-                         there = connection.remote().host](const std::string& mechanism) {
-        return iam::sasl_server(mechanism, {broker_.config().account->access(),
-                                            {here, "localhost"},
-                                            there,
-                                            base::Uuid::random(broker_.rng()).canonical_text()});
-    });
+    session->dialog.use(
+        [this, here = connection.local(), there = connection.remote()](const std::string& mechanism) {
+            const auto access = broker_.config().account->access();
+            return iam::sasl_server(mechanism,
+                                    {access,
+                                     {here.host, "localhost"},
+                                     there.host,
+                                     base::Uuid::random(broker_.rng()).canonical_text(),
+                                     access->directory.any_credentials && net::is_same_user(here, there)});
+        });
     return session;
 }
 

@@ -8,6 +8,7 @@
 #include "iam/cluster_access.h"
 #include "iam/signature.h"
 #include "iam/times.h"
+#include "net/peer_user.h"
 
 #include <fmt/format.h>
 
@@ -88,7 +89,7 @@ void authenticate(const HttpRequest& request, Call& call) {
             "Credential must have exactly 5 slash-delimited elements, e.g. keyid/date/region/service/term.");
     call.service = &service_named(scope->service);
     call.region = scope->region;
-    call.from = request.from;
+    call.from = request.remote.host;
     const auto holder = call.office.directory().holder_of(
         scope->access_key, iam::value_of(request.headers, "x-amz-security-token"), call.now);
     if (!holder && holder.error() == iam::Directory::Flaw::expired_token)
@@ -97,6 +98,10 @@ void authenticate(const HttpRequest& request, Call& call) {
     if (!holder)
         forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
                "The security token included in the request is invalid.");
+    if (!holder->secret && !net::is_same_user(request.local, request.remote))
+        forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
+               "The security token included in the request is invalid. Unknown access keys are accepted only "
+               "from the operating-system user who owns the account. Use the key of an IAM user.");
     const char* const wrong = form ? "SignatureDoesNotMatch" : "InvalidSignatureException";
     const iam::SignedRequest part = signed_part(request, authorization, *scope);
     refuse_other_times(part.time, call.now, wrong);

@@ -81,7 +81,8 @@ base::Result<> Office::open() {
         !written)
         return written;
     if (directory_.any_credentials)
-        base::log::info("gateway", "any credentials will do: who has none of this account is its root");
+        base::log::info("gateway",
+                        "unknown access keys from this operating-system user act as the account root");
     loop_.post([this] { each_second(); });
     loop_.start();
     return {};
@@ -220,7 +221,7 @@ void Office::run(const std::shared_ptr<Call>& call, const std::function<JsonObje
 
 void Office::serve(net::HttpServer::Request request, net::HttpServer::Answer answer) {
     const auto call = std::make_shared<Call>(*this);
-    HttpRequest head{request.method, request.target, request.headers, {}, false, {}};
+    HttpRequest head{request.method, request.target, request.headers, {}, false, {}, {}};
     call->answer = [&it = *call, head = std::move(head), answer = std::move(answer)](const JsonObject& out,
                                                                                      const ApiError* error) {
         base::log::debug("gateway", "{} {}: {}", head.method, it.operation ? it.operation->name : head.target,

@@ -93,6 +93,10 @@ private:
                                                 ? "the session of {} has expired"
                                                 : "the session token does not belong to {}"),
                                scope->access_key);
+        if (!holder->secret && !place_.client_is_owner)
+            return fmt::format("the access key {} is unknown, and unknown keys are accepted only from the "
+                               "operating-system user who runs the cluster",
+                               scope->access_key);
         login.principal.name = holder->arn;
         const base::TimestampMs expires = *signed_at + seconds * 1000;
         if (now < *signed_at - skew || now > expires)

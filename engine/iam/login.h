@@ -15,6 +15,9 @@ struct LoginPlace {
     std::vector<std::string> hosts; ///< by which the broker is called
     std::string client_host;
     std::string request_id;
+    /// The client runs as the operating-system user who owns the account. Only then is an unknown key
+    /// accepted.
+    bool client_is_owner = false;
 };
 
 /// Null: it is neither of the two.

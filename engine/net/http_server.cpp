@@ -66,12 +66,14 @@ struct HttpServer::Call : std::enable_shared_from_this<Call> {
         if (!state || !state->handler) return;
         auto& message = parser.get();
         boost::system::error_code ignored;
+        const tcp::endpoint remote = socket.remote_endpoint(ignored), local = socket.local_endpoint(ignored);
         Request request{message.method_string(),
                         message.target(),
                         {},
                         std::move(message.body()),
                         too_large,
-                        socket.remote_endpoint(ignored).address().to_string()};
+                        {remote.address().to_string(), remote.port()},
+                        {local.address().to_string(), local.port()}};
         for (const auto& field : message)
             request.headers.emplace_back(base::lower_case(field.name_string()), field.value());
         waits = true;

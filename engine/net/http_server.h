@@ -19,7 +19,7 @@ public:
         Headers headers;            ///< their names in lower case
         std::string body;
         bool too_large = false; ///< its body, which is left out
-        std::string from;       ///< an address
+        Endpoint remote, local; ///< the two ends of its connection
     };
     struct Page {
         int status = 200;

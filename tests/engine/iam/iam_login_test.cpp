@@ -60,6 +60,17 @@ bool is_refused_since(const security::SaslAnswer& answer, std::string_view why) 
 class IamLoginTest : public QObject {
     Q_OBJECT
 private slots:
+    void an_unknown_key_is_accepted_only_from_the_owner() {
+        const auto access = std::make_shared<iam::ClusterAccess>();
+        const auto log_in_as = [&](bool owner) {
+            return iam::sasl_server(iam::msk_iam,
+                                    {access, {std::string(broker_name)}, "127.0.0.1", "id", owner})
+                ->answer(base::as_bytes(as_java_sends("made-up")), signed_at);
+        };
+        QVERIFY(log_in_as(true).login);
+        QVERIFY(is_refused_since(log_in_as(false), "operating-system user"));
+    }
+
     void a_session_token_is_signed_as_aws_signs_it() {
         iam::SignedRequest request{.headers = {{"host", std::string(broker_name)}},
                                    .time = "20240102T030405Z",
