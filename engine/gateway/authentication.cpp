@@ -1,11 +1,9 @@
-// Who has signed a request, and whether they may do what it asks.
+// Verifies the SigV4 signature of a request and identifies its caller.
 #include "gateway/protocols.h"
 
 #include "base/text.h"
 #include "gateway/office.h"
-#include "gateway/operations.h"
 #include "gateway/service.h"
-#include "iam/cluster_access.h"
 #include "iam/signature.h"
 #include "iam/times.h"
 #include "net/peer_user.h"
@@ -112,84 +110,7 @@ void authenticate(const HttpRequest& request, Call& call) {
                                   "request should have been\n'{}'",
                                   iam::canonical_request(part)));
     call.caller = holder->arn;
-}
-
-namespace {
-
-/// What the call is about, as policies name it.
-std::string resource_of(const Call& call) {
-    const auto named = [&](const char* parameter) { return call.in.contains(parameter); };
-    if (named("SecretId") || (named("Name") && call.service->name == "secretsmanager"))
-        return secret_arn(call, call.text("SecretId", call.text("Name")));
-    if (const std::string key = key_arn(call, call.text("KeyId", call.text("TargetKeyId"))); !key.empty())
-        return key;
-    if (named("UserName")) return iam::user_arn(call.text("UserName"));
-    if (named("RoleName")) return iam::role_arn(call.text("RoleName"));
-    if (named("PolicyName") && call.service->name == "iam")
-        return fmt::format("arn:aws:iam::{}:policy/{}", iam::account_id, call.text("PolicyName"));
-    if (named("AlarmName")) return call.arn("cloudwatch", "alarm:" + call.text("AlarmName"));
-    if (named("logGroupName"))
-        return call.arn("logs", fmt::format("log-group:{}:*", call.text("logGroupName")));
-    for (const char* name : {"clusterArn", "clusterOperationArn", "replicatorArn", "resourceArn", "arn",
-                             "PolicyArn", "PolicySourceArn", "CertificateAuthorityArn", "KeyId"})
-        if (call.text(name).starts_with("arn:")) return call.text(name);
-    return "*";
-}
-
-iam::Decision decision_on(const Call& call, const std::string& action, const std::string& resource) {
-    return call.office.directory().decide({call.caller,
-                                           action,
-                                           resource,
-                                           call.from,
-                                           call.now,
-                                           call.region,
-                                           {},
-                                           call.tags_of(call.text("clusterArn", resource))});
-}
-
-void demand(const Call& call, const std::string& action, const std::string& resource) {
-    const iam::Decision decision = decision_on(call, action, resource);
-    if (decision.allowed) return;
-    forbid(call.numeric_times || call.service->name == "kafka" ? "AccessDeniedException" : "AccessDenied",
-           fmt::format("User: {} is not authorized to perform: {} on resource: {} {}", call.caller, action,
-                       resource,
-                       decision.denied
-                           ? "with an explicit deny in an identity-based policy"
-                           : fmt::format("because no identity-based policy allows the {} action", action)));
-}
-
-std::string topic_arn(const Call& call, std::string_view topic) {
-    return iam::resource_arn(call.text("clusterArn"), wire::ResourceType::topic, topic);
-}
-
-} // namespace
-
-void authorize(const Call& call) {
-    if (call.service->name == "sts") return; // everybody may ask who they are, and a role says whom it trusts
-    // The operations on topics need a client's rights (MSK's developer guide, "Topic Operations").
-    constexpr std::pair<std::string_view, std::string_view> of_topics[] = {
-        {"ListTopics", ""}, // lists what may be described
-        {"CreateTopic", "CreateTopic"},
-        {"DeleteTopic", "DescribeTopic DeleteTopic"},
-        {"UpdateTopic", "DescribeTopic AlterTopic AlterTopicDynamicConfiguration"},
-        {"DescribeTopic", "DescribeTopic DescribeTopicDynamicConfiguration"},
-        {"DescribeTopicPartitions", "DescribeTopic DescribeTopicDynamicConfiguration"}};
-    for (const auto& [operation, actions] : of_topics) {
-        if (operation != call.operation->name) continue;
-        demand(call, "kafka-cluster:Connect", call.text("clusterArn"));
-        for (const std::string& action : base::split(actions, ' '))
-            if (!action.empty())
-                demand(call, "kafka-cluster:" + action, topic_arn(call, call.text("topicName")));
-        return;
-    }
-    const std::string action = fmt::format("{}:{}", call.service->actions, call.operation->name);
-    if (call.operation->name != "DeleteAlarms") return demand(call, action, resource_of(call));
-    for (const std::string& name : texts_at(call.in, "AlarmNames"))
-        demand(call, action, call.arn("cloudwatch", "alarm:" + name));
-}
-
-bool may_describe(const Call& call, std::string_view topic) {
-    return decision_on(call, "kafka-cluster:DescribeTopic", topic_arn(call, topic)).allowed;
+    call.has_session_token = holder->until.has_value();
 }
 
 } // namespace gateway

@@ -51,6 +51,7 @@ public:
     JsonObject in; ///< conforms to the operation's shape; times are milliseconds
     std::string region = "us-east-1", caller, from;
     bool by_owner = false;
+    bool has_session_token = false; ///< signed with temporary credentials from STS
     bool numeric_times = false; ///< of its protocol
     base::TimestampMs now;
     const std::string id;

@@ -1,5 +1,6 @@
 #include "gateway/mirror.h"
 
+#include "gateway/authorization.h"
 #include "gateway/keeper.h"
 #include "gateway/office.h"
 #include "groups/topic_pattern.h"
@@ -76,9 +77,44 @@ std::optional<Mirror::Ends> Mirror::ends() const {
 bool Mirror::is_copied(const view::TopicRow& topic) const {
     const JsonObject& how = object_at(*entry(), "flow.topicReplication");
     if (topic.internal || topic.name.starts_with(text_at(*entry(), "targetAlias") + '.')) return false;
+    if (!denial(Side::source, wire::ResourceType::topic, wire::AclOperation::describe, topic.name).empty())
+        return false; // a broker would not list it
     return (flag_at(how, "detectAndCopyNewTopics", true) || positions_.contains(place_of(topic, 0))) &&
            matches_any(texts_at(how, "topicsToReplicate"), topic.name) &&
            !matches_any(texts_at(how, "topicsToExclude"), topic.name);
+}
+
+std::string Mirror::denial(Side side, wire::ResourceType type, wire::AclOperation operation,
+                           std::string_view name) const {
+    const std::string role = text_at(*entry(), "role");
+    if (role.empty()) return {}; // it has the root's rights
+    const char* cluster = side == Side::source ? "flow.sourceKafkaClusterArn" : "flow.targetKafkaClusterArn";
+    return replicator_denial(office_, role, text_at(*entry(), cluster), type, operation, name);
+}
+
+bool Mirror::is_allowed(Side side, wire::ResourceType type,
+                        std::initializer_list<wire::AclOperation> operations, std::string_view name) {
+    return std::ranges::all_of(operations, [&](wire::AclOperation operation) {
+        const std::string why = denial(side, type, operation, name);
+        if (!why.empty()) (*entry())["trouble"] = why;
+        return why.empty();
+    });
+}
+
+bool Mirror::may_copy(const Ends& both, const view::TopicRow& topic) {
+    using Needed = wire::AclOperation;
+    constexpr auto type = wire::ResourceType::topic;
+    const std::string name = name_at_target(topic.name);
+    if (!is_allowed(Side::source, type, {Needed::read}, topic.name) ||
+        !is_allowed(Side::target, type, {Needed::describe, Needed::write}, name))
+        return false;
+    const auto copy = both.target->rows().topics.find({name});
+    if (copy != both.target->rows().topics.end())
+        return copy->second.partitions >= topic.partitions ||
+               is_allowed(Side::target, type, {Needed::alter}, name);
+    return is_allowed(Side::target, type, {Needed::create}, name) &&
+           (!flag_at(*entry(), "flow.topicReplication.copyTopicConfigurations", true) ||
+            is_allowed(Side::source, type, {Needed::describe_configs}, topic.name));
 }
 
 std::string Mirror::name_at_target(const std::string& topic) const {
@@ -114,11 +150,13 @@ void Mirror::work() {
         }
         begin(*both->source);
     }
+    for (const Side side : {Side::source, Side::target}) // kafka-cluster:Connect
+        if (!is_allowed(side, wire::ResourceType::cluster, {wire::AclOperation::unknown})) return;
     if (do_chore(*both)) return;
     const view::RowStore &source = both->source->rows(), &target = both->target->rows();
     const view::PartitionRow* next = nullptr; // the first that is behind, after the one that had its turn
     for (const auto& [name, topic] : source.topics) {
-        if (!is_copied(topic)) continue;
+        if (!is_copied(topic) || !may_copy(*both, topic)) continue;
         const auto copy = target.topics.find({name_at_target(topic.name)});
         if (copy == target.topics.end()) return make_topic(*both, topic);
         if (copy->second.partitions < topic.partitions)

@@ -7,6 +7,7 @@
 #include "gateway/call.h"
 #include "msk/offset_syncs.h"
 #include "view/group_rows.h"
+#include "wire/acl_codes.h"
 
 #include <deque>
 #include <map>
@@ -32,6 +33,15 @@ private:
     JsonObject* entry() const;
     std::optional<Ends> ends() const;
     bool is_copied(const view::TopicRow& topic) const;
+    enum class Side { source, target };
+    /// Returns why the service execution role may not perform the operation, or an empty string if it may.
+    std::string denial(Side side, wire::ResourceType type, wire::AclOperation operation,
+                       std::string_view name) const;
+    /// Whether the role may perform all the operations. A denial is reported by DescribeReplicator.
+    bool is_allowed(Side side, wire::ResourceType type, std::initializer_list<wire::AclOperation> operations,
+                    std::string_view name = {});
+    /// Whether the role may take the next step for a topic: create it, add partitions or copy records.
+    bool may_copy(const Ends& ends, const view::TopicRow& topic);
     std::string name_at_target(const std::string& topic) const;
     std::int64_t backlog(const view::TopicRow& topic, const view::PartitionRow& partition) const;
     void keep_positions();

@@ -82,6 +82,8 @@ void Mirror::copy_settings(const Ends& both, const std::string& topic) {
     const view::ConfigOwner copy{view::ConfigOwner::topic, name_at_target(topic)};
     if (!both.source->rows().topics.contains({topic}) || !both.target->rows().topics.contains({copy.name}))
         return;
+    if (!is_allowed(Side::source, wire::ResourceType::topic, {wire::AclOperation::describe_configs}, topic))
+        return;
     ask(*both.source, view::DescribeConfig{{view::ConfigOwner::topic, topic}},
         [this, topic, copy](const view::AnswerKind& original) {
             view::AlterConfig alter{.owner = copy};
@@ -92,6 +94,9 @@ void Mirror::copy_settings(const Ends& both, const std::string& topic) {
                     will_write(facts.back());
                 }
             if (alter.changes.empty()) return have_seen(topic, facts);
+            if (!is_allowed(Side::target, wire::ResourceType::topic, {wire::AclOperation::alter_configs},
+                            copy.name))
+                return;
             if (const auto still = ends())
                 ask(*still->target, alter,
                     [this, topic, facts](const view::AnswerKind&) { have_seen(topic, facts); });
@@ -99,6 +104,7 @@ void Mirror::copy_settings(const Ends& both, const std::string& topic) {
 }
 
 void Mirror::copy_acls(const Ends& both) {
+    if (!is_allowed(Side::source, wire::ResourceType::cluster, {wire::AclOperation::describe})) return;
     ask(*both.source, view::DescribeAcls(), [this](const view::AnswerKind& original) {
         const auto now = ends();
         if (!now) return;
@@ -120,6 +126,7 @@ void Mirror::copy_acls(const Ends& both) {
             if (std::ranges::count(add.acls, acl) == 0) add.acls.push_back(std::move(acl));
         }
         if (add.acls.empty()) return have_seen(subject, facts);
+        if (!is_allowed(Side::target, wire::ResourceType::cluster, {wire::AclOperation::alter})) return;
         ask(*now->target, std::move(add),
             [this, facts](const view::AnswerKind&) { have_seen(subject, facts); });
     });
@@ -128,6 +135,7 @@ void Mirror::copy_acls(const Ends& both) {
 bool Mirror::is_copied(const view::GroupRow& group) const {
     const JsonObject& how = object_at(*entry(), "flow.consumerGroupReplication");
     return flag_at(how, "synchroniseConsumerGroupOffsets", true) &&
+           denial(Side::source, wire::ResourceType::group, wire::AclOperation::describe, group.id).empty() &&
            (flag_at(how, "detectAndCopyNewConsumerGroups", true) ||
             std::ranges::count(texts_at(*entry(), "groups"), group.id) > 0) &&
            matches_any(texts_at(how, "consumerGroupsToReplicate"), group.id) &&
@@ -149,10 +157,14 @@ void Mirror::copy_offsets(const Ends& both, const std::string& group) {
         const auto is_as_far = [&](const view::GroupOffset& it) {
             return it.topic == there.topic && it.partition == there.partition && it.offset >= there.offset;
         };
-        if (offset && (copy == target.groups.end() || std::ranges::none_of(copy->second.offsets, is_as_far)))
+        if (offset &&
+            (copy == target.groups.end() || std::ranges::none_of(copy->second.offsets, is_as_far)) &&
+            is_allowed(Side::target, wire::ResourceType::topic, {wire::AclOperation::read}, there.topic))
             reset.offsets.push_back(there);
     }
-    if (!reset.offsets.empty()) ask(*both.target, std::move(reset), [](const view::AnswerKind&) {});
+    if (!reset.offsets.empty() &&
+        is_allowed(Side::target, wire::ResourceType::group, {wire::AclOperation::read}, group))
+        ask(*both.target, std::move(reset), [](const view::AnswerKind&) {});
 }
 
 } // namespace gateway

@@ -164,6 +164,21 @@ void Office::commit() {
         throw ApiError{
             500, "InternalServerErrorException", "Nothing was changed: " + saved.error().detail, {}};
     directory_ = std::move(*directory);
+    cluster_access_.clear();
+}
+
+std::shared_ptr<const iam::ClusterAccess> Office::cluster_access(const std::string& arn) {
+    if (const auto cached = cluster_access_.find(arn); cached != cluster_access_.end()) return cached->second;
+    auto access =
+        std::make_shared<iam::ClusterAccess>(iam::ClusterAccess{.directory = directory_, .arn = arn});
+    const Json* entry = books("clusters").if_contains(arn);
+    if (!entry) return access;
+    const JsonObject& cluster = entry->as_object();
+    if (auto policy = iam::Policy::parse(text_at(cluster, "policy"), iam::Policy::Kind::resource))
+        access->policy = std::move(*policy);
+    access->tags = object_at(cluster, "info.tags");
+    access->serverless = object_at(cluster, "info").contains("serverless");
+    return cluster_access_[arn] = std::move(access);
 }
 
 void Office::note(std::string_view operation, const std::string& sentence) {

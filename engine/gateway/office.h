@@ -4,7 +4,7 @@
 
 #include "gateway/account.h"
 #include "gateway/call.h"
-#include "iam/directory.h"
+#include "iam/cluster_access.h"
 #include "net/http_server.h"
 #include "storage/posix_disk.h"
 
@@ -34,6 +34,8 @@ public:
     /// "strict", "slow", "enforce", "skipCooldown"
     bool setting(std::string_view name) { return flag_at(books("settings"), name); }
     const iam::Directory& directory() const { return directory_; }
+    /// The identities, cluster policy and tags by which the brokers of a cluster authorize. Never null.
+    std::shared_ptr<const iam::ClusterAccess> cluster_access(const std::string& arn);
     /// Of what keepers have changed: it stays in memory where the disk refuses it, and is written later.
     void keep_progress();
 
@@ -66,6 +68,8 @@ private:
     std::unique_ptr<storage::Lock> lock_;
     JsonObject books_;
     iam::Directory directory_;
+    std::map<std::string, std::shared_ptr<const iam::ClusterAccess>>
+        cluster_access_; ///< until the next commit
     std::string endpoint_;
     bool unsaved_ = false, poked_ = false;
     std::function<void()> on_started_;

@@ -55,8 +55,6 @@ void change_settings(Office& office, const JsonObject& changes);
 void find_neighbours(const Call& call, JsonObject& provisioned);
 void find_network(const Call& call, const std::vector<std::string>& subnets,
                   const std::vector<std::string>& groups);
-/// Whether the caller may, of the cluster that the call names.
-bool may_describe(const Call& call, std::string_view topic);
 /// Of the secret with this name or ARN; of one that is not there, as it would be.
 std::string secret_arn(const Call& call, const std::string& id);
 /// The ARN of the key with this id, ARN or alias; empty: there is none.

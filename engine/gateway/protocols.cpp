@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "base/utf8.h"
+#include "gateway/authorization.h"
 #include "gateway/service.h"
 #include "gateway/shape.h"
 #include "iam/signature.h"

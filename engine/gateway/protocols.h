@@ -18,8 +18,6 @@ net::HttpServer::Page page_of(const HttpRequest& request, const Call& call, cons
 
 /// Fills in service, region and caller from the request's signature. Throws.
 void authenticate(const HttpRequest& request, Call& call);
-/// Throws unless the caller's policies allow it.
-void authorize(const Call& call);
 /// It is answered in XML.
 bool is_form(const HttpRequest& request);
 

@@ -65,7 +65,7 @@ std::string resource_arn(std::string_view cluster_arn, Resource resource, std::s
 }
 
 Decision ClusterAccess::decide(const security::Caller& caller, const ClusterAction& action,
-                               std::string_view name, base::TimestampMs now) const {
+                               std::string_view name, base::TimestampMs now, bool secure_transport) const {
     if (serverless && !action.on_serverless) return {false, true, "Serverless has no such action"};
     const std::string resource = resource_arn(arn, action.resource, name);
     return directory.decide({caller.principal.name,
@@ -75,7 +75,8 @@ Decision ClusterAccess::decide(const security::Caller& caller, const ClusterActi
                              now,
                              region_of(arn),
                              {},
-                             action.resource == Resource::cluster ? &tags : nullptr},
+                             action.resource == Resource::cluster ? &tags : nullptr,
+                             secure_transport},
                             policy ? &*policy : nullptr);
 }
 

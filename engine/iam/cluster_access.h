@@ -35,8 +35,10 @@ struct ClusterAccess {
     base::JsonObject tags;
     bool serverless = false;
 
+    /// Brokers, the AWS API and replicators all decide `kafka-cluster:` actions here. The IAM listener always
+    /// uses TLS; the AWS endpoint passes false for `secure_transport`.
     Decision decide(const security::Caller& caller, const ClusterAction& action, std::string_view name,
-                    base::TimestampMs now) const;
+                    base::TimestampMs now, bool secure_transport = true) const;
 };
 
 } // namespace iam

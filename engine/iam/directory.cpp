@@ -116,4 +116,11 @@ bool Directory::may_assume(const Question& question) const {
     return trusts && decide(question, &role->second.trust).allowed;
 }
 
+bool Directory::trusts_service(const Question& question) const {
+    const auto role = identities_.find(question.resource);
+    if (role == identities_.end()) return false;
+    const Policy::Ruling ruling = role->second.trust.rule(question);
+    return ruling.statement && ruling.statement->allows && ruling.names_caller;
+}
+
 } // namespace iam

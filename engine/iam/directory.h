@@ -55,6 +55,9 @@ public:
     Decision decide(const Question& question, const Policy* of_resource = nullptr) const;
     /// `question.resource` is the role, whose trust policy must allow it.
     bool may_assume(const Question& question) const;
+    /// Whether the role `question.resource` exists and trusts the service principal `question.caller`.
+    bool trusts_service(const Question& question) const;
+    bool contains(std::string_view arn) const { return identities_.contains(arn); }
 
 private:
     struct Identity {

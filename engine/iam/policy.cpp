@@ -72,6 +72,8 @@ std::string read_statement(const JsonObject& object, Policy::Kind kind, Statemen
                                               : "Missing required field Principal.";
     statement.principals = base::texts_at(object, "Principal");
     if (statement.principals.empty()) statement.principals = base::texts_at(object, "Principal.AWS");
+    for (std::string& service : base::texts_at(object, "Principal.Service"))
+        statement.principals.push_back(std::move(service));
     return read_conditions(object, statement);
 }
 
@@ -97,7 +99,10 @@ std::optional<std::string> Question::value_of(std::string_view key) const {
     if (name == "aws:sourceip" || name == "aws:vpcsourceip") return std::string(source_ip);
     if (name == "aws:currenttime") return iso_time(now);
     if (name == "aws:epochtime") return std::to_string(now / 1000);
-    if (name == "aws:securetransport") return "true";
+    if (name == "aws:securetransport") return secure_transport ? "true" : "false";
+    if (name == "iam:passedtoservice" && !passed_to_service.empty()) return std::string(passed_to_service);
+    if (name == "aws:sourcearn" && !source_arn.empty()) return std::string(source_arn);
+    if (name == "aws:sourceaccount" && !source_arn.empty()) return std::string(account_id);
     if (name == "aws:requestedregion" && !region.empty()) return std::string(region);
     if (name == "sts:externalid" && !external_id.empty()) return std::string(external_id);
     if (tags && name.starts_with(tag_key))
@@ -108,7 +113,11 @@ std::optional<std::string> Question::value_of(std::string_view key) const {
 }
 
 bool Question::knows(std::string_view key) {
-    const Question full{.caller = ":user/any", .region = "any", .external_id = "any"};
+    const Question full{.caller = ":user/any",
+                        .region = "any",
+                        .external_id = "any",
+                        .passed_to_service = "any",
+                        .source_arn = "any"};
     return full.value_of(key) || base::lower_case(key).starts_with(tag_key);
 }
 
@@ -171,7 +180,7 @@ base::Result<Policy> Policy::parse(std::string_view text, Kind kind) {
         statement.name = base::text_at(one.get_object(), "Sid", statement.name);
         if (const std::string problem = read_statement(one.get_object(), kind, statement); !problem.empty())
             return malformed(statement.name + ": " + problem);
-        // Only services are named, and none of them calls here.
+        // Federated principals never call here.
         if (kind != Kind::identity && statement.principals.empty()) statement.principals = {"nobody"};
     }
     return policy;

@@ -24,6 +24,9 @@ struct Question {
     base::TimestampMs now = 0;
     std::string_view region = {}, external_id = {}; ///< empty: it has none
     const base::JsonObject* tags = nullptr;         ///< of the resource
+    bool secure_transport = false;                  ///< aws:SecureTransport: the request came over TLS
+    std::string_view passed_to_service = {};        ///< iam:PassedToService, for iam:PassRole
+    std::string_view source_arn = {};               ///< aws:SourceArn, when a service assumes a role
 
     static bool knows(std::string_view key);
     /// Of a key of conditions and variables, "aws:username", in any case. Nothing: it has none.

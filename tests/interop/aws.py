@@ -107,10 +107,10 @@ class Account(Server):
     def environment_of(self, keys=None):
         return {**os.environ, **(keys or self.root), 'AWS_ENDPOINT_URL': self.endpoint, 'PYTHONPATH': str(WHEELS)}
 
-    def own(self, operation, service='riparium', **parameters):
+    def own(self, operation, service='riparium', keys=None, **parameters):
         """What no SDK knows, or none would send."""
         request = awsrequest.AWSRequest('POST', self.endpoint, {'X-Amz-Target': f'Riparium.{operation}'}, json.dumps(parameters))
-        auth.SigV4Auth(credentials.Credentials(*self.root.values()), service, REGION).add_auth(request)
+        auth.SigV4Auth(credentials.Credentials(*(keys or self.root).values()), service, REGION).add_auth(request)
         answer = httpsession.URLLib3Session().send(request.prepare())
         assert answer.status_code == 200, answer.text
         return json.loads(answer.text)

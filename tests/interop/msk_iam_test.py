@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The IAM listener with AWS's own signers, users and roles. Go's signers: msk_sdks_test.py. What policies open: msk_policies_test.py."""
+import base64
 import json
 import os
 import pathlib
@@ -154,6 +155,43 @@ class Iam(WithIam, unittest.TestCase):
         kafka.create_topic(**make)
         self.assertEqual([one['TopicName'] for one in until(lambda: kafka.list_topics(ClusterArn=self.arn)['Topics'], 'it is listed')], ['mine'])
         self.assertIn('explicit deny', aws.refusal(kafka.delete_topic, ClusterArn=self.arn, TopicName='mine')[2])
+
+    def test_the_cluster_policy_decides_api_calls_as_it_does_on_a_broker(self):
+        kafka, seen = self.account.client('kafka', self.alice), {'ClusterArn': self.arn, 'TopicName': 'seen'}
+
+        def put_cluster_policy(effect, action):
+            self.kafka.put_cluster_policy(ClusterArn=self.arn, Policy=json.dumps({'Statement': {
+                'Effect': effect, 'Principal': {'AWS': 'arn:aws:iam::000000000000:user/alice'}, 'Action': action, 'Resource': '*'}}))
+        self.give(('Allow', '*', '*'))
+        put_cluster_policy('Deny', ['kafka-cluster:*Topic', 'kafka:GetBootstrapBrokers'])
+        self.addCleanup(self.kafka.delete_cluster_policy, ClusterArn=self.arn)
+        self.assertIn('resource-based policy', aws.refusal(kafka.delete_topic, **seen)[2])
+        self.assertIn('resource-based policy', aws.refusal(kafka.get_bootstrap_brokers, ClusterArn=self.arn)[2])
+        self.assertEqual(kafka.list_topics(ClusterArn=self.arn)['Topics'], [])
+        self.assertNotIn('seen', self.account.own('ExportCluster', keys=self.alice, clusterArn=self.arn, tool='cli')['text'])
+        self.kafka.delete_cluster_policy(ClusterArn=self.arn)
+        self.give(('Allow', 'sts:AssumeRole', '*'))
+        put_cluster_policy('Allow', ['kafka-cluster:Connect', 'kafka-cluster:DescribeTopic', 'kafka-cluster:AlterTopicDynamicConfiguration'])
+        self.assertTrue(kafka.describe_topic_partitions(**seen)['Partitions'])
+        kafka.update_topic(**seen, Configs=base64.b64encode(b'retention.ms=86400000').decode())
+        self.assertIn('kafka-cluster:AlterTopic on', aws.refusal(kafka.update_topic, **seen, PartitionCount=2)[2])
+
+    def test_secure_transport_is_true_on_a_broker_and_false_on_the_http_endpoint(self):
+        self.iam.put_user_policy(UserName='alice', PolicyName='own', PolicyDocument=json.dumps({'Statement': [
+            {'Effect': 'Allow', 'Action': '*', 'Resource': '*'},
+            {'Effect': 'Deny', 'Action': '*', 'Resource': '*', 'Condition': {'Bool': {'aws:SecureTransport': 'false'}}}]}))
+        kafka = self.account.client('kafka', self.alice)
+        self.assertTrue(self.enter(self.alice))
+        for call in kafka.describe_cluster_v2, kafka.list_topics:
+            self.assertIn('explicit deny', aws.refusal(call, ClusterArn=self.arn)[2])
+
+    def test_a_session_token_cannot_renew_itself(self):
+        self.give(('Allow', '*', '*'))
+        for keys in self.alice, self.account.root:
+            session = aws.keys_of(self.account.client('sts', keys).get_session_token()['Credentials'])
+            self.assertTrue(self.account.client('kafka', session).list_clusters()['ClusterInfoList'])
+            self.assertEqual(aws.refusal(self.account.client('sts', session).get_session_token)[:2], (403, 'AccessDenied'))
+            self.assertEqual(aws.refusal(self.account.client('iam', session).create_access_key, UserName='alice')[0], 403)
 
     def test_the_owners_workload_comes_in_without_a_login(self):
         owner(self.data_dir, 'workload', 'seen', '--rate', 100, '--for', '1s')

@@ -2,6 +2,7 @@
 """A consumer that fails over to what a replicator has copied goes on where it was, also after the account was killed."""
 import base64
 import contextlib
+import json
 import pathlib
 import time
 import unittest
@@ -47,13 +48,42 @@ class Replicator(unittest.TestCase):
     def setUp(self):
         self.clients = self.enterContext(contextlib.ExitStack())
 
-    def replicate(self, account, name, source, target, **topics):
-        account.kafka.create_replicator(
-            ReplicatorName=name, ServiceExecutionRoleArn='arn:aws:iam::000000000000:role/any',
+    def replicate(self, account, name, source, target, role='any', keys=None, **topics):
+        return account.client('kafka', keys).create_replicator(
+            ReplicatorName=name, ServiceExecutionRoleArn=f'arn:aws:iam::000000000000:role/{role}',
             KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': one}, 'VpcConfig': {'SubnetIds': aws.SUBNETS}} for one in (source, target)],
             ReplicationInfoList=[{'SourceKafkaClusterArn': source, 'TargetKafkaClusterArn': target, 'TargetCompressionType': 'NONE',
                                   'TopicReplication': {'TopicsToReplicate': ['.*'], 'StartingPosition': {'Type': 'EARLIEST'}, **topics},
-                                  'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])
+                                  'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*'], 'ConsumerGroupsToExclude': ['apart']}}])['ReplicatorArn']
+
+    def test_a_replicator_has_only_the_rights_of_a_role_that_its_creator_may_pass(self):
+        with Folder() as folder, self.account(folder) as account:
+            source, target = (account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west'))
+            for topic in 'hidden', 'orders', 'payroll':
+                account.kafka.create_topic(ClusterArn=source, TopicName=topic, PartitionCount=1, ReplicationFactor=2)
+            iam = account.client('iam')
+            iam.create_user(UserName='alice')
+            alice = aws.keys_of(iam.create_access_key(UserName='alice')['AccessKey'])
+            for role, service in ('copier', 'kafka.amazonaws.com'), ('lambda', 'lambda.amazonaws.com'):
+                iam.create_role(RoleName=role, AssumeRolePolicyDocument=json.dumps({'Statement': {
+                    'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': service},
+                    'Condition': {'StringEquals': {'aws:SourceAccount': '000000000000'}}}}))
+            create = lambda role: self.replicate(account, 'copies', source, target, role, alice, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            iam.put_user_policy(UserName='alice', PolicyName='msk', PolicyDocument=aws.policy(('Allow', 'kafka:*', '*')))
+            self.assertIn('iam:PassRole', aws.refusal(create, 'copier')[2])
+            iam.put_user_policy(UserName='alice', PolicyName='pass', PolicyDocument=json.dumps({'Statement': {
+                'Effect': 'Allow', 'Action': 'iam:PassRole', 'Resource': '*', 'Condition': {'StringEquals': {'iam:PassedToService': 'kafka.amazonaws.com'}}}}))
+            self.assertIn('does not exist', aws.refusal(create, 'missing')[2])
+            self.assertIn('trust policy', aws.refusal(create, 'lambda')[2])
+            arn = create('copier')
+            reported = lambda: account.kafka.describe_replicator(ReplicatorArn=arn).get('StateInfo', {}).get('Message', '')
+            copies = lambda: [topic['TopicName'] for topic in account.kafka.list_topics(ClusterArn=target)['Topics']]
+            until(lambda: 'kafka-cluster:Connect' in reported(), 'a role without rights is reported')
+            iam.put_role_policy(RoleName='copier', PolicyName='own', PolicyDocument=aws.policy(
+                ('Allow', 'kafka-cluster:*', '*'), ('Deny', 'kafka-cluster:ReadData', 'arn:aws:kafka:*/payroll'),
+                ('Deny', 'kafka-cluster:DescribeTopic', 'arn:aws:kafka:*/hidden')))
+            until(lambda: copies() and 'kafka-cluster:ReadData' in reported(), 'one topic is copied and one is denied')
+            self.assertEqual(copies(), ['orders'])
 
     def test_two_directions_undo_no_change_and_what_waits_is_told(self):
         with Folder() as folder, self.account(folder) as account:

@@ -236,15 +236,18 @@ JsonObject simulate(Call& call) {
     JsonArray results;
     for (const std::string& action : texts_at(call.in, "ActionNames"))
         for (const std::string& resource : resources) {
-            const iam::Decision it = call.office.directory().decide({who,
-                                                                     action,
-                                                                     resource,
-                                                                     "127.0.0.1",
-                                                                     call.now,
-                                                                     iam::region_of(resource),
-                                                                     {},
-                                                                     call.tags_of(resource)},
-                                                                    of_resource ? &*of_resource : nullptr);
+            const iam::Decision it = call.office.directory().decide(
+                {who,
+                 action,
+                 resource,
+                 "127.0.0.1",
+                 call.now,
+                 iam::region_of(resource),
+                 {},
+                 call.tags_of(resource),
+                 action.starts_with("kafka-cluster:")}, // brokers take IAM over TLS only
+
+                of_resource ? &*of_resource : nullptr);
             JsonArray matched;
             if (!it.by.empty()) matched.push_back(JsonObject{{"SourcePolicyId", it.by}});
             results.push_back(JsonObject{{"EvalActionName", action},
@@ -289,7 +292,7 @@ JsonObject assume_role(Call& call) {
 }
 
 JsonObject session_token(Call& call) {
-    if (call.caller.starts_with("arn:aws:sts:"))
+    if (call.has_session_token)
         throw ApiError{403, "AccessDenied", "Cannot call GetSessionToken with session credentials", {}};
     // The owner gets one for anybody.
     return session_for(call, call.by_owner && call.in.contains("UserName")

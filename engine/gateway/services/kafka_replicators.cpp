@@ -1,4 +1,5 @@
 // kafka: replicators between two clusters of the account. The work: mirror.h.
+#include "gateway/authorization.h"
 #include "gateway/keeper.h"
 #include "gateway/mirror.h"
 #include "gateway/office.h"
@@ -34,6 +35,39 @@ void check_patterns(const JsonObject& flow) {
         matches_any(texts_at(flow, list), {});
 }
 
+/// Checks the service execution role and returns its ARN. Returns an empty string for a role that exists only
+/// on AWS, which the root may name unless the account is strict: the replicator then has the root's rights.
+std::string execution_role(const Call& call, const std::string& replicator_arn) {
+    constexpr const char* parameter = "serviceExecutionRoleArn";
+    const std::string named = call.text(parameter);
+    if (!named.starts_with("arn:aws:iam::") || named.find(":role/") == std::string::npos)
+        refuse(parameter, fmt::format("{} is not the ARN of an IAM role.", named));
+    // Roles have no paths here, so role/service-role/NAME is role/NAME.
+    const std::string role = named.substr(0, named.find('/')) + named.substr(named.rfind('/'));
+    require_pass_role(call, role);
+    const iam::Directory& directory = call.office.directory();
+    if (!directory.contains(role)) {
+        if (call.caller != iam::root_arn || call.is_strict())
+            refuse(parameter,
+                   fmt::format("The role {} does not exist. Create it with iam:CreateRole.", named));
+        call.note(
+            fmt::format("The role {} does not exist here: the replicator has the root's rights.", named));
+        return {};
+    }
+    if (!directory.trusts_service({.caller = msk_service_principal,
+                                   .action = "sts:AssumeRole",
+                                   .resource = role,
+                                   .now = call.now,
+                                   .region = call.region,
+                                   .secure_transport = true,
+                                   .source_arn = replicator_arn}))
+        refuse(parameter,
+               fmt::format("MSK cannot assume the role {}. Allow sts:AssumeRole for the service {} in "
+                           "its trust policy.",
+                           named, msk_service_principal));
+    return role;
+}
+
 JsonObject create_replicator(Call& call) {
     const std::string name = call.text("replicatorName");
     check_name("replicatorName", name);
@@ -65,6 +99,7 @@ JsonObject create_replicator(Call& call) {
         refuse("replicationInfoList", "Source and target must be the two clusters of kafkaClusters.");
     check_patterns(flow);
     const std::string arn = call.arn("kafka", fmt::format("replicator/{}/{}-1", name, random_uuid()));
+    const std::string role = execution_role(call, arn);
     JsonObject& kept = call.books("replicators")[arn].emplace_object() =
         only(call.in, {"replicatorName", "serviceExecutionRoleArn", "tags", "logDelivery"});
     base::merge(kept, {{"replicatorArn", arn},
@@ -74,6 +109,7 @@ JsonObject create_replicator(Call& call) {
                        {"creationTime", iam::iso_time(call.now)},
                        {"currentVersion", 'K' + random_id(13)},
                        {"kafkaClusters", clusters},
+                       {"role", role},
                        {"flow", flow},
                        {"sourceAlias", alias_of(source)},
                        {"targetAlias", alias_of(target)},

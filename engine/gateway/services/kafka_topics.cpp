@@ -1,5 +1,6 @@
 // kafka: topics, which are the cluster's own and not in the books.
 #include "base/text.h"
+#include "gateway/authorization.h"
 #include "gateway/keeper.h"
 #include "gateway/office.h"
 #include "gateway/operations.h"

@@ -4,6 +4,7 @@
 #include "cluster/data_dir.h"
 #include "cluster/document.h"
 #include "cluster/node_list.h"
+#include "gateway/authorization.h"
 #include "gateway/keeper.h"
 #include "gateway/office.h"
 #include "gateway/operations.h"
@@ -147,8 +148,21 @@ void fit_settings(msk::Blueprint& plan, const JsonObject& info) {
     });
 }
 
+/// An export reveals users, ACLs, quotas, topics and configurations, so it needs a client's rights to them.
+void authorize_export(const Call& call, const view::RowStore& rows) {
+    using enum wire::AclOperation;
+    for (const auto operation : {unknown, describe})
+        require_cluster_action(call, wire::ResourceType::cluster, operation);
+    if (!object_at(cluster_of(call), "info").contains("serverless"))
+        require_cluster_action(call, wire::ResourceType::cluster, describe_configs);
+    for (const auto& [key, topic] : rows.topics)
+        if (!topic.internal && may_describe(call, topic.name))
+            require_cluster_action(call, wire::ResourceType::topic, describe_configs, topic.name);
+}
+
 JsonObject export_cluster(Call& call) {
     Keeper& keeper = running_keeper(call, cluster_of(call));
+    authorize_export(call, keeper.rows());
     const JsonObject info = described(call.office, cluster_of(call));
     msk::Blueprint plan{.request = msk::request_of(info)};
     Call::Questions questions{{&keeper, view::DescribeUsers()},
@@ -157,7 +171,7 @@ JsonObject export_cluster(Call& call) {
                               {&keeper, view::DescribeQuotas()}};
     const std::size_t first_topic = questions.size();
     for (const auto& [key, topic] : keeper.rows().topics) {
-        if (topic.internal) continue;
+        if (topic.internal || !may_describe(call, topic.name)) continue;
         plan.topics.push_back({topic.name, topic.partitions, topic.replication_factor, {}});
         questions.emplace_back(&keeper, view::DescribeConfig{{view::ConfigOwner::topic, topic.name}});
     }
