@@ -99,7 +99,7 @@ void Connection::State::bind_source() {
     net::Links* const known_to = links ? links : options.sees.get();
     if (error || !known_to || bound.port() == 0) return;
     source.emplace(bound.address().to_string(), bound.port());
-    known_to->enlist(*source, here);
+    known_to->enlist(*source, here, socket.native_handle());
 }
 
 bool Connection::State::wants_tls() const {

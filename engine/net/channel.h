@@ -37,7 +37,8 @@ public:
     void links_changed();
     /// Why the sweep should close it now, empty when it may stay.
     std::string_view overdue(base::Instant now) const;
-    bool counted = false; ///< in the listener's caps
+    bool counted = false;      ///< in the listener's caps
+    bool from_cluster = false; ///< The peer is a socket of this cluster; see Links::origin_of().
 
 private:
     enum class Answer : std::uint8_t { waiting, given, none };

@@ -81,7 +81,7 @@ void Channel::unseal() {
 }
 
 bool Channel::shake_hands() {
-    if (caller.node) tls_->shake_hands(); // nodes do not queue behind strangers
+    if (from_cluster) tls_->shake_hands(); // nodes do not queue behind strangers
     if (tls_->problem() != TlsProblem::none || tls_->ended()) return false;
     if (!tls_->established()) {
         if (!tls_->has_input()) return false;
@@ -98,7 +98,7 @@ bool Channel::shake_hands() {
     shaken_ = true;
     const TlsPeer& peer = tls_->peer();
     if (peer.principal != security::Principal()) caller.principal = peer.principal;
-    caller.node = caller.node || peer.node;
+    caller.node = peer.node;
     admit_if_known();
     return true;
 }

@@ -1,6 +1,7 @@
 #include "net/links.h"
 
 #include <algorithm>
+#include <boost/asio/ip/tcp.hpp>
 #include <cmath>
 
 namespace net {
@@ -16,6 +17,16 @@ LinkState sensible(LinkState state) {
     state.latency = std::max(state.latency, base::Duration{});
     state.loss = std::isfinite(state.loss) ? std::clamp(state.loss, 0.0, 1.0) : 0.0;
     return state;
+}
+
+/// One end of a socket. `query` is getsockname or getpeername; the latter fails unless it is connected.
+std::optional<Endpoint> socket_endpoint(int socket, int (*query)(int, sockaddr*, socklen_t*)) {
+    boost::asio::ip::tcp::endpoint endpoint;
+    auto size = static_cast<socklen_t>(endpoint.capacity());
+    if (query(socket, endpoint.data(), &size) != 0) return std::nullopt;
+    const auto family = endpoint.data()->sa_family;
+    if (family != AF_INET && family != AF_INET6) return std::nullopt;
+    return Endpoint(endpoint.address().to_string(), endpoint.port());
 }
 
 } // namespace
@@ -34,9 +45,9 @@ void Links::forget(const Endpoint& listening) {
     listening_.erase(listening);
 }
 
-void Links::enlist(const Endpoint& source, Az az) {
+void Links::enlist(const Endpoint& source, Az az, int socket) {
     const std::lock_guard lock(mutex_);
-    sources_[source] = az;
+    sources_[source] = {az, socket};
 }
 
 void Links::dismiss(const Endpoint& source) {
@@ -46,7 +57,6 @@ void Links::dismiss(const Endpoint& source) {
 
 Az Links::az_of(const Endpoint& endpoint) const {
     const std::lock_guard lock(mutex_);
-    if (const auto found = sources_.find(endpoint); found != sources_.end()) return found->second;
     const auto found = listening_.find(endpoint);
     return found == listening_.end() ? outside : found->second;
 }
@@ -64,9 +74,15 @@ bool Links::speaks_tls(const Endpoint& listening) const {
     return secure_.contains(listening);
 }
 
-bool Links::knows(const Endpoint& source) const {
+std::optional<Az> Links::origin_of(const Endpoint& source, const Endpoint& destination) const {
     const std::lock_guard lock(mutex_);
-    return sources_.contains(source);
+    const auto found = sources_.find(source);
+    if (found == sources_.end()) return std::nullopt;
+    const int socket = found->second.socket;
+    if (socket_endpoint(socket, ::getsockname) != source ||
+        socket_endpoint(socket, ::getpeername) != destination)
+        return std::nullopt;
+    return found->second.az;
 }
 
 // ---- what is wrong

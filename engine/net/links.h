@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -56,12 +57,15 @@ public:
     /// What is spoken there, from now on. Nodes that call others change with them.
     void speaks(const Endpoint& listening, bool tls);
     bool speaks_tls(const Endpoint& listening) const;
-    /// The source address of a node's outgoing connection, while it is open.
-    void enlist(const Endpoint& source, Az az);
+    /// Registers an outgoing connection of this process: its `socket` descriptor, bound to `source`.
+    void enlist(const Endpoint& source, Az az, int socket);
     void dismiss(const Endpoint& source);
-    /// Whether `source` was enlisted: it belongs to the cluster, be it in an AZ or outside of all.
-    bool knows(const Endpoint& source) const;
-    /// The AZ of a listener, or of the source address of a node's open connection; else `outside`.
+    /// The AZ of the registered socket that is the other end of an accepted connection (`outside` for the
+    /// cluster's admin client). Returns nothing for any other peer. The source address alone proves nothing:
+    /// once a connection is reset, any process can bind its port. So the kernel must confirm that the
+    /// registered socket is connected from `source` to `destination` now, which no second socket can be.
+    std::optional<Az> origin_of(const Endpoint& source, const Endpoint& destination) const;
+    /// The AZ of a listener; else `outside`.
     Az az_of(const Endpoint& endpoint) const;
 
     // ---- what is wrong
@@ -133,7 +137,11 @@ private:
     std::set<Az> cut_azs_;
     std::map<Endpoint, Az> listening_;
     std::set<Endpoint> secure_, frozen_;
-    std::map<Endpoint, Az> sources_;
+    struct Source {
+        Az az = outside;
+        int socket = -1;
+    };
+    std::map<Endpoint, Source> sources_;
     std::map<Key, Counter> counters_;
     base::Rng rng_;
     std::mutex watching_;

@@ -129,9 +129,10 @@ void Listener::State::accepted(const boost::system::error_code& error, tcp::sock
     if (gone) return;
     const tcp::endpoint local = socket.local_endpoint(gone);
     if (gone) return;
-    const Az peer = config.links ? config.links->az_of(endpoint_of(remote)) : outside;
-    // Only a socket that a node holds now: where one has listened, anybody can bind once it is closed.
-    const bool ours = config.links && config.links->knows(endpoint_of(remote));
+    const std::optional<Az> origin =
+        config.links ? config.links->origin_of(endpoint_of(remote), endpoint_of(local)) : std::nullopt;
+    const Az peer = origin.value_or(outside);
+    const bool ours = origin.has_value();
     if (!may_enter(endpoint_of(remote), ours)) return;
     if (deaf) hear_everybody(socket.native_handle());
     socket.set_option(tcp::no_delay(true), gone);
@@ -142,7 +143,8 @@ void Listener::State::accepted(const boost::system::error_code& error, tcp::sock
     ++counters.accepted;
     auto channel =
         std::make_shared<Channel>(*this, std::move(socket), endpoint_of(remote), endpoint_of(local), peer);
-    channel->caller.node = ours;
+    channel->from_cluster = ours;
+    channel->caller.node = ours && !config.tls; // Over TLS only the certificate identifies a node.
     channel->counted = !ours && config.caps;
     channels.push_back(channel);
     if (channels.size() == 1) sweep_later();

@@ -112,14 +112,10 @@ private slots:
         QVERIFY(links.cut(1, 2));
     }
 
-    void nodes_are_known_by_their_listeners_and_by_the_sources_of_their_connections() {
+    void a_listener_has_the_az_of_its_node() {
         Links links;
         links.place({"127.10.2.1", 9092}, 2);
         QCOMPARE(links.az_of({"127.10.2.1", 9092}), 2);
-        QCOMPARE(links.az_of({"127.10.2.1", 40000}), net::outside);
-        links.enlist({"127.10.2.1", 40000}, 2);
-        QCOMPARE(links.az_of({"127.10.2.1", 40000}), 2);
-        links.dismiss({"127.10.2.1", 40000});
         QCOMPARE(links.az_of({"127.10.2.1", 40000}), net::outside);
     }
 

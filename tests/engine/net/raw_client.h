@@ -16,12 +16,15 @@ namespace net_test {
 
 class RawClient {
 public:
-    explicit RawClient(const net::Endpoint& endpoint) {
+    using BeforeConnect = std::function<void(int socket)>;
+
+    explicit RawClient(const net::Endpoint& endpoint, const BeforeConnect& prepare = {}) {
         sockaddr_in address{};
         address.sin_family = AF_INET;
         address.sin_port = htons(endpoint.port);
         inet_pton(AF_INET, endpoint.host.c_str(), &address.sin_addr);
         fd_ = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        if (prepare) prepare(fd_);
         connected_ = connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
     }
     ~RawClient() { close(); }

@@ -8,8 +8,9 @@ namespace net_test {
 
 class TlsClient {
 public:
-    TlsClient(const net::Endpoint& endpoint, const std::shared_ptr<const net::TlsContext>& context)
-        : raw_(endpoint), session_(context, endpoint.host) {}
+    TlsClient(const net::Endpoint& endpoint, const std::shared_ptr<const net::TlsContext>& context,
+              const RawClient::BeforeConnect& prepare = {})
+        : raw_(endpoint, prepare), session_(context, endpoint.host) {}
 
     RawClient& raw() { return raw_; }
     net::TlsSession& session() { return session_; }
