@@ -283,7 +283,8 @@ std::optional<security::TokenAccount> Logins::token(ScramMechanism mechanism, co
     const auto found = tokens.find(id);
     if (found == tokens.end() || !token_secret_of_) return std::nullopt;
     const auto owner = security::parse_principal(found->second.owner);
-    if (!owner) return std::nullopt;
+    // Earlier versions also issued tokens to other principal types, which bypass ACLs.
+    if (!owner || owner->type != "User") return std::nullopt;
     std::erase_if(token_credentials_, [&](const auto& one) { return !tokens.contains(one.first.second); });
     const auto [at, fresh] = token_credentials_.try_emplace({mechanism, id});
     constexpr std::size_t salt_size = 24;

@@ -40,6 +40,8 @@ ControllerCore::create_token(const wire::CreateDelegationTokenRequest& request, 
         return decision;
     };
     if (!asker.secret_of) return refuse(ErrorCode::delegation_token_auth_disabled);
+    // Other principal types bypass ACLs: "IAM" is authorized by policies, and "Node" may do everything.
+    if (response.principal_type != user_type) return refuse(ErrorCode::invalid_principal_type);
     DelegationTokenRecord token;
     for (const auto& renewer : request.renewers) {
         if (renewer.principal_type != user_type) return refuse(ErrorCode::invalid_principal_type);

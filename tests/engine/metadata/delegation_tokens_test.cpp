@@ -55,6 +55,23 @@ std::int16_t end_token(Cluster& cluster, const std::vector<base::Byte>& hmac, co
 class DelegationTokensTest : public QObject {
     Q_OBJECT
 private slots:
+    void only_a_user_can_own_a_token() {
+        Cluster cluster;
+        const auto create_for = [&](const char* type) {
+            wire::CreateDelegationTokenRequest request;
+            request.owner_principal_type = type;
+            request.owner_principal_name = "bob";
+            return cluster.commit(cluster.core.create_token(request, asks("eve"))).error_code;
+        };
+        for (const char* type : {"IAM", "Node", "Node:x", "user", ""})
+            QCOMPARE(create_for(type), code(kafka::ErrorCode::invalid_principal_type));
+        TokenAsker iam_user = asks("alice");
+        iam_user.principal = "IAM:arn:aws:iam::000000000000:user/alice";
+        QCOMPARE(make_token(cluster, iam_user).error_code, code(kafka::ErrorCode::invalid_principal_type));
+        QVERIFY(cluster.image().tokens().empty());
+        QCOMPARE(create_for("User"), std::int16_t{0});
+    }
+
     void a_token_lives_a_day_and_renewed_a_week() {
         Cluster cluster;
         const auto token = make_token(cluster, asks("alice"));
