@@ -35,6 +35,7 @@ void Broker::state_changed(view::NodeState state) {
 void Broker::metadata_changed(const metadata::ImageDelta& delta) {
     const base::log::NodeScope node(config_.name);
     access_.follow(image(), delta.changed_acls);
+    if (!delta.changed_acls.empty()) coordinators_->acls_changed();
     apply_brokers(delta.changed_brokers);
     for (const auto& removed : delta.removed_topics) {
         drop_topic(removed);

@@ -61,6 +61,7 @@ public:
 
     /// Groups that changed since this was last asked. Costs what has changed.
     std::vector<node::GroupReport> report_groups();
+    void acls_changed() { topics_.access_changed(); }
     void metadata_changed() {
         topics_.metadata_changed();
         lookups_.metadata_changed();

@@ -19,6 +19,8 @@ public:
 
     // ---- told by the broker
     void topic_deleted() { ++version_; }
+    /// Regex subscriptions must be resolved again when permissions change.
+    void access_changed() { ++version_; }
     /// A topic that is made, or grows, brings partitions.
     void metadata_changed() {
         if (image_.partition_count() != partitions_) ++version_;

@@ -126,6 +126,7 @@ Result<ConsumerHeartbeatAnswer> ConsumerSteps::heartbeat(const Caller& caller,
     ConsumerMember member = with_terms(before, caller, request);
     if (!member.pattern.empty() && !group_.patterns().contains(member.pattern))
         if (const auto pattern = TopicPattern::parse(member.pattern); !pattern) return pattern.error();
+    if (!member.pattern.empty()) access_changed_ = access_.update(member.id, caller.access);
 
     const ConsumerMember next = advance(before, member, request.topic_partitions);
     ConsumerHeartbeatAnswer answer = beat_answer(next, settings_);
@@ -239,6 +240,7 @@ void ConsumerSteps::remove(const std::string& member) {
 
 /// In this order: Kafka refuses a log that has them in another.
 void ConsumerSteps::forget(const std::string& member) {
+    access_.remove(member);
     draft_.write(Entry<wire::ConsumerGroupCurrentMemberAssignmentValue>{member, std::nullopt});
     draft_.write(Entry<wire::ConsumerGroupTargetAssignmentMemberValue>{member, std::nullopt});
     draft_.write(Entry<wire::ConsumerGroupMemberMetadataValue>{member, std::nullopt});
@@ -248,7 +250,7 @@ void ConsumerSteps::forget(const std::string& member) {
 
 void ConsumerSteps::subscriptions_changed(bool resubscribed) {
     const bool topics_changed = draft_.topics_seen != topics_.version();
-    if (!resubscribed && !topics_changed) return;
+    if (!resubscribed && !topics_changed && !access_changed_) return;
     draft_.topics_seen = topics_.version();
     const bool matches_others = look_up_patterns(topics_changed);
     wire::ConsumerGroupMetadataValue value;
@@ -264,18 +266,21 @@ bool ConsumerSteps::look_up_patterns(bool topics_changed) {
         if (!member.pattern.empty()) wanted.insert(member.pattern);
     const auto known = group_.patterns();
     for (const auto& [text, topics] : known)
-        if (!wanted.contains(text))
+        if (!wanted.contains(text)) {
+            access_.remove_regex(text);
             draft_.write(Entry<wire::ConsumerGroupRegularExpressionValue>{text, std::nullopt});
+        }
     bool changed = false;
     for (const std::string& text : wanted) {
         const auto before = known.find(text);
-        if (before != known.end() && !topics_changed) continue;
+        if (before != known.end() && !topics_changed && !access_.is_stale(group_, text)) continue;
         auto pattern = TopicPattern::parse(text);
         if (!pattern) continue; // of a broker with another idea of patterns
         std::set<std::string> matching;
         topics_.each([&](const Topics::Topic& topic) {
             if (pattern->matches(topic.name)) matching.emplace(topic.name);
         });
+        access_.restrict(group_, text, matching);
         if (before != known.end() && before->second == matching) continue;
         changed = true;
         wire::ConsumerGroupRegularExpressionValue value;

@@ -7,6 +7,7 @@
 #include "groups/consumer_group.h"
 #include "groups/draft.h"
 #include "groups/reconcile.h"
+#include "groups/subscriber_access.h"
 #include "groups/types.h"
 
 #include <vector>
@@ -28,8 +29,10 @@ ConsumerHeartbeatAnswer beat_answer(const ConsumerMember& member, const Settings
 
 class ConsumerSteps {
 public:
-    ConsumerSteps(const Settings& settings, const Topics& topics, const Now& now, ConsumerDraft& draft)
-        : settings_(settings), topics_(topics), now_(now), draft_(draft), group_(draft.group) {}
+    ConsumerSteps(const Settings& settings, const Topics& topics, const Now& now, ConsumerDraft& draft,
+                  SubscriberAccess& access)
+        : settings_(settings), topics_(topics), now_(now), draft_(draft), group_(draft.group),
+          access_(access) {}
 
     /// Errors leave the draft as it is: UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, FENCED_INSTANCE_ID,
     /// UNRELEASED_INSTANCE_ID, GROUP_MAX_SIZE_REACHED, INVALID_REGULAR_EXPRESSION.
@@ -58,6 +61,8 @@ private:
     Now now_;
     ConsumerDraft& draft_;
     const ConsumerGroup& group_;
+    SubscriberAccess& access_;
+    bool access_changed_ = false;
 };
 
 } // namespace groups

@@ -132,6 +132,12 @@ void Coordinator::consumer_heartbeat(const Now& now, const Caller& caller, const
 
 namespace {
 
+/// REQUIRES: `member` is in the group.
+bool needs_access_update(const ConsumerSessions& consumers, const std::string& member, const Caller& caller) {
+    return !consumers.state.member(member)->pattern.empty() &&
+           !consumers.access.is_current(member, caller.access);
+}
+
 base::Result<Answer> take_step(ConsumerSteps steps, const ConsumerSessions::Asked& asked) {
     if (const auto* joining = std::get_if<wire::JoinGroupRequest>(&asked.request)) {
         auto joined = steps.join(asked.caller, *joining);
@@ -154,7 +160,7 @@ void Coordinator::serve(const Now& now, Group& group) {
     const auto steps = [&] {
         if (!draft) draft = ConsumerDraft{group.id(), consumers.state, consumers.topics_seen, {}};
         for (const ConsumerRecord& record : std::exchange(consumers.inherited, {})) draft->write(record);
-        return ConsumerSteps(settings, topics_, now, *draft);
+        return ConsumerSteps(settings, topics_, now, *draft, consumers.access);
     };
     for (const std::string& id : std::exchange(consumers.overdue, {}))
         if (consumers.state.member(id)) steps().remove(id);
@@ -164,7 +170,8 @@ void Coordinator::serve(const Now& now, Group& group) {
         consumers.waiting.pop_front();
         const auto* beat = std::get_if<ConsumerHeartbeat>(&asked.request);
         if (!draft && beat &&
-            changes_nothing(consumers.state, consumers.topics_seen, asked.caller, *beat, topics_)) {
+            changes_nothing(consumers.state, consumers.topics_seen, asked.caller, *beat, topics_) &&
+            !needs_access_update(consumers, beat->member_id, asked.caller)) {
             answer(asked.caller.token, beat_answer(*consumers.state.member(beat->member_id), settings));
             continue;
         }
@@ -218,6 +225,8 @@ void Coordinator::draft_written(const Now& now, const std::string& id, ErrorCode
         consumers.topics_seen = draft.topics_seen;
         if (group->generation() > 0 || !group->members().empty()) group->restore({});
         note(id);
+    } else {
+        consumers.access = {}; // It describes the discarded draft. The next heartbeats rebuild it.
     }
     consumers.watch(now, settings_of(id));
     // The group is what it was: they ask again, and find that.

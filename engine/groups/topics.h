@@ -27,7 +27,7 @@ public:
     virtual std::optional<Topic> find(std::string_view name) const = 0;
     virtual std::optional<Topic> find(const base::TopicId& id) const = 0;
     virtual void each(const std::function<void(const Topic&)>& visit) const = 0;
-    /// Another one when a topic was made or deleted, or has more partitions.
+    /// Another one when a topic was made or deleted, or has more partitions, and when ACLs changed.
     virtual std::uint64_t version() const = 0;
 
     bool has(std::string_view name, std::int32_t partition) const {

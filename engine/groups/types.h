@@ -13,6 +13,7 @@
 #include "wire/messages/share_groups.h"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <optional>
 #include <string>
@@ -70,6 +71,12 @@ inline bool lets_through(const std::vector<std::string>& filter, std::string_vie
 /// A request as the shell knows it: its answer comes back under the same number.
 using Token = std::uint64_t;
 
+/// Which topics the sender of a request may see. The coordinator keeps it while the sender is a member.
+struct TopicAccess {
+    std::string principal; ///< Identifies the permissions: equal texts get equal results from `may_describe`.
+    std::function<bool(std::string_view topic)> may_describe; ///< Empty allows every topic.
+};
+
 /// Who asks, beside what the request says.
 struct Caller {
     Token token = 0;
@@ -77,6 +84,7 @@ struct Caller {
     std::string client_id;
     std::string client_host; ///< as Kafka shows it: "/127.0.0.1"
     std::string new_id;      ///< unique: becomes part of a new member's id
+    TopicAccess access = {}; ///< Set for ConsumerGroupHeartbeat only.
 };
 
 /// What became of DeleteGroups for one group.

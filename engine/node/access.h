@@ -59,6 +59,9 @@ public:
     bool may_cluster(const Request& request, Operation operation) const {
         return may(request, operation, wire::ResourceType::cluster, wire::cluster_resource);
     }
+    /// Like may(), for a decision that is made after the request has been answered.
+    bool allows(const security::Caller& caller, Operation operation, wire::ResourceType type,
+                std::string_view name) const;
     /// Whoever asks is refused nothing now.
     bool open(const Request& request) const { return open_ && !is_by_iam(request.caller()); }
     /// The cluster is MSK Serverless, and it is a client that asks.
@@ -69,8 +72,6 @@ public:
 
 private:
     static bool is_by_iam(const security::Caller& caller) { return caller.principal.type == "IAM"; }
-    bool allows(const security::Caller& caller, Operation operation, wire::ResourceType type,
-                std::string_view name) const;
     kafka::ErrorCode ask(const Request& request, Operation operation, wire::ResourceType type,
                          std::string_view name) {
         return open(request) ? kafka::ErrorCode::none : decide(request, operation, type, name);

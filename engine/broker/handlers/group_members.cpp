@@ -30,6 +30,14 @@ base::Result<GroupShard*> with_room(Broker& broker, const node::Request& request
         fmt::format("Quota exceeded for maximum number of consumer groups: Serverless has {}.", most));
 }
 
+/// ACLs depend on the principal and on the host. `access` stays valid while the broker handles requests.
+groups::TopicAccess topic_access_of(const node::AccessControl& access, const security::Caller& caller) {
+    return {fmt::format("{} {} {}", caller.node, caller.host, caller.principal.text()),
+            [&access, caller](std::string_view topic) {
+                return access.allows(caller, Operation::describe, wire::ResourceType::topic, topic);
+            }};
+}
+
 } // namespace
 
 base::Result<GroupShard*> group_for(Broker& broker, const node::Request& request, Operation operation,
@@ -117,7 +125,8 @@ void handle_consumer_group_heartbeat(Broker& broker, node::Request request) {
             if (right != ErrorCode::none) return refuse({right, std::string(kafka::sentence(right))});
         }
     const auto waiting = std::make_shared<std::optional<node::Request>>();
-    const auto caller = (*shard)->caller(request, reply_later<wire::ConsumerGroupHeartbeatResponse>(waiting));
+    auto caller = (*shard)->caller(request, reply_later<wire::ConsumerGroupHeartbeatResponse>(waiting));
+    caller.access = topic_access_of(broker.access(), request.caller());
     waiting->emplace(std::move(request));
     (*shard)->core().consumer_heartbeat((*shard)->now(), caller, body);
     (*shard)->perform();

@@ -270,6 +270,38 @@ private slots:
         QCOMPARE(world.beat(a), ErrorCode::none);
     }
 
+    void a_regex_matches_only_topics_that_all_its_subscribers_may_describe() {
+        GroupWorld world;
+        world.topics.make("log-public", 2);
+        world.topics.make("log-secret", 4);
+        world.topic_access["eve"] = {"User:eve",
+                                     [](std::string_view topic) { return topic == "log-public"; }};
+        ConsumerClient admin{.id = "admin", .topics = {}, .pattern = "log-.*"}, eve = admin;
+        eve.id = "eve";
+        world.settle_members({&admin});
+        QCOMPARE(admin.count(), std::size_t{6});
+        world.settle_members({&admin, &eve});
+        QCOMPARE(admin.count() + eve.count(), std::size_t{2});
+        eve.pattern = "log-s.*";
+        world.settle_members({&admin, &eve});
+        QCOMPARE(admin.count(), std::size_t{6});
+        QCOMPARE(eve.count(), std::size_t{0});
+    }
+
+    void a_regex_is_not_resolved_with_the_permissions_of_another_member() {
+        GroupWorld world;
+        world.topic_access["eve"] = {"User:eve",
+                                     [](std::string_view topic) { return topic == "log-public"; }};
+        ConsumerClient admin{.id = "admin"}, eve{.id = "eve", .topics = {}, .pattern = "log-.*"};
+        world.settle_members({&admin, &eve});
+        world.take_over(); // The new coordinator does not know eve's permissions yet.
+        world.topics.make("log-secret", 4);
+        world.topics.make("log-public", 2);
+        (void)world.beat(admin);
+        world.settle_members({&admin, &eve});
+        QCOMPARE(eve.count(), std::size_t{2});
+    }
+
     void the_assignor_that_most_prefer_is_used() {
         GroupWorld world;
         ConsumerClient a{.id = "a", .topics = {"t", "other"}, .assignor = "range"};

@@ -66,6 +66,7 @@ public:
 
     // ---- time and the log
     groups::Now now{base::Instant(std::chrono::hours(1)), 1'700'000'000'000};
+    std::map<std::string, groups::TopicAccess> topic_access; ///< By member id. The default allows all topics.
     bool commits_at_once = true;
 
     void wait(base::Duration time) {
@@ -210,7 +211,8 @@ public:
 
     // ---- the consumer protocol
     groups::Token ask(const groups::ConsumerHeartbeat& request, std::int16_t version = 1) {
-        const groups::Caller caller = from("app", version);
+        groups::Caller caller = from("app", version);
+        caller.access = topic_access[request.member_id];
         coordinator->consumer_heartbeat(now, caller, request);
         perform();
         return caller.token;
