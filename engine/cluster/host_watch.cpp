@@ -18,7 +18,8 @@ watch::Monitor::Cluster EmbeddedCluster::Host::for_monitor() {
             [this] { return overview_.census(); },
             [this](const base::Uuid& id) { return overview_.topic_name(id); },
             [this](view::FactKind what) { overview_.fact(std::move(what)); },
-            show};
+            show,
+            network_rules_};
 }
 
 served::Guests::Host EmbeddedCluster::Host::for_guests() {

@@ -49,10 +49,7 @@ iam::SignedRequest signed_part(const HttpRequest& request, const std::string& au
 
 /// A page in a browser can have a name of its own point at this machine.
 void refuse_foreign_names(const HttpRequest& request) {
-    const std::string header = base::lower_case(iam::value_of(request.headers, "host")),
-                      host = header.substr(0, header.find(':'));
-    if (host.find_first_not_of("0123456789.[") != host.npos && host != "localhost" &&
-        !host.ends_with(".localhost"))
+    if (!net::is_local_host_header(iam::value_of(request.headers, "host")))
         forbid("ForbiddenException", "Call this endpoint by its address, or as localhost.");
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "net/descriptor.h"
+#include "net/network_rules.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -15,6 +16,12 @@ namespace net {
 
 namespace http = boost::beast::http;
 using boost::asio::ip::tcp;
+
+bool is_local_host_header(std::string_view header) {
+    const std::string host = base::lower_case(header.substr(0, header.find(':')));
+    const bool is_address = host.starts_with('[') || host.find_first_not_of("0123456789.") == host.npos;
+    return is_address || host == "localhost" || host.ends_with(".localhost");
+}
 
 struct HttpServer::State : std::enable_shared_from_this<State> {
     State(Loop& loop, Handler h) : acceptor(loop.context()), retry(loop), handler(std::move(h)) {}
@@ -146,9 +153,14 @@ base::Result<std::unique_ptr<HttpServer>> HttpServer::open(Loop& loop, const End
     return server;
 }
 
-base::Result<std::unique_ptr<HttpServer>> HttpServer::open_pages(Loop& loop, const Endpoint& at,
-                                                                 Pages pages) {
-    return open(loop, at, [pages = std::move(pages)](const Request& request, const Answer& answer) {
+base::Result<std::unique_ptr<HttpServer>>
+HttpServer::open_pages(Loop& loop, const Endpoint& at, std::shared_ptr<NetworkRules> rules, Pages pages) {
+    return open(loop, at, [port = at.port, rules, pages](const Request& request, const Answer& answer) {
+        if (rules && !rules->admit(request.remote.host, port)) return answer(std::nullopt);
+        for (const auto& [name, value] : request.headers)
+            if (name == "host" && !is_local_host_header(value))
+                return answer(
+                    Page{403, "text/plain", "Host not allowed. Use the IP address or localhost.\n", {}});
         if (request.method != "GET") return answer(Page{405, "text/plain", "Only GET.\n", {}});
         answer(pages(request.target.substr(0, request.target.find('?'))));
     });

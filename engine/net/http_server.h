@@ -9,6 +9,12 @@
 
 namespace net {
 
+class NetworkRules;
+
+/// Whether a Host header is an IP address or a localhost name, with or without a port. Any other name can be
+/// a web page's own domain that resolves to this machine (DNS rebinding).
+bool is_local_host_header(std::string_view header);
+
 class HttpServer {
 public:
     using Headers = std::vector<std::pair<std::string, std::string>>;
@@ -32,9 +38,11 @@ public:
     /// Port 0: any that is free. Error: a sentence that names the address.
     static base::Result<std::unique_ptr<HttpServer>> open(Loop& loop, const Endpoint& at, Handler handler);
 
-    /// For GET alone: gets the path without its query.
+    /// Serves GET only and gets the path without its query. A client that `rules` (may be null) do not admit
+    /// is disconnected. A request with a Host header that fails is_local_host_header() gets 403.
     using Pages = std::function<std::optional<Page>(std::string_view path)>;
-    static base::Result<std::unique_ptr<HttpServer>> open_pages(Loop& loop, const Endpoint& at, Pages pages);
+    static base::Result<std::unique_ptr<HttpServer>>
+    open_pages(Loop& loop, const Endpoint& at, std::shared_ptr<NetworkRules> rules, Pages pages);
 
     /// The handler is not called any more.
     ~HttpServer();

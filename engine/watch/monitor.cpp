@@ -180,8 +180,9 @@ void Monitor::follow_brokers(const std::vector<view::BrokerRow>& brokers) {
             if (!running_ || !(settings_.open_monitoring || run_.open_monitoring)) continue;
             const net::Endpoint at(metrics::host_of(broker), port);
             if (servers_.insert(before.extract(at)).inserted) continue;
-            auto server = net::HttpServer::open_pages(
-                loop_, at, [this, at](std::string_view path) { return page(at, path); });
+            auto server =
+                net::HttpServer::open_pages(loop_, at, cluster_.network_rules,
+                                            [this, at](std::string_view path) { return page(at, path); });
             if (server)
                 servers_[at] = std::move(*server);
             else

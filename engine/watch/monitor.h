@@ -35,6 +35,7 @@ public:
         tap::TopicNames topic_names;
         std::function<void(view::FactKind)> fact;
         std::function<void(view::WatchRow)> show;
+        std::shared_ptr<net::NetworkRules> network_rules; ///< They also apply to the Prometheus ports.
     };
     /// Of one start.
     struct Run {
