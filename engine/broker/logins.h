@@ -61,6 +61,7 @@ private:
     security::LoginRules rules_;
     std::string web_keys_url_;    ///< empty: for development tokens count that nobody signed
     base::Duration first_wait_{}; ///< connection.failed.authentication.delay.ms
+    bool accepts_unsigned_tokens_ = false;
     security::FailedLogins failed_;
     metadata::TokenSecretOf token_secret_of_; ///< empty: there are no delegation tokens
     /// Of tokens that were used: making one takes as long as a password.
