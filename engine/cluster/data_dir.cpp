@@ -1,6 +1,7 @@
 #include "cluster/data_dir.h"
 
 #include "cluster/node_list.h"
+#include "storage/private_files.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -33,10 +34,8 @@ base::Result<> DataDir::prepare() {
     std::error_code error;
     const fs::path absolute = fs::absolute(path_, error);
     if (!error) path_ = absolute;
-    const bool is_new = !disk_.exists(path_);
     const auto made = disk_.make_folder(path_);
-    if (is_new)
-        fs::permissions(path_, fs::perms::owner_all, error); // no access rule stops who reads the files
+    if (made) storage::restrict_to_owner(path_);
     return made;
 }
 

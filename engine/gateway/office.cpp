@@ -59,9 +59,8 @@ Office::~Office() {
 base::Result<> Office::open() {
     std::error_code error;
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
-    const bool is_new = !disk_.exists(options_.folder);
     if (const auto made = disk_.make_folder(options_.folder); !made) return made;
-    if (is_new) (void)storage::make_private_folder(options_.folder);
+    storage::restrict_to_owner(options_.folder);
     auto lock = disk_.lock(options_.folder / ".lock");
     if (!lock)
         return unusable(

@@ -143,7 +143,7 @@ private:
     Descriptor fd_;
 };
 
-constexpr mode_t file_mode = 0644;
+constexpr mode_t file_mode = 0600; // ACLs do not protect records from a user who can read the files.
 
 } // namespace
 
@@ -192,9 +192,9 @@ Result<std::vector<DirectoryEntry>> PosixDisk::list_measuring(const fs::path& fo
 }
 
 Result<> PosixDisk::make_folder(const fs::path& folder) {
-    if (::mkdir(folder.c_str(), 0755) == 0) return {};
+    if (::mkdir(folder.c_str(), 0700) == 0) return {};
     std::error_code code;
-    fs::create_directories(folder, code);
+    if (fs::create_directories(folder, code)) fs::permissions(folder, fs::perms::owner_all, code);
     if (code) return failed("create the folder", folder, code.value());
     return {};
 }

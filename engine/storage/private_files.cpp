@@ -1,5 +1,7 @@
 #include "storage/private_files.h"
 
+#include "base/log.h"
+
 #include <cerrno>
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -58,6 +60,18 @@ base::Result<> make_private_folder(const fs::path& folder) {
     }
     if ((facts.st_mode & (S_IRWXG | S_IRWXO)) == 0) return {};
     return ::chmod(folder.c_str(), S_IRWXU) == 0 ? base::Result<>() : failed("made private", folder);
+}
+
+void restrict_to_owner(const fs::path& folder) {
+    struct stat status {};
+    if (::stat(folder.c_str(), &status) != 0 || !S_ISDIR(status.st_mode)) return;
+    if ((status.st_mode & (S_IRWXG | S_IRWXO)) == 0) return;
+    const bool shared = status.st_uid != ::geteuid() || (status.st_mode & S_ISVTX) != 0;
+    if (shared || ::chmod(folder.c_str(), status.st_mode & S_IRWXU) != 0)
+        base::log::warn(
+            "storage",
+            "Other users can access {}, and its mode was not changed. Use a folder that only you can access.",
+            folder.string());
 }
 
 base::Result<> write_private_file(const fs::path& path, std::string_view content) {

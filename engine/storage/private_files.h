@@ -13,6 +13,10 @@ namespace storage {
 /// Makes the folder (not its parents) with mode 0700, or takes others' rights from one that is there.
 base::Result<> make_private_folder(const std::filesystem::path& folder);
 
+/// Removes other users' access to an existing folder that holds a cluster or an account. Only logs a warning
+/// if the folder belongs to another user or is shared (sticky, like /tmp).
+void restrict_to_owner(const std::filesystem::path& folder);
+
 /// The old content or the new, never a mix, also after a power cut. Mode 0600 from the first byte on.
 base::Result<> write_private_file(const std::filesystem::path& path, std::string_view content);
 
