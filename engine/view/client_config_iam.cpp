@@ -34,9 +34,12 @@ constexpr std::string_view python_by_iam =
 import os
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 try:
-    from kafka.sasl.oauth import AbstractTokenProvider
-except ImportError:  # before kafka-python 2.1
-    from kafka.oauth.abstract import AbstractTokenProvider
+    from kafka.net.sasl.oauth import AbstractTokenProvider
+except ImportError:
+    try:  # before kafka-python 3.0
+        from kafka.sasl.oauth import AbstractTokenProvider
+    except ImportError:  # before kafka-python 2.1
+        from kafka.oauth.abstract import AbstractTokenProvider
 
 class Signer(AbstractTokenProvider):
     def token(self):
