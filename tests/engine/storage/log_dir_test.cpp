@@ -6,6 +6,7 @@
 
 #include <QScopeGuard>
 #include <QTemporaryDir>
+#include <sys/fsuid.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -292,9 +293,16 @@ private slots:
     }
 
     void a_real_folder_without_permission_says_what_to_do() {
-        if (::geteuid() == 0) QSKIP("root may write everywhere");
+        QTemporaryDir read_only;
+        const path parent = read_only.path().toStdString();
+        std::filesystem::permissions(parent,
+                                     std::filesystem::perms::owner_read | std::filesystem::perms::owner_exec);
         PosixDisk disk;
-        const auto dir = LogDir::open(disk, clock_, rng_, "/proc/riparium", {cluster, base::BrokerId(1)});
+        constexpr uid_t nobody = 65534;
+        ::setfsuid(nobody); // Takes root's right to write everywhere. Has no effect for other users.
+        const auto dir = LogDir::open(disk, clock_, rng_, parent / "broker-1", {cluster, base::BrokerId(1)});
+        ::setfsuid(::geteuid());
+        QVERIFY(!dir);
         QVERIFY(dir.error().detail.find("choose another folder") != std::string::npos);
     }
 
