@@ -1,6 +1,14 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Test)
 riparium_precompile(qt LINKS Qt6::Core HEADERS <QCoreApplication> <QDateTime> <QDebug> <QDir> <QMetaEnum> <QVariant>)
 riparium_cold(riparium_qt_headers -O0)
+
+execute_process(COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/isolate" true RESULT_VARIABLE cannot_isolate OUTPUT_QUIET ERROR_QUIET)
+if(cannot_isolate)
+    message(STATUS "Network namespaces are not available: tests that start clusters will run one at a time.")
+else()
+    set(RIPARIUM_ISOLATE "${CMAKE_CURRENT_SOURCE_DIR}/isolate")
+endif()
+
 add_subdirectory(rules)
 add_subdirectory(support)
 add_subdirectory(fuzz)

@@ -116,13 +116,21 @@ function(riparium_library name)
     target_link_libraries(riparium_${name} PUBLIC ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})
 endfunction()
 
+# riparium_cluster_test(NAME command ...): a test that starts clusters. It gets its own network namespace. Where the system
+# allows none (RIPARIUM_ISOLATE is empty), such tests run one at a time.
+function(riparium_cluster_test name)
+    add_test(NAME "${name}" COMMAND ${RIPARIUM_ISOLATE} ${ARGN})
+    if(NOT RIPARIUM_ISOLATE)
+        set_tests_properties("${name}" PROPERTIES RESOURCE_LOCK clusters)
+    endif()
+endfunction()
+
 # riparium_tests(LABEL label LINKS lib ...): one program of all *_test.cpp in the folder, and one CTest entry for each.
-# WINDOWS: they need a QApplication. CLUSTERS: they run some, which take turns, for one's addresses are free while its broker
-# is dead.
+# WINDOWS: they need a QApplication. CLUSTERS: they start clusters, see riparium_cluster_test.
 function(riparium_tests)
     cmake_parse_arguments(ARG "WINDOWS;CLUSTERS" "LABEL;TIMEOUT" "LINKS;ENVIRONMENT" ${ARGN})
     if(NOT ARG_TIMEOUT)
-        set(ARG_TIMEOUT 120)
+        set(ARG_TIMEOUT 300)
     endif()
     if(RIPARIUM_SANITIZE) # they cost up to ten times the time
         math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 10")
@@ -149,12 +157,13 @@ function(riparium_tests)
     foreach(source ${sources})
         get_filename_component(stem "${source}" NAME_WE)
         string(REPLACE "_test" "" stem "${stem}")
-        add_test(NAME "${folder}/${stem}" COMMAND ${program} ${stem})
-        set_tests_properties("${folder}/${stem}" PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
-                             ENVIRONMENT
-                             "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;${ARG_ENVIRONMENT}")
         if(ARG_CLUSTERS)
-            set_tests_properties("${folder}/${stem}" PROPERTIES RESOURCE_LOCK clusters)
+            riparium_cluster_test("${folder}/${stem}" "$<TARGET_FILE:${program}>" ${stem})
+        else()
+            add_test(NAME "${folder}/${stem}" COMMAND ${program} ${stem})
         endif()
+        set_tests_properties("${folder}/${stem}" PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
+                             SKIP_REGULAR_EXPRESSION " 0 failed, [1-9][0-9]* skipped" ENVIRONMENT
+                             "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;${ARG_ENVIRONMENT}")
     endforeach()
 endfunction()

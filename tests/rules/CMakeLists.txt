@@ -4,6 +4,6 @@ add_test(NAME rules/source COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_S
 add_test(NAME rules/self COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/rules_test.py")
 set_tests_properties(rules/source rules/self PROPERTIES LABELS rules TIMEOUT 60)
 
-# Half an hour on two cores: by its label, and in CI.
+# Takes half an hour on two cores, so it runs only with `tests/run -L alone`.
 add_test(NAME rules/alone COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/alone.py" "${CMAKE_SOURCE_DIR}")
 set_tests_properties(rules/alone PROPERTIES LABELS alone TIMEOUT 3600 RUN_SERIAL ON)

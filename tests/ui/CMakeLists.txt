@@ -27,7 +27,7 @@ riparium_moc(riparium_hands)
 target_include_directories(riparium_hands PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_hands PUBLIC Qt6::Widgets Qt6::Test)
 
-riparium_tests(WINDOWS LABEL ui LINKS riparium_ui riparium_ui_test_support riparium_hands TIMEOUT 600)
+riparium_tests(WINDOWS CLUSTERS LABEL ui LINKS riparium_ui riparium_ui_test_support riparium_hands TIMEOUT 600)
 target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/tests/support/restless_cluster.cpp"
                "${CMAKE_SOURCE_DIR}/tests/support/restless_cluster.h")
 
@@ -41,4 +41,6 @@ target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/account.cpp" "${CMAKE_S
                "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h")
 target_include_directories(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}")
 target_link_libraries(ui_tests PRIVATE riparium_gateway)
-set_tests_properties(ui/configuration ui/msk_pages ui/never_down ui/whole_thread PROPERTIES RESOURCE_LOCK clusters)
+
+# Qt's offscreen platform cannot drag, so this test uses the X server that tests/run provides.
+set_tests_properties(ui/new_cluster PROPERTIES ENVIRONMENT_MODIFICATION "QT_QPA_PLATFORM=set:xcb")

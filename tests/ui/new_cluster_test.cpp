@@ -166,6 +166,8 @@ private slots:
     }
     void a_cluster_is_made_by_keyboard_alone() {
         support::WindowFixture f;
+        QVERIFY(QTest::qWaitForWindowExposed(&f.window()));
+        f.window().activateWindow(); // Xvfb has no window manager that would do it.
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         QTest::keyClick(&f.window(), Qt::Key_N, Qt::ControlModifier);
         auto* dialog = f.find<ui::NewClusterDialog>("newCluster");

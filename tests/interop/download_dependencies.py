@@ -1,0 +1,28 @@
+#!/usr/bin/env python3
+"""Downloads and builds the third-party clients and tools that the interop tests use, into build/.
+
+CTest runs this once before those tests, because they run in parallel and without network access (tests/isolate).
+"""
+import apache_kafka
+import prometheus_test
+import registries
+
+
+def main():
+    try:
+        for name in registries.WHEELS:
+            registries.toolchain(name)
+        registries.node()
+        registries.go_program()
+    except registries.Unreachable as reason:
+        registries.skip_or_fail(reason)
+    for folder in apache_kafka.WANTED:
+        if reason := apache_kafka.missing(folder):
+            registries.skip_or_fail(reason)
+    apache_kafka.compiled()
+    if not prometheus_test.unpacked():
+        registries.skip_or_fail('the Debian package prometheus cannot be downloaded')
+
+
+if __name__ == '__main__':
+    main()
