@@ -32,7 +32,7 @@ std::unique_ptr<view::Session> makeSession(const view::ClusterLayout& layout, co
                                            const QString& dataDir) {
     if (isServed(dataDir)) return cluster::attach_to(pathOf(dataDir), true);
     cluster::EmbeddedOptions options;
-    options.niceness = 5;
+    options.application_niceness = 5;
     if (!dataDir.isEmpty()) options.data_dir = pathOf(dataDir);
     if (document != dataDir) options.document = pathOf(document);
     return std::make_unique<cluster::EmbeddedCluster>(layout, std::move(options));

@@ -5,6 +5,7 @@
 #include "broker/checkpoints.h"
 #include "metadata/configs.h"
 #include "metadata/topic_names.h"
+#include "net/liveness_clock.h"
 #include "node/disk_pool.h"
 #include "wire/api_table.h"
 #include "wire/messages/topics.h"
@@ -112,8 +113,8 @@ base::Result<> Broker::start() {
     replication_.max_bytes = static_cast<std::int32_t>(integer("replica.fetch.max.bytes"));
     replication_.response_max_bytes = static_cast<std::int32_t>(integer("replica.fetch.response.max.bytes"));
     replication_.lag_max = milliseconds(integer("replica.lag.time.max.ms"));
-    home_.emplace(
-        PartitionHome{config_.id, *log_dir_, services_.clock, active_, replication_.lag_max, creator_.get()});
+    home_.emplace(PartitionHome{config_.id, *log_dir_, services_.clock, active_, replication_.lag_max,
+                                creator_.get(), *services_.loop.liveness_clock()});
     isr_->start(replication_.lag_max);
     reporter_->flush();
     channel_->start();

@@ -29,6 +29,7 @@
 #include "broker/reporter.h"
 #include "broker/tap_point.h"
 #include "metadata/image.h"
+#include "net/liveness_timer.h"
 #include "node/access.h"
 #include "node/life.h"
 #include "node/listeners.h"
@@ -266,7 +267,7 @@ private:
     view::NodeState state_ = view::NodeState::starting;
     std::int32_t leader_count_ = 0;
     std::function<void()> stopped_; ///< while leaderships are being moved
-    net::Timer stop_timer_;
+    net::LivenessTimer stop_timer_;
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
     ProducerIds producer_ids_;
     RateMeter bytes_in_;

@@ -2,6 +2,7 @@
 // 5; KIP-590 (Envelope).
 #include "broker/channel_timers.h"
 #include "net/awaiting.h"
+#include "net/liveness_clock.h"
 #include "node/forwarding.h"
 #include "wire/messages/cluster.h"
 #include "wire/messages/producer_ids.h"
@@ -25,7 +26,9 @@ Error unreachable() {
 }
 
 bool may_move(ErrorCode code) {
-    return code == ErrorCode::not_controller || code == ErrorCode::network_exception;
+    // Heartbeats share the connection: when one of them times out, so does every request behind it.
+    return code == ErrorCode::not_controller || code == ErrorCode::network_exception ||
+           code == ErrorCode::request_timed_out;
 }
 
 } // namespace
@@ -45,7 +48,8 @@ ControllerChannel::Awaitable<void> ControllerChannel::news_by(Instant deadline) 
 
 ControllerChannel::Awaitable<ControllerChannel::ConnectionPtr>
 ControllerChannel::controller_by(Instant deadline) {
-    while (!stopping_ && !control_ && services_.clock.now() < deadline) co_await news_by(deadline);
+    while (!stopping_ && !control_ && services_.loop.liveness_time() < deadline)
+        co_await news_by(services_.loop.liveness_clock()->real_time_of(deadline));
     co_return control_;
 }
 
@@ -57,7 +61,7 @@ void ControllerChannel::call_controller(std::shared_ptr<wire::Message> request,
 ControllerChannel::Awaitable<void> ControllerChannel::call_one(std::shared_ptr<wire::Message> request,
                                                                std::shared_ptr<wire::Message> response,
                                                                OnCalled done) {
-    const Instant deadline = services_.clock.now() + call_patience;
+    const Instant deadline = services_.loop.liveness_time() + call_patience;
     const ConnectionPtr connection = co_await controller_by(deadline);
     if (!connection) {
         done(unreachable());
@@ -76,9 +80,9 @@ void ControllerChannel::forward(const base::Buffer& frame, const security::Calle
 
 ControllerChannel::Awaitable<void> ControllerChannel::forward_one(wire::EnvelopeRequest request,
                                                                   OnResponse done) {
-    const Instant deadline = services_.clock.now() + forward_patience;
+    const Instant deadline = services_.loop.liveness_time() + forward_patience;
     Error last = unreachable();
-    while (!stopping_ && services_.clock.now() < deadline) {
+    while (!stopping_ && services_.loop.liveness_time() < deadline) {
         const ConnectionPtr connection = co_await controller_by(deadline);
         if (!connection) break;
         wire::EnvelopeResponse response;
@@ -93,12 +97,17 @@ ControllerChannel::Awaitable<void> ControllerChannel::forward_one(wire::Envelope
             last = refused("forwarding", response.error_code);
         else
             last = called.error();
-        if (!may_move(last.code)) break;
+        if (!may_move(last.code)) {
+            done(last);
+            co_return;
+        }
         // As Kafka does: the next active controller is asked, even when this one may have acted already.
         const Instant soon = services_.clock.now() + quick_pause;
         co_await news_by(soon);
     }
-    done(last);
+    done(Error(ErrorCode::request_timed_out,
+               "No active controller answered the forwarded request in time: " + last.detail +
+                   ". Check that a majority of the controllers is running."));
 }
 
 void ControllerChannel::allocate_producer_ids(ProducerIds::OnBlock done) {
@@ -106,7 +115,7 @@ void ControllerChannel::allocate_producer_ids(ProducerIds::OnBlock done) {
 }
 
 ControllerChannel::Awaitable<void> ControllerChannel::allocate_one(ProducerIds::OnBlock done) {
-    const Instant deadline = services_.clock.now() + call_patience;
+    const Instant deadline = services_.loop.liveness_time() + call_patience;
     const ConnectionPtr connection = co_await controller_by(deadline);
     if (!connection) {
         done(Error(ErrorCode::coordinator_load_in_progress, "no active controller is reachable"));

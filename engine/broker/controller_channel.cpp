@@ -38,7 +38,7 @@ ControllerChannel::ControllerChannel(const node::Config& config, node::Services&
 ControllerChannel::~ControllerChannel() = default;
 
 void ControllerChannel::start() {
-    last_contact_ = services_.clock.now();
+    last_contact_ = services_.loop.liveness_time();
     spawn(control_loop());
     spawn(fetch_loop());
 }
@@ -69,6 +69,7 @@ void ControllerChannel::stop() {
     timers_->fetch.cancel();
     if (control_) control_->close();
     if (fetch_) fetch_->close();
+    search_connections_.clear();
     tell_news();
 }
 
@@ -85,7 +86,7 @@ void ControllerChannel::show_state() {
     const auto election = setting_ms("controller.quorum.fetch.timeout.ms") +
                           2 * setting_ms("controller.quorum.election.timeout.ms");
     const bool heard =
-        services_.clock.now() < last_contact_ + election + setting_ms("broker.session.timeout.ms");
+        services_.loop.liveness_time() < last_contact_ + election + setting_ms("broker.session.timeout.ms");
     if (registered && !self->fenced && heard)
         set_state(view::NodeState::online);
     else if (registered || state_ != view::NodeState::starting)
@@ -186,7 +187,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::register_broker(Connec
     if (!called) co_return called.error();
     if (response.error_code != 0) co_return refused("registering", response.error_code);
     broker_epoch_ = response.broker_epoch;
-    last_contact_ = services_.clock.now();
+    last_contact_ = services_.loop.liveness_time();
     set_state(view::NodeState::fenced);
     co_return Result<>();
 }
@@ -206,7 +207,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::heartbeat(ConnectionPt
     const auto called = co_await connection->call(request, response, heartbeat_version, limit);
     if (!called) co_return called.error();
     if (response.error_code != 0) co_return refused("heartbeat", response.error_code);
-    last_contact_ = services_.clock.now();
+    last_contact_ = services_.loop.liveness_time();
     if (response.should_shut_down && may_stop_) services_.loop.post(std::exchange(may_stop_, nullptr));
     co_return Result<>();
 }

@@ -20,6 +20,7 @@
 
 #include <boost/asio/awaitable.hpp>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 
@@ -95,7 +96,8 @@ public:
 
     using OnResponse = std::function<void(base::Result<base::Buffers>)>;
     /// Carries the request of a client, `caller`, header included, to the active controller, also when that
-    /// changes meanwhile; gives back the encoded response. Error: none could be reached for 30 s.
+    /// changes meanwhile; gives back the encoded response. Errors: REQUEST_TIMED_OUT if no active controller
+    /// answered within 30 s of liveness time, or the error with which the controller refused the Envelope.
     void forward(const base::Buffer& frame, const security::Caller& caller, OnResponse done);
     void allocate_producer_ids(ProducerIds::OnBlock done);
 
@@ -117,8 +119,11 @@ private:
 
     // metadata_fetch_loop.cpp
     Awaitable<void> fetch_loop();
-    Awaitable<base::Result<>> follow(base::BrokerId controller, ConnectionPtr connection);
-    Awaitable<base::Result<>> fetch_once(base::BrokerId controller, ConnectionPtr connection);
+    Awaitable<base::Result<>> connect_and_follow(node::ControllerEndpoint controller);
+    Awaitable<base::Result<>> follow(base::BrokerId controller, ConnectionPtr connection,
+                                     base::Duration timeout);
+    Awaitable<base::Result<>> fetch_once(base::BrokerId controller, ConnectionPtr connection,
+                                         base::Duration timeout);
     const node::ControllerEndpoint& next_controller();
     const node::ControllerEndpoint* endpoint_of(base::BrokerId controller) const;
     void found_leader(base::BrokerId controller, base::LeaderEpoch epoch);
@@ -144,7 +149,8 @@ private:
     void snapshot_written(node::SnapshotId id, const base::Result<>& written);
 
     // controller_calls.cpp
-    /// The connection to the active controller as soon as there is one; null after `deadline` and on stop.
+    /// The connection to the active controller as soon as there is one; null after `deadline` (liveness time)
+    /// and on stop.
     Awaitable<ConnectionPtr> controller_by(base::Instant deadline);
     /// Returns when something about the controller has changed, at `deadline`, or on stop.
     Awaitable<void> news_by(base::Instant deadline);
@@ -188,6 +194,9 @@ private:
     ConnectionPtr control_; ///< to the active controller
     base::BrokerId control_to_ = base::no_broker;
     ConnectionPtr fetch_;
+    /// Connections to controllers that do not lead, kept during the search so that each poll does not cost a
+    /// TLS handshake.
+    std::map<base::BrokerId, ConnectionPtr> search_connections_;
     std::unique_ptr<Timers> timers_;
     bool stopping_ = false;
 };

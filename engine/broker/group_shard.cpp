@@ -156,7 +156,7 @@ GroupShard::~GroupShard() {
 }
 
 groups::Now GroupShard::now() const {
-    return {broker_.loop().turn_time(), broker_.clock().wall_ms()};
+    return {broker_.loop().liveness_time(), broker_.clock().wall_ms()};
 }
 
 base::Result<> GroupShard::replay(const records::BatchHeader& batch, const records::RecordView& record) {

@@ -6,7 +6,7 @@
 #include "broker/coordinator_log.h"
 #include "groups/coordinator.h"
 #include "groups/share_groups.h"
-#include "net/loop.h"
+#include "net/liveness_timer.h"
 #include "node/observer.h"
 #include "node/request.h"
 
@@ -59,7 +59,7 @@ private:
     groups::ShareGroups shares_;
     std::unordered_map<groups::Token, Reply> waiting_;
     groups::Token next_token_ = 1;
-    net::Timer timer_;
+    net::LivenessTimer timer_;
     base::Instant timer_at_{};
     std::optional<std::size_t> counted_; ///< groups, as the account knows
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);

@@ -5,6 +5,7 @@
 #include "wire/messages/fetch.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace broker {
 
@@ -44,6 +45,7 @@ void ControllerChannel::found_leader(BrokerId controller, LeaderEpoch epoch) {
     if (epoch > leader_epoch_) leader_epoch_ = epoch;
     if (leader_ == controller) return;
     leader_ = controller;
+    search_connections_.clear();
     base::log::debug("broker", "controller {} leads in epoch {}", controller.value, leader_epoch_.value);
     timers_->control.cancel();
     if (control_ && control_to_ != controller) control_->close(); // of no use any more
@@ -63,25 +65,12 @@ void ControllerChannel::note_hint(std::int32_t leader, std::int32_t epoch) {
 // ---- the log
 
 ControllerChannel::Awaitable<void> ControllerChannel::fetch_loop() {
-    const client::ConnectionOptions options = channel_options(config_, services_);
     std::optional<BrokerId> failed; // cannot be reached: others may not know that yet
     int hops = 0;                   // hints followed without a pause
     std::size_t failures = 0;
     while (!stopping_) {
         const node::ControllerEndpoint controller = next_controller();
-        auto connected =
-            co_await client::Connection::connect(services_.loop.context(), controller.endpoint, options);
-        if (stopping_) break;
-        Result<> fetched;
-        if (connected) {
-            fetch_ = *connected;
-            ++fetches_.connections;
-            fetched = co_await follow(controller.id, fetch_);
-            fetch_->close();
-            fetch_.reset();
-        } else {
-            fetched = connected.error();
-        }
+        const Result<> fetched = co_await connect_and_follow(controller);
         if (stopping_) break;
         const bool led = leader_ == controller.id;
         if (led)
@@ -106,13 +95,40 @@ ControllerChannel::Awaitable<void> ControllerChannel::fetch_loop() {
     }
 }
 
-ControllerChannel::Awaitable<Result<>> ControllerChannel::follow(BrokerId controller,
-                                                                 ConnectionPtr connection) {
+/// Fetches from `controller` until that fails, or until the channel stops.
+ControllerChannel::Awaitable<Result<>>
+ControllerChannel::connect_and_follow(node::ControllerEndpoint controller) {
+    const client::ConnectionOptions options = channel_options(config_, services_);
+    ConnectionPtr connection = std::exchange(search_connections_[controller.id], nullptr);
+    // A kept connection must reveal an unreachable controller as quickly as a new connection would.
+    base::Duration first_timeout = options.connect_timeout;
+    if (!connection || !connection->open()) {
+        auto connected =
+            co_await client::Connection::connect(services_.loop.context(), controller.endpoint, options);
+        if (!connected) co_return connected.error();
+        connection = *connected;
+        first_timeout = fetch_limit;
+        ++fetches_.connections;
+    }
+    fetch_ = connection;
+    const Result<> fetched = co_await follow(controller.id, connection, first_timeout);
+    fetch_.reset();
+    if (!fetched && !stopping_ && fetched.error().code == ErrorCode::not_leader_or_follower)
+        search_connections_[controller.id] = connection;
+    else
+        connection->close();
+    co_return fetched;
+}
+
+/// `timeout` applies to the first fetch.
+ControllerChannel::Awaitable<Result<>>
+ControllerChannel::follow(BrokerId controller, ConnectionPtr connection, base::Duration timeout) {
     Result<> fetched;
     bool told = false;
     while (fetched && !stopping_) {
         own_disk_refused_ = false;
-        fetched = co_await fetch_once(controller, connection);
+        fetched = co_await fetch_once(controller, connection, timeout);
+        timeout = fetch_limit;
         if (stopping_ || !own_disk_refused_) continue;
         if (!std::exchange(told, true))
             base::log::warn("broker", "the metadata log cannot be kept: {}", fetched.error().detail);
@@ -132,8 +148,8 @@ Result<> ControllerChannel::written_here(Result<> done) {
     return done;
 }
 
-ControllerChannel::Awaitable<Result<>> ControllerChannel::fetch_once(BrokerId controller,
-                                                                     ConnectionPtr connection) {
+ControllerChannel::Awaitable<Result<>>
+ControllerChannel::fetch_once(BrokerId controller, ConnectionPtr connection, base::Duration timeout) {
     wire::FetchRequest request;
     request.cluster_id = config_.cluster_id.text();
     request.replica_state.replica_id = config_.id.value;
@@ -152,7 +168,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::fetch_once(BrokerId co
     partition.replica_directory_id = dir_.directory_id();
 
     wire::FetchResponse response;
-    const auto called = co_await connection->call(request, response, metadata_fetch_version, fetch_limit);
+    const auto called = co_await connection->call(request, response, metadata_fetch_version, timeout);
     if (!called) co_return called.error();
     if (stopping_) co_return Result<>();
     if (response.error_code != 0) co_return refused("metadata fetch", response.error_code);

@@ -95,7 +95,7 @@ Partition::Effects Partition::configure(const metadata::EffectiveTopicConfig& co
     config_ = config;
     if (log_) log_->set_config(log_config(config_));
     if (leader_)
-        add(effects, leader_->set_min_insync_replicas(config_.min_insync_replicas, home_.clock.now()));
+        add(effects, leader_->set_min_insync_replicas(config_.min_insync_replicas, home_.lag_clock.now()));
     return effects;
 }
 
@@ -103,7 +103,7 @@ Partition::Effects Partition::configure(const metadata::EffectiveTopicConfig& co
 
 Partition::Effects Partition::lead(const replica::Assignment& assignment) {
     Effects effects;
-    const Instant now = home_.clock.now();
+    const Instant now = home_.lag_clock.now();
     const bool new_epoch = assignment.leader_epoch > assignment_.leader_epoch;
     if (!leader_ && assignment.leader_epoch < assignment_.leader_epoch) return effects;
     if (new_epoch && has_staged()) effects = write_staged();
@@ -350,32 +350,32 @@ Partition::Effects Partition::write_staged() {
             effects.answered.push_back({one.terms.waiter, ErrorCode::none});
     }
     if (bytes > 0) note_written(log_end(), bytes);
-    add(effects, leader_->written(log_end(), home_.clock.now()));
+    add(effects, leader_->written(log_end(), home_.lag_clock.now()));
     return effects;
 }
 
 Partition::Effects Partition::fetched_by(const replica::Leader::FollowerFetch& fetch) {
     Effects effects;
     leader_->log_start_moved(log_start());
-    add(effects, leader_->fetched(fetch, home_.clock.now()));
+    add(effects, leader_->fetched(fetch, home_.lag_clock.now()));
     return effects;
 }
 
 Partition::Effects Partition::check_isr() {
     Effects effects;
-    add(effects, leader_->check_isr(home_.clock.now()));
+    add(effects, leader_->check_isr(home_.lag_clock.now()));
     return effects;
 }
 
 Partition::Effects Partition::proposal_accepted(std::uint64_t id, const replica::Assignment& committed) {
     Effects effects;
-    add(effects, leader_->proposal_accepted(id, committed, home_.clock.now()));
+    add(effects, leader_->proposal_accepted(id, committed, home_.lag_clock.now()));
     return effects;
 }
 
 Partition::Effects Partition::proposal_failed(std::uint64_t id, ErrorCode code) {
     Effects effects;
-    add(effects, leader_->proposal_failed(id, code, home_.clock.now()));
+    add(effects, leader_->proposal_failed(id, code, home_.lag_clock.now()));
     return effects;
 }
 

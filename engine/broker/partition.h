@@ -56,6 +56,7 @@ struct PartitionHome {
     base::Duration lag_max = std::chrono::seconds(30); ///< replica.lag.time.max.ms
     /// Makes the folders of new logs elsewhere; null: who writes first waits for it.
     LogCreator* creator = nullptr;
+    const base::Clock& lag_clock = clock; ///< Measures `lag_max`; a broker passes its net::LivenessClock.
 };
 
 /// The leader's and followers' part of what the metadata says.

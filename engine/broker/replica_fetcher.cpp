@@ -22,7 +22,9 @@ namespace {
 constexpr std::int16_t fetch_version = 17;
 constexpr auto shortest_retry = milliseconds(20);
 constexpr auto longest_retry = milliseconds(100);
-constexpr auto connect_timeout = milliseconds(1000);
+/// Kafka's socket.connection.setup.timeout.ms. Hundreds of fetchers may wait for their TLS handshakes at
+/// once.
+constexpr auto connect_timeout = std::chrono::seconds(10);
 /// Beyond the wait at the leader: after that the connection counts as dead.
 constexpr auto patience = milliseconds(1500);
 /// The one that waits and the one that ends its waiting.

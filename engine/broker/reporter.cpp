@@ -14,7 +14,7 @@ constexpr base::Duration flowing_pace = std::chrono::milliseconds(250);
 /// Of groups: who reads thousands of partitions commits all the time, and each report names them all.
 constexpr base::Duration groups_pace = std::chrono::seconds(1);
 
-node::PartitionReport describe(Partition& partition, base::Instant now) {
+node::PartitionReport describe(Partition& partition, base::Instant now, base::Instant liveness_now) {
     node::PartitionReport report;
     report.topic = partition.name().topic;
     report.topic_id = partition.topic_id();
@@ -30,7 +30,7 @@ node::PartitionReport describe(Partition& partition, base::Instant now) {
     if (partition.last_record_ms() >= 0) report.last_record_ms = partition.last_record_ms();
     report.leader_epoch = partition.leader_epoch().value;
     report.epoch_start = partition.leader()->epoch_start().value;
-    for (const replica::Progress& one : partition.leader()->progress(now)) {
+    for (const replica::Progress& one : partition.leader()->progress(liveness_now)) {
         if (one.leader) continue;
         view::ReplicaProgress& told = report.progress.emplace_back();
         told.broker = one.id.value;
@@ -185,7 +185,8 @@ void Reporter::report_partition(Partition& partition, base::Instant now, node::B
     disk_used_ += partition.size() - size;
     size = partition.size();
     if (!partition.leads()) return; // its leader tells
-    node::PartitionReport& told = report.partitions.emplace_back(describe(partition, now));
+    node::PartitionReport& told =
+        report.partitions.emplace_back(describe(partition, now, broker_.loop().liveness_time()));
     told.damaged = broker_.coordinators().is_damaged(partition.key());
     if (told.bytes_in_rate > 0 || somebody_catches_up(told, broker_.active_brokers()))
         flowing_.insert(&partition);

@@ -29,7 +29,7 @@ TransactionShard::~TransactionShard() {
 }
 
 transactions::Now TransactionShard::now() const {
-    return {broker_.loop().turn_time(), broker_.clock().wall_ms()};
+    return {broker_.loop().liveness_time(), broker_.clock().wall_ms()};
 }
 
 base::Result<> TransactionShard::replay(const records::BatchHeader& batch,

@@ -4,7 +4,7 @@
 // loop.
 
 #include "broker/coordinator_log.h"
-#include "net/loop.h"
+#include "net/liveness_timer.h"
 #include "transactions/coordinator.h"
 
 #include <functional>
@@ -43,7 +43,7 @@ private:
     transactions::Coordinator core_;
     std::unordered_map<transactions::Token, Reply> waiting_;
     transactions::Token next_token_ = 1;
-    net::Timer timer_;
+    net::LivenessTimer timer_;
     base::Instant timer_at_{};
     std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };

@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "client/connection_state.h"
 #include "net/awaiting.h"
+#include "net/liveness_clock.h"
 #include "wire/codec.h"
 #include "wire/messages/api_versions.h"
 
@@ -193,14 +194,27 @@ std::int32_t Connection::State::new_correlation() {
     return correlation;
 }
 
+base::Instant Connection::State::timeout_now() const {
+    return options.from.liveness ? options.from.liveness->now() : std::chrono::steady_clock::now();
+}
+
+base::Instant Connection::State::real_time_of(base::Instant deadline) const {
+    return options.from.liveness ? options.from.liveness->real_time_of(deadline) : deadline;
+}
+
 Awaitable<base::Result<base::Buffer>> Connection::State::answer_to(std::int32_t correlation,
                                                                    base::Duration timeout) {
     const auto self = shared_from_this();
+    const base::Instant deadline = timeout_now() + timeout;
     const auto call = std::make_shared<Pending>(context, timeout);
     pending.emplace(correlation, call);
     for (;;) {
         co_await call->timer.async_wait(net::awaiting);
         if (call->outcome) co_return std::move(*call->outcome);
+        if (timeout_now() < deadline) {
+            call->timer.expires_at(real_time_of(deadline));
+            continue;
+        }
         // Whose time-out comes late did not run in between: the answer may lie in the socket, unread.
         const base::Duration missed = std::chrono::steady_clock::now() - call->timer.expiry();
         if (missed < noticed_pause) break;

@@ -114,21 +114,31 @@ void Connection::State::dismiss_source() {
 
 Awaitable<void> Connection::State::link_up(base::Instant deadline) {
     const auto is_cut = [this] { return links->cut(here, there) || links->cut(there, here); };
-    while (open && is_cut() && steady_clock::now() < deadline) {
-        line_timer.expires_at(deadline);
+    while (open && is_cut() && timeout_now() < deadline) {
+        line_timer.expires_at(real_time_of(deadline));
         co_await line_timer.async_wait(net::awaiting); // links_changed() cancels it
     }
     const base::Instant now = steady_clock::now();
     const base::Instant heard = links->arrival(here, there, packet_of_a_handshake, now);
     const base::Instant answered = links->arrival(there, here, packet_of_a_handshake, heard);
     if (answered == now) co_return;
-    line_timer.expires_at(std::min(answered, deadline));
+    line_timer.expires_at(std::min(answered, real_time_of(deadline)));
     co_await line_timer.async_wait(net::awaiting);
+}
+
+void Connection::State::abort_connect_at(base::Instant deadline) {
+    line_timer.expires_at(real_time_of(deadline));
+    line_timer.async_wait([self = shared_from_this(), deadline](const boost::system::error_code& cancelled) {
+        if (cancelled || !self->connecting || !self->open) return;
+        if (self->timeout_now() < deadline) return self->abort_connect_at(deadline);
+        boost::system::error_code ignored;
+        self->socket.close(ignored);
+    });
 }
 
 Awaitable<base::Result<>> Connection::State::connect() {
     const auto self = shared_from_this();
-    const base::Instant deadline = steady_clock::now() + options.connect_timeout;
+    const base::Instant deadline = timeout_now() + options.connect_timeout;
     const base::Error late = network_error(endpoint, "no connection within the time allowed");
     watch();
     if (const auto silent = seen_silent()) {
@@ -142,18 +152,14 @@ Awaitable<base::Result<>> Connection::State::connect() {
     }
     if (links && links->faulty()) co_await link_up(deadline);
     boost::system::error_code error;
-    if (open && steady_clock::now() < deadline) socket.open(target->protocol(), error);
+    if (open && timeout_now() < deadline) socket.open(target->protocol(), error);
     if (!socket.is_open()) {
         fail(error ? network_error(endpoint, error.message()) : late);
         co_return error ? network_error(endpoint, error.message()) : late;
     }
     net::close_on_exec(socket.native_handle());
     bind_source();
-    line_timer.expires_at(deadline);
-    line_timer.async_wait([self](const boost::system::error_code& cancelled) {
-        boost::system::error_code ignored;
-        if (!cancelled && self->connecting) self->socket.close(ignored);
-    });
+    abort_connect_at(deadline);
     auto [failed] = co_await socket.async_connect(*target, net::awaiting);
     base::Result<> secured;
     if (!failed && wants_tls()) secured = co_await shake_hands();
@@ -161,7 +167,7 @@ Awaitable<base::Result<>> Connection::State::connect() {
     line_timer.cancel();
     if (!secured) {
         fail(secured.error());
-        co_return steady_clock::now() < deadline ? secured.error() : late;
+        co_return timeout_now() < deadline ? secured.error() : late;
     }
     if (failed) {
         const bool timed_out = failed == boost::asio::error::operation_aborted;

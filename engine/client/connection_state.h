@@ -47,6 +47,9 @@ struct Connection::State : std::enable_shared_from_this<Connection::State> {
     void fail(const base::Error& error);
     base::Error garbage(const base::Error& why);
     std::int32_t new_correlation();
+    /// The clock of connect and request timeouts: the node's net::LivenessClock, or else real time.
+    base::Instant timeout_now() const;
+    base::Instant real_time_of(base::Instant deadline) const;
     Awaitable<base::Result<base::Buffer>> answer_to(std::int32_t correlation, base::Duration timeout);
 
     // connection_tls.cpp
@@ -58,6 +61,8 @@ struct Connection::State : std::enable_shared_from_this<Connection::State> {
     Awaitable<base::Result<>> connect();
     Awaitable<base::Result<tcp::endpoint>> resolve();
     void bind_source();
+    /// Closes the socket if it is still connecting at `deadline`, an instant of timeout_now().
+    void abort_connect_at(base::Instant deadline);
     /// Returns when both directions carry bytes, a round trip later, or at `deadline`.
     Awaitable<void> link_up(base::Instant deadline);
     void watch();

@@ -18,9 +18,9 @@ struct EmbeddedOptions {
     std::filesystem::path data_dir;
     /// Threads that host the nodes; 0: by the number of cores. Source: reference, speed A4 "Loops".
     int loops = 0;
-    /// Of those threads, on top of the process's: a window sets it, so that it keeps its frame time while
-    /// clients produce at full speed. A server's threads have no one to give way to.
-    int niceness = 0;
+    /// The nice value of the load generators' threads. A window raises it to stay responsive. Threads that
+    /// host nodes never lower their priority, because other processes would starve them (decision 0049).
+    int application_niceness = 0;
     /// The `.riparium` file of the layout: read again at each start, and written when brokers come or go.
     std::filesystem::path document;
     /// The file of the master key that a cluster is encrypted with on disk; made when it is missing and the

@@ -1,6 +1,5 @@
 #include "cluster/fleet.h"
 
-#include "base/niceness.h"
 #include "node/listeners.h"
 
 #include <algorithm>
@@ -20,21 +19,18 @@ std::size_t loop_count(int wanted, std::size_t nodes) {
 
 } // namespace
 
-Fleet::Fleet(Services services, Threads threads, std::vector<std::string> azs,
+Fleet::Fleet(Services services, int loops, std::vector<std::string> azs,
              const std::vector<node::Config>& brokers, const std::vector<node::Config>& controllers)
     : services_(services), azs_(std::move(azs)) {
-    const std::size_t count = loop_count(threads.loops, brokers.size() + controllers.size());
+    const std::size_t count = loop_count(loops, brokers.size() + controllers.size());
     for (std::size_t i = 0; i < count; ++i)
-        loops_.push_back(std::make_unique<net::Loop>("loop-" + std::to_string(i)));
+        loops_.push_back(std::make_unique<net::Loop>(
+            "loop-" + std::to_string(i), services_.control.liveness_clock(), net::LivenessRole::participant));
     // When every broker has its disk synced there is still a thread for the votes of the controllers.
     disk_pool_ = std::make_unique<node::DiskPool>(brokers.size() + 1);
     for (const auto& config : controllers) add(view::NodeKind::controller, config);
     for (const auto& config : brokers) add(view::NodeKind::broker, config);
-    for (const auto& loop : loops_) {
-        loop->start();
-        if (threads.niceness != 0)
-            loop->post([niceness = threads.niceness] { base::set_niceness(niceness); });
-    }
+    for (const auto& loop : loops_) loop->start();
 }
 
 Fleet::~Fleet() {

@@ -23,13 +23,9 @@ public:
         const base::Clock& clock;
         node::Observer& observer;
     };
-    /// `loops`: how many threads host the nodes; 0: by the number of cores. `niceness` of each.
-    struct Threads {
-        int loops = 0;
-        int niceness = 0;
-    };
-    /// `azs`: their names, in the order of their numbers.
-    Fleet(Services services, Threads threads, std::vector<std::string> azs,
+    /// `loops` threads host the nodes (0: by the number of cores) and share the control loop's liveness
+    /// clock. `azs`: their names, in the order of their numbers.
+    Fleet(Services services, int loops, std::vector<std::string> azs,
           const std::vector<node::Config>& brokers, const std::vector<node::Config>& controllers);
     /// REQUIRES: no operation is under way.
     ~Fleet();

@@ -46,7 +46,8 @@ EmbeddedCluster::Host::Host(view::ClusterLayout layout, EmbeddedOptions options)
       answers_(feed_, guests_), faults_(feed_, clock_, overview_), data_dir_(disk_, options_.data_dir),
       ledger_(real_disk_, options_.document), address_book_(options_.address_book),
       applications_(
-          feed_, [this](view::FactKind what) { overview_.fact(std::move(what)); }, options_.niceness) {
+          feed_, [this](view::FactKind what) { overview_.fact(std::move(what)); },
+          options_.application_niceness) {
     row_.name = layout_.name;
     row_.capabilities = {
         .hosted = true, .manage_topics = true, .produce = true, .consume = true, .move_replicas = true};
@@ -209,9 +210,8 @@ base::Result<> EmbeddedCluster::Host::prepare() {
     std::vector<std::string> azs;
     for (const view::AzLayout& az : layout_.azs) azs.push_back(az.name);
     audit_ = std::make_shared<AuditLog>(real_disk_, data_dir_.path(), AuditLog::Limits());
-    fleet_.emplace(Fleet::Services{control_, disk_, clock_, overview_},
-                   Fleet::Threads{options_.loops, options_.niceness}, std::move(azs), plan_.brokers,
-                   plan_.controllers);
+    fleet_.emplace(Fleet::Services{control_, disk_, clock_, overview_}, options_.loops, std::move(azs),
+                   plan_.brokers, plan_.controllers);
     return {};
 }
 
@@ -348,6 +348,8 @@ void EmbeddedCluster::Host::each_second() {
     node_commands_->report_links(control_.turn_time());
     if (overview_.losses_changed()) keep_losses();
     if (show_network_rules()) feed_.put(row_);
+    const std::int32_t overload = overload_.sample(clock_.now(), control_.liveness_clock()->stalled());
+    if (std::exchange(row_.overload_percent, overload) != overload) feed_.put(row_);
     follow_certificates();
     follow_keys();
     if (control_.turn_time() >= next_look_) look_for_hanging();
@@ -529,6 +531,8 @@ void EmbeddedCluster::Host::torn_down() {
     row_.maintenance.reset();
     row_.outdated.clear();
     row_.hanging.clear();
+    row_.overload_percent = 0;
+    overload_ = {};
     if (fleet_) {
         fleet_.reset();
         faults_.lift_all();

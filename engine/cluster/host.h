@@ -17,9 +17,11 @@
 #include "cluster/node_commands.h"
 #include "cluster/node_plan.h"
 #include "cluster/node_tls.h"
+#include "cluster/overload_detector.h"
 #include "cluster/overview.h"
 #include "cluster/session_client.h"
 #include "cluster/waits.h"
+#include "net/liveness_clock.h"
 #include "net/network_rules.h"
 #include "net/range_claim.h"
 #include "storage/posix_disk.h"
@@ -171,12 +173,14 @@ private:
     std::vector<view::Ticket> stopping_;
     std::map<view::PartitionKey, std::int64_t> held_back_; ///< at the last look for hanging transactions
     base::Instant next_look_{};
+    OverloadDetector overload_;
     bool in_step_ = false;               ///< nodes are being opened or started
     std::optional<base::Error> failure_; ///< code none: stopped while starting
     bool again_ = false;                 ///< what is being torn down begins anew in another range
     std::function<void()> on_torn_down_;
 
-    net::Loop control_{"control"}; // after what its thread touches
+    // after what its thread touches
+    net::Loop control_{"control", std::make_shared<net::LivenessClock>(), net::LivenessRole::reader};
     Waits waits_{control_};
     net::Timer second_{control_};
     served::Guests guests_{control_, for_guests()};

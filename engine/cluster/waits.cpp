@@ -9,7 +9,7 @@ namespace cluster {
 void Waits::until(std::function<bool()> condition, base::Duration limit, std::function<void(bool)> done) {
     if (closed_) return done(false);
     any_ = true; // before asking: a change that comes meanwhile pokes
-    waits_.push_back({std::move(condition), control_.turn_time() + limit, std::move(done)});
+    waits_.push_back({std::move(condition), control_.liveness_time() + limit, std::move(done)});
     check();
 }
 
@@ -28,7 +28,7 @@ void Waits::close() {
 }
 
 void Waits::check() {
-    const base::Instant now = control_.turn_time();
+    const base::Instant now = control_.liveness_time();
     std::vector<std::pair<std::function<void(bool)>, bool>> over;
     for (auto it = waits_.begin(); it != waits_.end();) {
         const bool holds = it->condition();

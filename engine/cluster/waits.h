@@ -3,7 +3,7 @@
 // conditions are asked again when poke() says that something changed. Thread: control, but poke().
 
 #include "base/result.h"
-#include "net/loop.h"
+#include "net/liveness_timer.h"
 
 #include <atomic>
 #include <list>
@@ -17,8 +17,8 @@ class Waits {
 public:
     explicit Waits(net::Loop& control) : control_(control), timer_(control) {}
 
-    /// Calls `done` with true once `condition` holds, at once when it does now; with false after `limit`, or
-    /// when it is closed.
+    /// Calls `done` with true once `condition` holds, at once when it does now; with false after `limit` of
+    /// liveness time, or when it is closed.
     void until(std::function<bool()> condition, base::Duration limit, std::function<void(bool)> done);
     /// Something that a condition may depend on has changed. Any thread; several calls are one.
     void poke();
@@ -37,7 +37,7 @@ private:
     void arm();
 
     net::Loop& control_;
-    net::Timer timer_;
+    net::LivenessTimer timer_;
     std::list<Wait> waits_;
     bool closed_ = false;
     std::atomic<bool> any_{false};

@@ -17,10 +17,8 @@ using kafka::ErrorCode;
 
 namespace {
 
-/// How often a pause of this process would be noticed, and from which length on it counts: on a busy machine
-/// the brokers, which live in it too, were as silent as it was deaf.
+/// The liveness clock notices a stall when a timer is overdue, so one must be due well within a session.
 constexpr base::Duration longest_tick = std::chrono::milliseconds(200);
-constexpr base::Duration noticed_pause = std::chrono::milliseconds(20);
 
 Error not_controller() {
     return {ErrorCode::not_controller, "this controller is not the active one"};
@@ -149,7 +147,7 @@ void Controller::activate() {
         first.min_insync_replicas = static_cast<std::int32_t>(setting("min.insync.replicas"));
         commit(metadata::ControllerCore::bootstrap_records(first), ignore);
     }
-    commit(core_.activate(services_.clock.now()).records, ignore);
+    commit(core_.activate(clock().now()).records, ignore);
     register_self();
     services_.observer.fact(view::ControllerElected{config_.id.value, epoch().value});
     report_metadata(true);
@@ -230,7 +228,7 @@ void Controller::on_close(net::Connection& connection) {
             ++it;
             continue;
         }
-        if (active_) core_.connection_lost(it->first, services_.clock.now());
+        if (active_) core_.connection_lost(it->first, clock().now());
         it = heard_on_.erase(it);
     }
     if (active_) arm_tick();
@@ -264,12 +262,10 @@ void Controller::commit(const std::vector<metadata::RecordToWrite>& records, OnC
 // ---- time
 
 void Controller::tick() {
-    const base::Instant wanted = std::exchange(next_tick_, base::Instant::max());
+    next_tick_ = base::Instant::max();
     if (!active_) return;
     const base::log::NodeScope node(config_.name);
-    const base::Duration late = services_.clock.now() - wanted;
-    if (late > noticed_pause) core_.paused(late);
-    while (const auto fenced = core_.tick(services_.clock.now())) {
+    while (const auto fenced = core_.tick(clock().now())) {
         const metadata::Elapsed& elapsed = fenced->response;
         if (elapsed.fenced != base::no_broker) {
             base::log::warn("broker", "fenced broker {}: {}", elapsed.fenced.value, fenced->reason);
@@ -284,12 +280,12 @@ void Controller::tick() {
 }
 
 void Controller::arm_tick() {
-    const base::Instant latest = services_.clock.now() + longest_tick;
+    const base::Instant latest = clock().now() + longest_tick;
     const base::Instant next = std::min(core_.next_deadline().value_or(latest), latest);
     if (next >= next_tick_) return; // an early tick finds nothing and asks again
     next_tick_ = next;
     // Who beats in time moves what is due: a tick with the beats saves one of its own.
-    const base::Duration early = std::max(base::Duration{}, next - services_.clock.now()) / 2;
+    const base::Duration early = std::max(base::Duration{}, next - clock().now()) / 2;
     tick_timer_.set(
         next - early, [this] { tick(); }, early);
 }

@@ -10,6 +10,8 @@
 #include "controller/mutation_quotas.h"
 #include "controller/quorum_loop.h"
 #include "metadata/controller.h"
+#include "net/liveness_clock.h"
+#include "net/liveness_timer.h"
 #include "node/access.h"
 #include "node/life.h"
 #include "node/listeners.h"
@@ -43,7 +45,8 @@ public:
 
     // What handlers use. Loop.
     const node::Config& config() const { return config_; }
-    const base::Clock& clock() const { return services_.clock; }
+    /// The clock of broker sessions and of the quorum.
+    const base::Clock& clock() const { return *services_.loop.liveness_clock(); }
     const node::Services& services() const { return services_; }
     net::Loop& loop() { return services_.loop; }
     /// Decides while active(); what it says of other times is the committed state.
@@ -145,7 +148,7 @@ private:
     std::uint64_t bytes_at_snapshot_ = 0;
     base::TimestampMs snapshot_time_ = 0;
     base::Instant next_tick_ = base::Instant::max();
-    net::Timer tick_timer_;
+    net::LivenessTimer tick_timer_;
 };
 
 } // namespace controller

@@ -5,6 +5,7 @@
 #include "controller/quorum_state.h"
 #include "controller/quorum_timers.h"
 #include "metadata/configs.h"
+#include "net/liveness_clock.h"
 #include "node/disk_pool.h"
 
 #include <algorithm>
@@ -24,6 +25,15 @@ constexpr auto persist_retry = milliseconds(100);
 constexpr auto complaint_pause =
     std::chrono::seconds(10); // a full disk is tried again every few milliseconds
 constexpr auto shortest_wait = milliseconds(1);
+
+/// A voter is silent while it waits for its disk, and all voters share one disk. So a slow sync stops the
+/// liveness clock. An injected slow disk does not, because its delay comes before the job starts.
+template <class Job>
+Result<> run_as_participant(const net::Loop& loop, const Job& job) {
+    net::LivenessClock::Participant participant(*loop.liveness_clock());
+    participant.check_in_busy();
+    return job();
+}
 
 } // namespace
 
@@ -80,8 +90,7 @@ void QuorumLoop::start() {
 }
 
 base::Instant QuorumLoop::now() const {
-    // Not the loop's turn time: that of a turn which a timer begins is older than the timer.
-    return services_.clock.now();
+    return services_.loop.liveness_time();
 }
 
 void QuorumLoop::stop(std::function<void()> stopped) {
@@ -179,7 +188,9 @@ void QuorumLoop::persist(raft::Ready ready) {
     };
     services_.disk_pool.run(
         [self = shared_from_this(), folder = snapshots_.folder(), state = std::move(state), done] {
-            auto written = write_quorum_state(self->services_.disk, folder, state);
+            auto written = run_as_participant(self->services_.loop, [&] {
+                return write_quorum_state(self->services_.disk, folder, state);
+            });
             self->services_.loop.post([done, written = std::move(written)] { done(written); });
         });
 }
@@ -306,7 +317,7 @@ void QuorumLoop::sync() {
     if (syncing_) return;
     syncing_ = true;
     services_.disk_pool.run([self = shared_from_this(), job = log_.flush_job(), version = log_version_] {
-        auto result = job.run ? job.run() : Result<>();
+        auto result = job.run ? run_as_participant(self->services_.loop, job.run) : Result<>();
         self->services_.loop.post([self, mark = job.mark, version, result = std::move(result)] {
             self->syncing_ = false;
             if (self->dead_) return self->finish_stop();

@@ -21,7 +21,10 @@ using std::chrono::milliseconds;
 
 namespace {
 
-constexpr auto connect_timeout = milliseconds(500);
+/// Longer than the quorum waits for a response, so that the retry can use a slow TLS handshake's connection.
+constexpr auto connect_timeout = milliseconds(2000);
+/// A peer that fails sooner than this has refused the connection; otherwise it may only be slow.
+constexpr auto silence = milliseconds(500);
 
 Error closed() {
     return {ErrorCode::network_exception, "this controller has stopped"};
@@ -65,7 +68,7 @@ QuorumLoop::Awaitable<Result<QuorumLoop::ConnectionPtr>> QuorumLoop::line(Broker
 
 QuorumLoop::Awaitable<void> QuorumLoop::call(raft::Call asked) {
     const auto self = shared_from_this();
-    const base::Instant began = services_.clock.now();
+    const base::Instant began = now();
     QuorumCall out = to_call(asked.request, identity_);
     LineUse use = LineUse::requests;
     if (out.fetch) use = LineUse::fetches;
@@ -89,8 +92,8 @@ QuorumLoop::Awaitable<void> QuorumLoop::call(raft::Call asked) {
         (*connection)->close();
         base::log::warn("broker", "controller {}: {}", asked.to.value, response.error().detail);
     }
-    const bool silent = called || called.error().code == ErrorCode::request_timed_out ||
-                        services_.clock.now() - began >= connect_timeout;
+    const bool silent =
+        called || called.error().code == ErrorCode::request_timed_out || now() - began >= silence;
     core_->failed(now(), asked.id, silent ? raft::Failure::timed_out : raft::Failure::gone);
     pump();
 }
@@ -163,7 +166,7 @@ QuorumLoop::Awaitable<void> QuorumLoop::call_other(BrokerId voter, std::shared_p
     auto connection = co_await line(voter, LineUse::requests);
     Result<> called;
     if (connection)
-        called = co_await (*connection)->call(*request, *response, connect_timeout);
+        called = co_await (*connection)->call(*request, *response, silence);
     else
         called = connection.error();
     if (!dead_) done(std::move(called));

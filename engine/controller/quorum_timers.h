@@ -2,13 +2,14 @@
 // What the files of QuorumLoop share. Private to engine/controller. Thread: the node's loop.
 
 #include "controller/quorum_loop.h"
+#include "net/liveness_timer.h"
 
 namespace controller {
 
 struct QuorumLoop::Timers {
     explicit Timers(net::Loop& loop) : core(loop), stop(loop), retry(loop) {}
-    net::Timer core;            ///< of the core
-    net::Timer stop;            ///< the patience of stop()
+    net::LivenessTimer core;    ///< of the core
+    net::LivenessTimer stop;    ///< the patience of stop()
     net::Timer retry;           ///< of a quorum-state that could not be written
     base::Instant complained{}; ///< last, of a log that cannot be written
 };

@@ -331,10 +331,6 @@ std::optional<Decision<Elapsed>> ControllerCore::tick(base::Instant now) {
     return balanced;
 }
 
-void ControllerCore::paused(base::Duration pause) {
-    for (auto& [id, session] : sessions_) session.deadline += pause;
-}
-
 std::optional<Decision<Elapsed>> ControllerCore::fence_silent(base::Instant now) {
     const auto due = next_session_end();
     if (!due || now < *due) return std::nullopt;

@@ -48,7 +48,8 @@ Channel::Channel(Listener::State& owner, boost::asio::ip::tcp::socket socket, En
     local_ = std::move(local);
     listener_ = owner.config.name;
     az_ = az;
-    active_ = progressed_ = began_ = owner.loop.turn_time();
+    active_ = progressed_ = owner.loop.turn_time();
+    began_ = owner.loop.liveness_time();
     admitted_ = !tls_ && !logs_in;
 }
 
@@ -121,7 +122,8 @@ std::string_view Channel::overdue(base::Instant now) const {
     const ListenerConfig& config = owner_->config;
     if (out_bytes_ > config.max_unsent_bytes && now - progressed_ > config.slow_reader_timeout)
         return "it does not read its answers";
-    if (!admitted_ && config.login_timeout.count() > 0 && now - began_ > config.login_timeout)
+    if (!admitted_ && config.login_timeout.count() > 0 &&
+        owner_->loop.liveness_time() - began_ > config.login_timeout)
         return too_slow;
     if (config.max_idle.count() > 0 && first_ == next_ && now - active_ > config.max_idle)
         return "it was idle";

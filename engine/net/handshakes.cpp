@@ -1,7 +1,5 @@
 #include "net/handshakes.h"
 
-#include "base/niceness.h"
-
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
@@ -28,10 +26,8 @@ HandshakeStep::HandshakeStep(HandshakePool& pool, Loop& loop, std::shared_ptr<Tl
                              std::function<void()> done) {
     return_->loop = &loop;
     boost::asio::post(pool, [back = return_, wanted = std::weak_ptr(session), done = std::move(done)] {
-        if (thread_local bool begun = false; !std::exchange(begun, true)) {
+        if (thread_local bool begun = false; !std::exchange(begun, true))
             pthread_setname_np(pthread_self(), "handshakes");
-            base::set_niceness(10);
-        }
         if (const auto open = wanted.lock()) open->shake_hands();
         const std::lock_guard lock(back->mutex);
         if (back->loop)

@@ -19,6 +19,8 @@
 
 namespace net {
 
+class LivenessClock;
+
 class Gate;
 
 /// An AZ by its number in the layout, from 1. `outside`: whoever is no node of the cluster.
@@ -154,6 +156,7 @@ struct From {
     Az az = outside;
     Links* links = nullptr;     ///< outlives the connections
     std::shared_ptr<Gate> gate; ///< of the node
+    std::shared_ptr<LivenessClock> liveness; ///< Measures connect and request timeouts; null: real time.
 };
 
 } // namespace net

@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "net/gate_executor.h"
+#include "net/liveness_clock.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -55,7 +56,8 @@ void name_this_thread(const std::string& name) {
 } // namespace
 
 struct Loop::State {
-    explicit State(std::string n) : name(std::move(n)), alarm(context) {}
+    State(std::string n, std::shared_ptr<LivenessClock> clock, LivenessRole role)
+        : name(std::move(n)), liveness(std::move(clock)), liveness_role(role), alarm(context) {}
     ~State() {
         for (auto& tasks : turn_end) tasks.clear(); // they hold sockets of the context
     }
@@ -63,6 +65,9 @@ struct Loop::State {
     using TimerKey = std::pair<base::Instant, std::uint64_t>;
 
     std::string name;
+    const std::shared_ptr<LivenessClock> liveness;
+    const LivenessRole liveness_role;
+    bool behind = false; ///< Handlers that were ready at the last check-in have not all run yet.
     std::atomic<std::thread::id> thread_id{};
     bool stopping = false;
     base::Instant turn_time{};
@@ -80,6 +85,8 @@ struct Loop::State {
     std::thread thread;
 
     void thread_main();
+    bool run_ready_handlers();
+    base::Instant check_in(LivenessClock::Participant& participant, bool drained);
     void end_turn();
     void arm(base::Instant at);
     void set_alarm(base::Instant at);
@@ -90,15 +97,41 @@ struct Loop::State {
 
 void Loop::State::thread_main() {
     name_this_thread(name);
+    std::optional<LivenessClock::Participant> participant;
+    if (liveness_role == LivenessRole::participant) participant.emplace(*liveness);
+    base::Instant probe_at = base::Instant::max();
     while (!stopping) {
         turn_timed = false; // the turn begins when its first handler is called, inside run_one()
-        if (context.run_one() == 0) break;
-        const base::Instant end = std::chrono::steady_clock::now() + long_turn;
-        for (int handlers = 1; handlers < max_handlers_per_turn; ++handlers)
-            if (context.poll_one() == 0 || std::chrono::steady_clock::now() > end) break;
+        if (probe_at < alarm_at)
+            context.run_one_until(probe_at);
+        else if (context.run_one() == 0)
+            break;
+        const bool drained = run_ready_handlers();
         ring_in_passing();
         end_turn();
+        if (participant) probe_at = check_in(*participant, drained);
     }
+}
+
+/// Returns false if the turn had to end while handlers were still ready.
+bool Loop::State::run_ready_handlers() {
+    const base::Instant end = std::chrono::steady_clock::now() + long_turn;
+    for (int handlers = 1; handlers < max_handlers_per_turn; ++handlers) {
+        if (context.poll_one() == 0) return true;
+        if (std::chrono::steady_clock::now() > end) break;
+    }
+    return false;
+}
+
+/// A loop with a backlog checks in once per pass through its queue, because that is how long a message
+/// waits. Returns the time by which the loop must wake to check in again.
+base::Instant Loop::State::check_in(LivenessClock::Participant& participant, bool drained) {
+    if (behind) return base::Instant::max();
+    if (drained) return participant.check_in(alarm_at);
+    participant.check_in_busy();
+    behind = true;
+    boost::asio::post(context, [this] { behind = false; });
+    return base::Instant::max();
 }
 
 void Loop::State::end_turn() {
@@ -172,7 +205,10 @@ void Loop::State::ring_due(base::Instant now) {
     }
 }
 
-Loop::Loop(std::string name) : owned_(std::make_unique<State>(std::move(name))), state_(owned_.get()) {}
+Loop::Loop(std::string name)
+    : Loop(std::move(name), std::make_shared<LivenessClock>(), LivenessRole::reader) {}
+Loop::Loop(std::string name, std::shared_ptr<LivenessClock> liveness, LivenessRole role)
+    : owned_(std::make_unique<State>(std::move(name), std::move(liveness), role)), state_(owned_.get()) {}
 Loop::Loop(Loop& under, std::shared_ptr<Gate> gate) : state_(under.state_), gate_(std::move(gate)) {}
 Loop::~Loop() {
     if (owned_) stop();
@@ -233,6 +269,12 @@ base::Instant Loop::turn_time() const {
     if (!state_->turn_timed) state_->turn_time = std::chrono::steady_clock::now();
     state_->turn_timed = true;
     return state_->turn_time;
+}
+base::Instant Loop::liveness_time() const {
+    return state_->liveness->now();
+}
+const std::shared_ptr<LivenessClock>& Loop::liveness_clock() const {
+    return state_->liveness;
 }
 bool Loop::on_loop() const {
     return state_->thread_id.load(std::memory_order_relaxed) == std::this_thread::get_id();

@@ -17,6 +17,10 @@ class any_io_executor;
 namespace net {
 
 class Gate;
+class LivenessClock;
+
+/// Whether a LivenessClock stops while the loop is overdue (`participant`), or is only read by it.
+enum class LivenessRole { participant, reader };
 
 /// What happens at the end of a turn, in this order: logs write staged appends and complete the produces that
 /// waited for it; nodes publish what changed; connections gather-write their answers.
@@ -32,7 +36,10 @@ public:
 class Loop {
 public:
     /// `name` becomes the thread's name ("loop-0"; 15 characters are kept).
+    /// Its liveness clock never stops.
     explicit Loop(std::string name);
+    /// The loops of one cluster share `liveness`.
+    Loop(std::string name, std::shared_ptr<LivenessClock> liveness, LivenessRole role);
     /// A node's own view of `under`: the same thread and turns, but what is posted, timed, spawned or left
     /// for the turn's end through it passes the node's gate: it waits while the node is frozen, and is
     /// destroyed unrun once it is killed. run(), start() and stop() are those of `under`, which outlives the
@@ -63,6 +70,9 @@ public:
     /// The time at which this turn was first asked for its time, or at which its timers rang: what time-outs
     /// are measured by. Loop thread.
     base::Instant turn_time() const;
+    /// The time that measures whether a peer is dead: liveness_clock()->now(). Any thread.
+    base::Instant liveness_time() const;
+    const std::shared_ptr<LivenessClock>& liveness_clock() const;
 
     /// True on the loop's thread. Any thread.
     bool on_loop() const;
@@ -106,6 +116,10 @@ public:
 private:
     friend class Loop;
     friend class Gate;
+    class LivenessClock;
+
+    /// Whether a LivenessClock stops while the loop is overdue (`participant`), or is only read by it.
+    enum class LivenessRole { participant, reader };
     friend struct Loop::State;
     void ring_again();
     Loop::State* loop_;

@@ -83,7 +83,7 @@ struct Services {
     /// For the options of every connection that the node makes.
     net::From from(const Config& config) const {
         return {config.endpoint.host, links ? links->az_of(config.endpoint) : net::outside, links,
-                loop.gate()};
+                loop.gate(), loop.liveness_clock()};
     }
 };
 

@@ -34,7 +34,7 @@ struct MaintenanceProgress {
     std::int32_t broker = 0; ///< being restarted, or waited for
     std::int32_t done = 0;
     std::int32_t total = 0;
-    bool waiting_for_isr = false;
+    bool waiting_for_isr = false; ///< Waits for the cluster to be healthy, which includes full ISRs.
     std::optional<std::int64_t> down_until_ms; ///< wall time; `broker` is held down until then
 };
 
@@ -68,6 +68,9 @@ struct ClusterRow {
     /// Topic and partition where a transaction is open that no coordinator will end.
     std::vector<std::pair<std::string, std::int32_t>> hanging;
     WatchRow watch;
+    /// The share of the last seconds in which nodes waited for the CPU or the disk. 0 unless the machine is
+    /// overloaded.
+    std::int32_t overload_percent = 0;
 };
 
 struct AzRow {

@@ -8,6 +8,7 @@
 #include "client/cluster_client.h"
 #include "client/connection.h"
 #include "controller/controller.h"
+#include "net/liveness_clock.h"
 #include "node/disk_pool.h"
 #include "storage/fault_disk.h"
 #include "storage/posix_disk.h"
@@ -261,7 +262,7 @@ private:
     base::SystemClock clock_;
     ReportKeeper reports_;
     net::Links links_; ///< by which nodes know each other
-    net::Loop loop_{"loop-0"};
+    net::Loop loop_{"loop-0", std::make_shared<net::LivenessClock>(), net::LivenessRole::participant};
     std::unique_ptr<node::DiskPool> pool_ = std::make_unique<node::DiskPool>();
     node::Config controller_config_;
     std::map<std::int32_t, node::Config> configs_;

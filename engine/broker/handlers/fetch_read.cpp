@@ -229,7 +229,7 @@ bool FetchHandler::send_elsewhere(const Fetch& fetch, const replica::FetchItem& 
     }
     const auto preferred =
         replica::preferred_read_replica(rack, Offset(item.asked.fetch_offset), racks,
-                                        partition.leader()->progress(broker_.loop().turn_time()));
+                                        partition.leader()->progress(broker_.loop().liveness_time()));
     if (!preferred || *preferred == broker_.config().id) return false;
     answer.preferred_read_replica = preferred->value;
     read_elsewhere_[item.key] = broker_.loop().turn_time() + read_elsewhere_for;

@@ -1,0 +1,26 @@
+#pragma once
+// OverloadDetector decides whether the machine is overloaded, from the time for which the cluster's
+// net::LivenessClock was stopped. Pure; one thread. Source: decision 0049.
+
+#include "base/clock.h"
+
+#include <array>
+#include <cstdint>
+#include <optional>
+
+namespace cluster {
+
+class OverloadDetector {
+public:
+    /// Takes a sample about once a second. `stalled` is LivenessClock::stalled() at the real time `now`.
+    /// Returns the value of view::ClusterRow::overload_percent. One stall, however long, is no overload.
+    std::int32_t sample(base::Instant now, base::Duration stalled);
+
+private:
+    std::optional<base::Instant> sampled_at_;
+    base::Duration stalled_{};
+    std::array<std::int32_t, 5> percents_{}; ///< Of the last samples, oldest first.
+    bool overloaded_ = false;
+};
+
+} // namespace cluster
