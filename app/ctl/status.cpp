@@ -147,6 +147,11 @@ std::string problem_text(const json::object& problem) {
     if (kind == "restart_due")
         return "A change of listeners or settings is not finished: some nodes run as before. Ask for it once "
                "more.\n";
+    if (kind == "machine_overloaded")
+        return fmt::format(
+            "The machine is overloaded: nodes waited for the CPU or the disk {} % of the time, so "
+            "requests and failure detection are slower. Stop other programs or reduce the load.\n",
+            text(problem, "delayed_percent"));
     if (kind == "key_disabled")
         return fmt::format("Key {} is disabled: a node that has a file of it cannot start again.\n",
                            text(problem, "key"));

@@ -124,7 +124,8 @@ const char* word(view::ProblemKind kind) {
                                             "key_disabled",
                                             "certificate_expired",
                                             "certificate_misplaced",
-                                            "certificate_expires"};
+                                            "certificate_expires",
+                                            "machine_overloaded"};
     return words[static_cast<std::size_t>(kind)];
 }
 
@@ -286,6 +287,7 @@ json::object problem_json(const view::Problem& problem) {
     if (!problem.az.empty()) object["az"] = problem.az;
     if (!problem.to_az.empty()) object["to_az"] = problem.to_az;
     if (problem.kind == view::ProblemKind::key_disabled) object["key"] = problem.total;
+    if (problem.kind == view::ProblemKind::machine_overloaded) object["delayed_percent"] = problem.total;
     if (problem.partitions.count == 0) return object;
     object["partitions"] = problem.partitions.count;
     json::array& named = object["named"].emplace_array();

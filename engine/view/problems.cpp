@@ -265,6 +265,10 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     };
     add_where(rows, ProblemKind::transaction_hangs, hangs, found);
     add_unfinished(rows.cluster, found);
+    // Only a notice: the cluster is slow, but its health is not affected.
+    if (const std::int32_t percent = rows.cluster.overload_percent; percent > 0)
+        found.push_back(
+            {.kind = ProblemKind::machine_overloaded, .severity = Severity::info, .total = percent});
     add_certificates(rows.cluster.security, found);
     std::ranges::stable_sort(found, {}, [](const Problem& it) {
         // Nobody has done that to the broker: it follows from what became of the controllers.

@@ -36,6 +36,7 @@ enum class ProblemKind {
     certificate_expired,   ///< at `since_ms`; imported for `node`, or else the authority
     certificate_misplaced, ///< what was imported for `node` lacks its address
     certificate_expires,   ///< as certificate_expired, soon
+    machine_overloaded,    ///< Nodes were delayed for `total` percent of the last seconds.
 };
 
 /// Partitions that share a problem.

@@ -316,6 +316,13 @@ ProblemText textOf(const view::Problem& problem, const view::RowStore& rows, qin
         out.detail = Problems::tr("still as before it: %1").arg(outdatedText(rows.cluster));
         out.links.push_back({Problems::tr("Finish it"), Remedy::restart, {}});
         break;
+    case ProblemKind::machine_overloaded:
+        out.title = Problems::tr("The machine is overloaded");
+        out.detail =
+            Problems::tr("nodes waited for the CPU or the disk %1 % of the time, so requests and failure "
+                         "detection are slower. Stop other programs or reduce the load.")
+                .arg(problem.total);
+        break;
     case ProblemKind::key_disabled:
         out.title = Problems::tr("Key %1 is disabled").arg(problem.total);
         out.detail = Problems::tr("a node that has a file of this key cannot start again");
