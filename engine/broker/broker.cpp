@@ -357,7 +357,7 @@ void Broker::forward(node::Request request) {
     channel_->forward(frame, caller,
                       [waiting = std::make_shared<node::Request>(std::move(request))](
                           base::Result<base::Buffers> response) {
-                          if (!response) return waiting->close_connection(response.error().detail);
+                          if (!response) return waiting->reply_error(response.error());
                           const base::Duration rest = rest_after(*response, waiting->header());
                           if (rest > base::Duration::zero()) waiting->connection().mute_for(rest);
                           waiting->reply_encoded(std::move(*response));

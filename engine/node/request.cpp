@@ -2,9 +2,11 @@
 
 #include "base/log.h"
 #include "node/codes.h"
+#include "node/error_response.h"
 #include "tap/tap.h"
 #include "wire/api_table.h"
 #include "wire/messages/cluster.h"
+#include "wire/registry.h"
 
 #include <fmt/format.h>
 
@@ -73,6 +75,18 @@ void Request::send(base::Buffers response, const wire::Message* message) {
         envelope_->reply(enveloped(response));
     else
         exchange_.answer(std::move(response));
+}
+
+void Request::reply_error(const base::Error& error) {
+    if (envelope_ && error.code == kafka::ErrorCode::not_controller) {
+        wire::EnvelopeResponse response;
+        response.error_code = to_wire(error.code);
+        return envelope_->reply(response);
+    }
+    const auto body = wire::make_request(key());
+    if (!read(*body)) return;
+    if (const auto response = error_response(*body, error)) return reply(*response);
+    close_connection(error.detail);
 }
 
 void Request::finish_silently() {

@@ -41,6 +41,10 @@ public:
     void reply_as(const wire::Message& response, std::int16_t version);
     /// An answer that another node has encoded, header included.
     void reply_encoded(base::Buffers response) { send(std::move(response), nullptr); }
+    /// Fails the whole request with `error`; see error_response(). A forwarded request that fails with
+    /// NOT_CONTROLLER fails its Envelope instead, so that the broker retries it. Closes the connection if the
+    /// request is malformed or error_response() does not cover its API.
+    void reply_error(const base::Error& error);
     /// acks=0: the client expects nothing.
     void finish_silently();
     void close_connection(std::string_view reason);

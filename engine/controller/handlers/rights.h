@@ -12,16 +12,17 @@ namespace controller {
 
 class Controller;
 
-/// The answer of a controller that is not the active one, that could not write, or may not. A response
-/// without a code of its own closes the connection: clients then ask a broker for the active controller.
+/// Fails a request because this controller is not active, could not write, or the caller is not authorized.
 template <class Response>
 void refuse(node::Request& request, const base::Error& error) {
     if constexpr (requires(Response response) { response.error_code; }) {
+        if (request.forwarded() && error.code == kafka::ErrorCode::not_controller)
+            return request.reply_error(error);
         Response response;
         response.error_code = node::to_wire(error.code);
         request.reply(response);
     } else {
-        request.close_connection(error.detail);
+        request.reply_error(error);
     }
 }
 
