@@ -137,9 +137,13 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
         keep_losses();
         power_was_cut_ = true;
     }
-    if (std::holds_alternative<view::StartMaintenance>(command))
+    if (std::holds_alternative<view::StartMaintenance>(command)) {
+        if (rolling_out_)
+            return answers_.fail(ticket, ErrorCode::invalid_request,
+                                 "A rolling restart is already in progress. Wait until it has finished.");
         if (const auto returns = at_rest().check_readable(); !returns)
             return answers_.answer(ticket, returns);
+    }
     if (std::holds_alternative<view::StopMaintenance>(command)) roll_out_stopped_ = true;
     if (const auto* added = std::get_if<view::AddRule>(&command)) return add_rule(ticket, added->rule);
     if (const auto* rules = std::get_if<view::SetNetworkRules>(&command))
@@ -350,6 +354,8 @@ void EmbeddedCluster::Host::each_second() {
     if (show_network_rules()) feed_.put(row_);
     const std::int32_t overload = overload_.sample(clock_.now(), control_.liveness_clock()->stalled());
     if (std::exchange(row_.overload_percent, overload) != overload) feed_.put(row_);
+    waits_
+        .poke(); // A lifted fault does not always make a node report, but a rolling restart may wait for it.
     follow_certificates();
     follow_keys();
     if (control_.turn_time() >= next_look_) look_for_hanging();

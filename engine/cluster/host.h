@@ -72,6 +72,9 @@ private:
     void connect_client();
     void let_applications_in();
     void restart_controllers(std::size_t from, NodeHost::Done done);
+    /// Calls `done` when the cluster is healthy, or with an error when the roll-out or the cluster is
+    /// stopped.
+    void await_ready_for_restart(NodeHost::Done done);
     void rolled_out(const view::AnswerKind& outcome);
     base::Result<NodePlan> nodes_listening_as(const view::ClusterLayout& wanted, const std::string& host);
     base::Result<> may_roll_out();

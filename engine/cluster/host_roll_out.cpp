@@ -89,21 +89,37 @@ void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wa
     restart_controllers(inside ? 0 : plan_.controllers.size(), restart_brokers);
 }
 
+void EmbeddedCluster::Host::await_ready_for_restart(NodeHost::Done done) {
+    constexpr auto election_time = std::chrono::seconds(2);
+    constexpr auto never = std::chrono::hours(24 * 365);
+    const auto over = [this] { return roll_out_stopped_ || overview_.ready_for_restart(); };
+    const auto finish = [this, done](bool) {
+        if (std::exchange(row_.maintenance, {})) feed_.put(row_);
+        if (!roll_out_stopped_ && !waits_.closed()) return done({});
+        done(base::Error(ErrorCode::operation_not_attempted, "Maintenance was stopped."));
+    };
+    // A wait that outlasts an election is shown, so that the user sees the cause and can stop it.
+    waits_.until(over, election_time, [this, over, finish, never](bool in_time) {
+        if (in_time) return finish(true);
+        row_.maintenance = view::MaintenanceProgress{.broker = plan_.brokers.front().id.value,
+                                                     .total = static_cast<std::int32_t>(plan_.brokers.size()),
+                                                     .waiting_for_isr = true};
+        feed_.put(row_);
+        waits_.until(over, never, finish);
+    });
+}
+
 void EmbeddedCluster::Host::restart_controllers(std::size_t from, NodeHost::Done done) {
-    if (roll_out_stopped_ || waits_.closed())
-        return done(base::Error(ErrorCode::operation_not_attempted, "Maintenance was stopped."));
-    if (from >= plan_.controllers.size()) return done({});
-    const view::NodeRef ref{view::NodeKind::controller, plan_.controllers[from].id.value};
-    const auto led = [this] {
-        return std::ranges::any_of(overview_.rows().controllers, &view::ControllerRow::active);
-    };
-    const auto back = [this, from, led, done](const base::Result<>& started) {
-        if (!started) return done(started);
-        waits_.until(led, std::chrono::seconds(30),
-                     [this, from, done](bool) { restart_controllers(from + 1, done); });
-    };
-    node_commands_->stop(*fleet_->node(ref), [this, ref, back](const base::Result<>&) {
-        if (node_commands_) node_commands_->start(*fleet_->node(ref), back);
+    await_ready_for_restart([this, from, done](const base::Result<>& ready) {
+        if (!ready || from >= plan_.controllers.size()) return done(ready);
+        const view::NodeRef ref{view::NodeKind::controller, plan_.controllers[from].id.value};
+        const auto back = [this, from, done](const base::Result<>& started) {
+            if (!started) return done(started);
+            restart_controllers(from + 1, done);
+        };
+        node_commands_->stop(*fleet_->node(ref), [this, ref, back](const base::Result<>&) {
+            if (node_commands_) node_commands_->start(*fleet_->node(ref), back);
+        });
     });
 }
 

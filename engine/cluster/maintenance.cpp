@@ -49,14 +49,14 @@ void Maintenance::begin(view::Ticket ticket, const view::StartMaintenance& comma
     progress_->total = static_cast<std::int32_t>(brokers_.size());
     progress_->broker = brokers_.front();
     tell(MaintenanceStep::started);
-    await_in_sync();
+    await_healthy();
 }
 
-void Maintenance::await_in_sync() {
+void Maintenance::await_healthy() {
     progress_->waiting_for_isr = true;
     show_(progress_);
     constexpr auto never = std::chrono::hours(24 * 365);
-    waits_.until([this] { return stopped_ || overview_.out_of_sync() == 0; }, never,
+    waits_.until([this] { return stopped_ || overview_.ready_for_restart(); }, never,
                  [this](bool) {
                      if (stopped_)
                          return end(MaintenanceStep::stopped,
@@ -106,14 +106,16 @@ void Maintenance::bring_back(view::NodeRef ref) {
                    Error(ErrorCode::operation_not_attempted, "Maintenance was stopped."));
     nodes_.start(*node, [this](const Result<>& result) {
         if (!progress_) return;
-        if (!result) return end(MaintenanceStep::stopped, result);
+        // A broker that runs but cannot register yet joins when a controller is active again.
+        if (!result && result.error().code != ErrorCode::request_timed_out)
+            return end(MaintenanceStep::stopped, result);
         came_back();
     });
 }
 
 void Maintenance::came_back() {
     ++progress_->done;
-    await_in_sync();
+    await_healthy();
 }
 
 void Maintenance::end(MaintenanceStep step, const Result<>& result) {

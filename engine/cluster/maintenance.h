@@ -1,7 +1,8 @@
 #pragma once
 // MSK maintenance: the brokers of a running cluster are restarted one after the other; each time it waits
-// until every partition is fully in sync again, before the first too. Each may be held down for a while, as
-// patching takes its time on MSK. Thread: control. Source: reference/msk.md (patching, rolling operations).
+// until the cluster is healthy (view::ready_for_restart), before the first too. Each may be held down for a
+// while, as patching takes its time on MSK. Thread: control. Source: reference/msk.md (patching, rolling
+// operations).
 
 #include "cluster/node_commands.h"
 
@@ -22,7 +23,7 @@ public:
 private:
     void begin(view::Ticket ticket, const view::StartMaintenance& command);
     void stop();
-    void await_in_sync();
+    void await_healthy();
     void restart_next();
     void hold_down(view::NodeRef ref);
     void bring_back(view::NodeRef ref);

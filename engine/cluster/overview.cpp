@@ -1,5 +1,7 @@
 #include "cluster/overview.h"
 
+#include "view/restart_readiness.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -215,6 +217,17 @@ std::size_t Overview::out_of_sync() const {
         for (const auto& row : topic.partitions)
             if (row.leader < 0 || row.isr.size() < row.replicas.size()) ++count;
     return count;
+}
+
+bool Overview::ready_for_restart() const {
+    if (out_of_sync() > 0) return false; // This saves copying every partition's row.
+    view::RowStore nodes;
+    const std::lock_guard lock(mutex_);
+    nodes.azs = azs_;
+    nodes.links = links_;
+    for (const auto& [id, broker] : brokers_) nodes.brokers[{id.value}] = broker.row;
+    for (const auto& [id, row] : controllers_) nodes.controllers[{id.value}] = row;
+    return view::ready_for_restart(nodes);
 }
 
 std::map<view::PartitionKey, std::int64_t> Overview::held_back() const {

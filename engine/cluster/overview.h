@@ -46,6 +46,8 @@ public:
     bool online(view::NodeRef node) const;
     /// Partitions with a replica that is not in sync, or without a leader.
     std::size_t out_of_sync() const;
+    /// Whether a rolling operation may restart its next node; see view::ready_for_restart().
+    bool ready_for_restart() const;
     /// The last stable offsets of partitions in which a transaction is open.
     std::map<view::PartitionKey, std::int64_t> held_back() const;
     /// Partitions that another than their preferred replica leads.

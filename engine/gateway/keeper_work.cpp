@@ -5,6 +5,7 @@
 #include "gateway/operations.h"
 #include "msk/description.h"
 #include "view/acl_text.h"
+#include "view/restart_readiness.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -49,6 +50,17 @@ std::deque<view::Command> missing_contents(const view::RowStore& rows, const Jso
     if (const auto acls = view::parse_acl_list(text_at(work, "acls")); acls && !acls->empty())
         commands.emplace_back(view::AddAcls{*acls});
     return commands;
+}
+
+/// An operation that restarts brokers stays in progress until the cluster is healthy.
+bool must_wait_for_health(const view::Command& command, const view::RowStore& rows) {
+    if (const auto* reboot = std::get_if<view::StopNode>(&command))
+        return !view::ready_for_restart(rows, reboot->node.id);
+    const auto* config = std::get_if<view::AlterConfig>(&command);
+    const bool rolls = (config && config->at_start) ||
+                       std::holds_alternative<view::SwitchListeners>(command) ||
+                       std::holds_alternative<view::StartMaintenance>(command);
+    return rolls && !view::ready_for_restart(rows);
 }
 
 } // namespace
@@ -131,6 +143,7 @@ void Keeper::operate() {
         if (settled || office_.clock().now() > patience_) finish({});
         return;
     }
+    if (must_wait_for_health(commands_.front(), rows_)) return;
     busy_ = true;
     const auto* topic = std::get_if<view::CreateTopic>(&commands_.front());
     const std::string what = topic ? "The topic " + topic->name : "An ACL";

@@ -6,7 +6,7 @@
 #include "wire/messages/configs.h"
 #include "wire/messages/delegation_tokens.h"
 #include "wire/messages/features.h"
-#include "wire/messages/quorum.h"
+#include "wire/messages/quorum_state.h"
 #include "wire/messages/quotas.h"
 #include "wire/messages/reassignments.h"
 #include "wire/messages/registration.h"

@@ -108,7 +108,7 @@ private slots:
         f.session().feed().put(row);
         f.settle();
         QVERIFY(
-            f.said(&f.window()).contains(u"Waits until every replica is in sync · 1 of 6 brokers done"_s));
+            f.said(&f.window()).contains(u"Waiting until the cluster is healthy · 1 of 6 brokers done"_s));
         row.maintenance =
             view::MaintenanceProgress{2, 1, 6, false, QDateTime::currentMSecsSinceEpoch() + 90'500};
         f.session().feed().put(row);

@@ -265,7 +265,7 @@ void ProblemsDock::refreshMaintenance() {
     maintenanceBar_->setValue(now->done);
     const QString broker = QString::number(now->broker);
     QString text = tr("Restarts broker %1").arg(broker);
-    if (now->waiting_for_isr) text = tr("Waits until every replica is in sync");
+    if (now->waiting_for_isr) text = tr("Waiting until the cluster is healthy");
     if (now->down_until_ms) {
         const qint64 left = std::max<qint64>(0, *now->down_until_ms - QDateTime::currentMSecsSinceEpoch());
         text = tr("Holds broker %1 down for another %2").arg(broker, format::durationMs(left / 1000 * 1000));
