@@ -84,7 +84,7 @@ base::Result<std::optional<SharePartitions::Shared>> SharePartitions::get(const 
     if (!led) return led.error();
     EntryPtr entry = find(key);
     if (entry && entry->failed) {
-        if (broker_.loop().turn_time() < entry->again_at) return *entry->failed;
+        if (broker_.loop().liveness_time() < entry->again_at) return *entry->failed;
         drop(entry, ErrorCode::none);
         entry.reset();
     }
@@ -168,7 +168,7 @@ void SharePartitions::fail(Entry& entry, Error why) {
     entry.core.reset();
     entry.ready = false;
     entry.failed = std::move(why);
-    entry.again_at = broker_.loop().turn_time() + pause_after_failure;
+    entry.again_at = broker_.loop().liveness_time() + pause_after_failure;
 }
 
 // ---- what becomes of records
@@ -185,7 +185,7 @@ void SharePartitions::acknowledge(const ShareKey& key, const std::string& member
     const EntryPtr entry = find(key);
     if (!entry || !entry->ready) return done(Error(ErrorCode::unknown_topic_or_partition));
     entry->core->log_start_moved((*led)->log_start());
-    const auto outcome = entry->core->acknowledge(member, acknowledgements, broker_.loop().turn_time());
+    const auto outcome = entry->core->acknowledge(member, acknowledgements, broker_.loop().liveness_time());
     if (outcome.code != ErrorCode::none) return done(Error(outcome.code, outcome.why));
     if (outcome.write == 0)
         done({});
@@ -243,7 +243,7 @@ void SharePartitions::write(const EntryPtr& entry, const shares::SharePartition:
 
 void SharePartitions::stored(const EntryPtr& entry, std::uint64_t write, const base::Result<>& result) {
     const ErrorCode code = result ? ErrorCode::none : result.error().code;
-    entry->core->stored(code, broker_.loop().turn_time());
+    entry->core->stored(code, broker_.loop().liveness_time());
     const base::Result<> told = result ? base::Result<>() : told_to_member(result.error());
     if (const auto waiting = entry->waiting.extract(write); !waiting.empty())
         for (const OnDone& done : waiting.mapped()) done(told);
@@ -288,7 +288,7 @@ void SharePartitions::arm(base::Instant deadline) {
 }
 
 void SharePartitions::ring() {
-    const base::Instant now = broker_.loop().turn_time();
+    const base::Instant now = broker_.loop().liveness_time();
     std::vector<EntryPtr> due;
     base::Instant next = base::Instant::max();
     for (const auto& [partition, groups] : entries_)

@@ -4,7 +4,7 @@
 // records is written there. It goes when another broker leads, and when no member of the group is left here.
 // Thread: the node's loop.
 
-#include "net/loop.h"
+#include "net/liveness_timer.h"
 #include "replica/types.h"
 #include "shares/share_key.h"
 #include "shares/share_partition.h"
@@ -90,7 +90,7 @@ private:
     Broker& broker_;
     News news_;
     std::unordered_map<replica::TopicPartitionId, ByGroup, replica::TopicPartitionIdHash> entries_;
-    net::Timer timer_;
+    net::LivenessTimer timer_;
     base::Instant timer_at_{};
 };
 

@@ -122,7 +122,7 @@ std::int64_t ShareFetchHandler::acquire(Fetch& fetch, Part& part, std::int64_t m
     // What was read may hold nothing to deliver: markers, aborted transactions.
     for (int tries = 0; tries < 8 && !part.read.data.empty(); ++tries) {
         const Offset from = core.next_fetch();
-        got = core.acquire(terms, batches_of(part), broker_.loop().turn_time());
+        got = core.acquire(terms, batches_of(part), broker_.loop().liveness_time());
         if (!got.empty() || core.next_fetch() == from) break;
         auto more = read(part, std::max<std::int64_t>(1, static_cast<std::int64_t>(part.read.bytes())), true);
         if (!more) break;
