@@ -4,6 +4,7 @@
 #include "broker/broker.h"
 #include "client/connection.h"
 #include "net/awaiting.h"
+#include "replica/idle_fetch.h"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/post.hpp>
@@ -203,6 +204,8 @@ ReplicaFetcher::Awaitable<void> ReplicaFetcher::poll(ConnectionPtr connection) {
             co_return;
         }
         failures_ = 0;
+        ++empty_responses_;
+        if (!response.responses.empty()) empty_responses_ = 0;
         taking_ = true;
         for (Place place; !take(response, place);) {
             co_await let_others_run(broker_.loop().executor());
@@ -239,7 +242,12 @@ wire::FetchRequest ReplicaFetcher::next_request() {
     request.replica_state.replica_id = broker_.config().id.value;
     request.replica_state.replica_epoch = broker_.channel().broker_epoch();
     // The first answer comes at once: with its session later fetches can be told apart.
-    request.max_wait_ms = request.session_epoch == 0 ? 0 : settings.wait_max_ms;
+    const milliseconds max_wait =
+        replica::fetch_wait({.wait_max = milliseconds(settings.wait_max_ms),
+                             .lag_max = std::chrono::duration_cast<milliseconds>(settings.lag_max),
+                             .brokers = broker_.image().brokers().size(),
+                             .empty_responses = empty_responses_});
+    request.max_wait_ms = request.session_epoch == 0 ? 0 : static_cast<std::int32_t>(max_wait.count());
     request.min_bytes = 1;
     request.max_bytes = settings.response_max_bytes;
     return request;

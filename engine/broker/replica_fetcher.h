@@ -82,6 +82,7 @@ private:
     std::uint64_t sent_ = 0;    ///< fetches on this connection
     std::int32_t polls_ = 0;    ///< under way on it
     std::int32_t failures_ = 0; ///< connections in a row that brought nothing
+    std::size_t empty_responses_ = 0; ///< In a row; see replica::fetch_wait().
     bool nudge_scheduled_ = false;
     bool taking_ = false; ///< an answer, in several turns
     bool stopped_ = false;

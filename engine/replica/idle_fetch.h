@@ -1,0 +1,30 @@
+#pragma once
+// How long a follower's fetch waits at the leader. Every broker polls every other broker, so the cost of an
+// idle cluster grows with the square of its size. Large clusters therefore poll less often while idle. New
+// records still end the wait at once. Pure; any thread. Source: decision 0050.
+
+#include <algorithm>
+#include <bit>
+#include <chrono>
+#include <cstddef>
+
+namespace replica {
+
+struct IdleFetch {
+    std::chrono::milliseconds wait_max; ///< replica.fetch.wait.max.ms
+    std::chrono::milliseconds lag_max;  ///< replica.lag.time.max.ms
+    std::size_t brokers = 0;
+    std::size_t empty_responses = 0; ///< In a row, on this connection.
+};
+
+/// `wait_max`, doubled for each empty response up to a limit: 1 times with up to 6 brokers, 2 times with up
+/// to 12, 4 times with up to 24, else 8 times. It is never doubled beyond a quarter of `lag_max`.
+inline std::chrono::milliseconds fetch_wait(const IdleFetch& fetch) {
+    const std::size_t max_factor = std::min<std::size_t>(std::bit_ceil((fetch.brokers + 5) / 6), 8);
+    std::chrono::milliseconds wait = fetch.wait_max;
+    for (std::size_t i = 1; i <= fetch.empty_responses && (1U << i) <= max_factor; ++i)
+        if (2 * wait <= fetch.lag_max / 4) wait *= 2;
+    return wait;
+}
+
+} // namespace replica
