@@ -247,6 +247,39 @@ private slots:
                 if (step->step == view::MaintenanceStep::restarting) restarted.push_back(*step->broker);
         QCOMPARE(restarted, (std::vector<std::int32_t>{1, 2, 3}));
     }
+    void a_rolling_operation_waits_while_no_controller_is_active_data() {
+        QTest::addColumn<bool>("restarts_controllers");
+        QTest::newRow("maintenance") << false;
+        QTest::newRow("static configuration") << true;
+    }
+    void a_rolling_operation_waits_while_no_controller_is_active() {
+        QFETCH(bool, restarts_controllers);
+        cluster::EmbeddedCluster session(*view::preset("ha"), {});
+        Watcher watch(session);
+        start(watch);
+        // Every node runs, so the operation is accepted, but the controllers cannot reach each other.
+        for (const auto& [from, to] : {std::pair("a", "b"), std::pair("b", "c"), std::pair("c", "a")})
+            QVERIFY(is<view::Done>(watch.ask(view::SetLink{from, to, {.cut = true}})));
+        view::Command command = view::StartMaintenance{};
+        if (restarts_controllers)
+            command = view::AlterConfig{.owner = {view::ConfigOwner::all_brokers, {}},
+                                        .changes = {{"num.partitions", "2"}},
+                                        .at_start = true};
+        const view::Ticket ticket = session.submit(command);
+        const auto is_active = [](const auto& row) { return row.second.active; };
+        QVERIFY(watch.wait_for(
+            [&] { return watch.cluster.maintenance && std::ranges::none_of(watch.controllers, is_active); }));
+        QVERIFY(watch.cluster.maintenance->waiting_for_isr);
+        QCOMPARE(watch.cluster.maintenance->done, 0);
+        for (const auto& [id, row] : watch.controllers) QCOMPARE(row.state, NodeState::online);
+        const auto restarting = [](const auto& it) { return it.step == view::MaintenanceStep::restarting; };
+        QCOMPARE(place<view::MaintenanceChanged>(watch, restarting), -1);
+
+        QVERIFY(is<view::Done>(watch.ask(view::LiftAllFaults{})));
+        QVERIFY(watch.wait_for([&] { return watch.finished.contains(ticket); }));
+        QVERIFY(is<view::Done>(watch.finished.at(ticket)));
+        QVERIFY(all_online(watch));
+    }
     void maintenance_holds_a_broker_down_until_it_is_stopped() {
         cluster::EmbeddedCluster session(*view::preset("ha"), {});
         Watcher watch(session);

@@ -183,6 +183,13 @@ private slots:
         QCOMPARE(kinds(rows).front(), ProblemKind::controller_lost);
         QCOMPARE(kinds(rows).back(), ProblemKind::broker_lost);
     }
+    void an_overloaded_machine_is_a_notice() {
+        RowStore rows = three_azs();
+        rows.cluster.overload_percent = 60;
+        const std::vector<Problem> problems = problems_of(rows);
+        QCOMPARE(only(problems, ProblemKind::machine_overloaded).total, 60);
+        QCOMPARE(only(problems, ProblemKind::machine_overloaded).severity, Severity::info);
+    }
     void a_broker_that_maintenance_holds_down_is_not_called_offline() {
         RowStore rows = three_azs();
         rows.brokers[{2}].state = NodeState::offline;
