@@ -1,0 +1,81 @@
+#!/usr/bin/env python3
+"""A cluster whose process is stopped or starved stays stable, and admin requests survive a controller change."""
+import concurrent.futures
+import unittest
+
+import aws
+from busy_machine import TLS, active_controller, cluster, disruptions, is_overloaded, starved, suspend
+from by_hand import Line, until
+from control_test import ctl, status
+from server import Folder, Server
+
+TOPIC_ALREADY_EXISTS = 36
+
+
+def create_topic(line, name):
+    """Returns the error code."""
+    return line.told('CreateTopics', 4, 'error_code', name=name, num_partitions=3, replication_factor=3, assignments=[], configs=[])[0]
+
+
+class BusyMachine(unittest.TestCase):
+    def test_a_suspended_process_has_no_election_and_fences_no_broker(self):
+        for loops in '1', '3':
+            with self.subTest(loops=loops), cluster(*TLS, '--loops', loops) as (server, folder):
+                before = disruptions(folder)
+                for seconds in 0.4, 1.5:
+                    suspend(server, seconds)
+                    # A metadata write succeeds only after the nodes have talked to each other again.
+                    self.assertEqual(ctl(folder, 'topic', 'create', f'after-{seconds}')[0], 0)
+                self.assertEqual(disruptions(folder), before)
+
+    def test_a_starved_tls_cluster_starts_reports_the_overload_and_still_detects_a_fault(self):
+        with Folder() as folder:
+            server = Server('--preset', 'ha', '--data-dir', folder, *TLS)
+            with starved(server), server:
+                before = disruptions(folder)
+                until(lambda: is_overloaded(folder), 'the overload report')
+                self.assertIn('The machine is overloaded', ctl(folder, 'status')[1])
+                self.assertEqual(disruptions(folder), before)
+                self.assertEqual(ctl(folder, 'broker', 'freeze', '2')[0], 0)
+                until(lambda: status(folder)['brokers'][1]['state'] == 'fenced', 'the fenced broker')
+
+    def test_a_forwarded_request_is_retried_at_the_next_controller(self):
+        for fault in 'freeze', 'kill':
+            with self.subTest(fault=fault), cluster() as (server, folder), Line(server.bootstrap) as line:
+                self.assertEqual(ctl(folder, 'controller', fault, str(active_controller(folder)))[0], 0)
+                self.assertEqual(create_topic(line, 'orders'), 0)
+
+    def test_a_forwarded_request_is_retried_when_its_controller_resigns_before_the_commit(self):
+        with cluster() as (server, folder), Line(server.bootstrap) as line, concurrent.futures.ThreadPoolExecutor() as pool:
+            followers = [str(node) for node in (101, 102, 103) if node != active_controller(folder)]
+            for node in followers:
+                self.assertEqual(ctl(folder, 'controller', 'freeze', node)[0], 0)
+            response = pool.submit(create_topic, line, 'orders')
+            until(lambda: active_controller(folder) is None, 'the resignation')
+            for node in followers:
+                self.assertEqual(ctl(folder, 'controller', 'thaw', node)[0], 0)
+            # As on Kafka, the retry may find that the first attempt was committed after all.
+            self.assertIn(response.result(), (0, TOPIC_ALREADY_EXISTS))
+
+
+class AwsOperations(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+
+    def test_a_reboot_waits_until_the_other_brokers_are_healthy(self):
+        arn = self.account.create('rolling', Provisioned=aws.provisioned(3))
+        folder = self.account.data_dir('rolling')
+        online_since = status(folder)['brokers'][0]['state_since_ms']
+        self.assertEqual(ctl(folder, 'broker', 'freeze', '2')[0], 0)
+        self.kafka.reboot_broker(ClusterArn=arn, BrokerIds=['1'])
+        until(lambda: status(folder)['brokers'][1]['state'] == 'fenced', 'the fenced broker')
+        self.assertEqual(self.account.info(arn)['State'], 'REBOOTING_BROKER')
+        self.assertEqual(status(folder)['brokers'][0]['state_since_ms'], online_since)
+        self.assertEqual(ctl(folder, 'broker', 'thaw', '2')[0], 0)
+        self.account.active(arn)
+        self.assertGreater(status(folder)['brokers'][0]['state_since_ms'], online_since)
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
