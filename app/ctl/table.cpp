@@ -278,7 +278,7 @@ std::vector<Command> node_commands() {
         {nodes, "broker storage", "ID", "its disk grows; it cannot shrink", Asks::host, remote,
          {{"--storage-gib", "N", "its new size"}}, {}},
         {nodes, "maintenance", "", "restarts the brokers one by one, as on MSK", Asks::host, remote,
-         {{"--hold", "TIME", "each stays down for so long, as 5min"}}, "Waits for replicas each time."},
+         {{"--hold", "TIME", "each stays down for so long, as 5min"}}, "Waits for a healthy cluster before each restart."},
         {nodes, "maintenance stop", "", "after the broker that is down now", Asks::host, remote, {}, {}},
         {nodes, "listeners", "LISTENERS", "opens these and closes the others, by restarting one broker after the other", Asks::host,
          remote, {in_cluster_option, reach_option},

@@ -63,16 +63,17 @@ class AwsOperations(unittest.TestCase):
     def setUpClass(cls):
         aws.serve(cls)
 
-    def test_a_reboot_waits_until_the_other_brokers_are_healthy(self):
+    def test_a_reboot_waits_until_the_cluster_is_healthy(self):
         arn = self.account.create('rolling', Provisioned=aws.provisioned(3))
         folder = self.account.data_dir('rolling')
         online_since = status(folder)['brokers'][0]['state_since_ms']
-        self.assertEqual(ctl(folder, 'broker', 'freeze', '2')[0], 0)
+        follower = '102' if active_controller(folder) == 101 else '101'
+        self.assertEqual(ctl(folder, 'controller', 'kill', follower)[0], 0)
         self.kafka.reboot_broker(ClusterArn=arn, BrokerIds=['1'])
-        until(lambda: status(folder)['brokers'][1]['state'] == 'fenced', 'the fenced broker')
+        self.account.create('other', Provisioned=aws.provisioned())  # Meanwhile the gateway has had its turns.
         self.assertEqual(self.account.info(arn)['State'], 'REBOOTING_BROKER')
         self.assertEqual(status(folder)['brokers'][0]['state_since_ms'], online_since)
-        self.assertEqual(ctl(folder, 'broker', 'thaw', '2')[0], 0)
+        self.assertEqual(ctl(folder, 'controller', 'start', follower)[0], 0)
         self.account.active(arn)
         self.assertGreater(status(folder)['brokers'][0]['state_since_ms'], online_since)
 
