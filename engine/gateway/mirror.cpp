@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 
 namespace gateway {
 namespace {
@@ -35,16 +36,28 @@ bool keeps_names(const JsonObject& replicator) {
     return text_at(replicator, "flow.topicReplication.topicNameConfiguration.type") == "IDENTICAL";
 }
 
+/// A replicator matches every topic and group in each round, and compiling costs far more than matching.
+/// Throws an ApiError for an invalid pattern.
+groups::TopicPattern cached_pattern(const std::string& text) {
+    constexpr std::size_t max_cached = 64;
+    thread_local std::map<std::string, groups::TopicPattern> cache;
+    if (const auto found = cache.find(text); found != cache.end()) return found->second;
+    const auto pattern = groups::TopicPattern::parse(text);
+    if (!pattern)
+        refuse("replicationInfo",
+               fmt::format("{} is no regular expression: {}", text, pattern.error().detail));
+    if (cache.size() >= max_cached) cache.clear();
+    cache.emplace(text, *pattern);
+    return *pattern;
+}
+
 } // namespace
 
 bool matches_any(const std::vector<std::string>& patterns, const std::string& name) {
     bool matches = false;
     for (const std::string& text : patterns) {
-        auto pattern = groups::TopicPattern::parse(text);
-        if (!pattern)
-            refuse("replicationInfo",
-                   fmt::format("{} is no regular expression: {}", text, pattern.error().detail));
-        matches = matches || pattern->matches(name);
+        const groups::TopicPattern pattern = cached_pattern(text);
+        matches = matches || pattern.matches(name);
     }
     return matches;
 }

@@ -1,2 +1,2 @@
-riparium_library(groups LINKS riparium_records)
+riparium_library(groups LINKS riparium_records PRIVATE_LINKS PkgConfig::RE2)
 riparium_cold(riparium_groups)

@@ -1,93 +1,54 @@
 #include "groups/topic_pattern.h"
 
-#include <algorithm>
+#include <fmt/format.h>
+#include <re2/re2.h>
+
+#include <string>
 
 namespace groups {
-
 namespace {
 
-constexpr std::size_t most_known_places = 2000; ///< then they are worked out anew
+/// The memory of one compiled pattern, including its cache of DFA states.
+constexpr std::int64_t max_pattern_memory = 2 << 20;
+/// In the worst case every character of a name is compared with every instruction.
+constexpr int max_pattern_instructions = 20'000;
+/// RE2 expands classes and counted repetitions while it parses, before its memory limit applies.
+constexpr std::size_t max_pattern_expansions = 256;
 
-bool is_word(int character) {
-    return (character >= '0' && character <= '9') || (character >= 'a' && character <= 'z') ||
-           (character >= 'A' && character <= 'Z') || character == '_';
+/// An upper bound for the number of character classes, Unicode classes and counted repetitions.
+std::size_t count_expansions(std::string_view pattern) {
+    std::size_t count = 0;
+    char previous = 0;
+    for (const char c : pattern) {
+        if (c == '[' || c == '{' || (previous == '\\' && (c == 'p' || c == 'P'))) ++count;
+        previous = c;
+    }
+    return count;
 }
 
 } // namespace
 
-/// The steps that wait for a character, or are the match, when `next` comes.
-std::vector<std::size_t> TopicPattern::reachable(const Place& place, int next) const {
-    std::vector<std::size_t> found, open = place.steps;
-    std::vector<bool> seen(program_.size());
-    const bool edge = place.after_word != is_word(next);
-    while (!open.empty()) {
-        const std::size_t at = open.back();
-        open.pop_back();
-        if (seen[at]) continue;
-        seen[at] = true;
-        const Step& step = program_[at];
-        bool passes = false;
-        switch (step.kind) {
-        case Step::Kind::character:
-        case Step::Kind::matched:
-            found.push_back(at);
-            break;
-        case Step::Kind::either:
-            open.push_back(step.other);
-            passes = true;
-            break;
-        case Step::Kind::begin:
-            passes = place.begin;
-            break;
-        case Step::Kind::end:
-            passes = next == no_character;
-            break;
-        case Step::Kind::word_edge:
-            passes = edge;
-            break;
-        case Step::Kind::no_word_edge:
-            passes = !edge;
-            break;
-        }
-        if (passes) open.push_back(step.next);
-    }
-    return found;
+base::Result<TopicPattern> TopicPattern::parse(std::string_view pattern) {
+    const auto invalid = [pattern](std::string_view why) {
+        return base::Error(
+            kafka::ErrorCode::invalid_regular_expression,
+            fmt::format("SubscribedTopicRegex `{}` is not a valid regular expression: {}.", pattern, why));
+    };
+    if (count_expansions(pattern) > max_pattern_expansions) return invalid("expression too large");
+    re2::RE2::Options options;
+    options.set_log_errors(false);
+    options.set_never_capture(true);
+    options.set_max_mem(max_pattern_memory);
+    auto compiled = std::make_shared<const re2::RE2>(std::string(pattern), options);
+    if (compiled->error_code() == re2::RE2::ErrorPatternTooLarge ||
+        compiled->ProgramSize() > max_pattern_instructions)
+        return invalid("expression too large");
+    if (!compiled->ok()) return invalid(compiled->error());
+    return TopicPattern(std::move(compiled));
 }
 
-std::int32_t TopicPattern::number_of(Place place) {
-    if (known_.empty()) known_.emplace_back(); // 0 is nobody's
-    const auto [at, fresh] = numbers_.try_emplace(std::move(place), static_cast<std::int32_t>(known_.size()));
-    if (fresh) known_.push_back({&at->first, {}});
-    return at->second;
-}
-
-std::int32_t TopicPattern::after(std::int32_t state, unsigned char character) {
-    const Place& place = *known_[static_cast<std::size_t>(state)].place;
-    Place next;
-    next.after_word = is_word(character);
-    for (const std::size_t at : reachable(place, character))
-        if (program_[at].kind == Step::Kind::character && program_[at].characters.test(character))
-            next.steps.push_back(program_[at].next);
-    std::ranges::sort(next.steps);
-    return known_[static_cast<std::size_t>(state)].next[character] = number_of(std::move(next));
-}
-
-bool TopicPattern::matches(std::string_view topic) {
-    if (known_.size() > most_known_places) {
-        numbers_.clear();
-        known_.clear();
-    }
-    std::int32_t state = number_of({{program_.size() - 1}, true, false});
-    for (const char one : topic) {
-        const auto character = static_cast<unsigned char>(one);
-        if (character >= 128) return false;
-        const std::int32_t next = known_[static_cast<std::size_t>(state)].next[character];
-        state = next != 0 ? next : after(state, character);
-        if (known_[static_cast<std::size_t>(state)].place->steps.empty()) return false;
-    }
-    const auto last = reachable(*known_[static_cast<std::size_t>(state)].place, no_character);
-    return std::ranges::any_of(last,
-                               [this](std::size_t at) { return program_[at].kind == Step::Kind::matched; });
+bool TopicPattern::matches(std::string_view name) const {
+    return re2::RE2::FullMatch(re2::StringPiece(name.data(), name.size()), *compiled_);
 }
 
 } // namespace groups

@@ -1,62 +1,33 @@
 #pragma once
-// A regular expression over names of topics, in the syntax of RE2 that Kafka's brokers take (KIP-848,
-// SubscriptionPattern). Names are ASCII, so a pattern is read as what it says of ASCII. Time to match grows
-// with the name's length alone, whatever the pattern. One thread at a time.
+// A regular expression from a client, compiled by RE2: KIP-848 subscriptions, the transactional id pattern of
+// ListTransactions (KIP-1152) and the topic and group lists of a replicator. Kafka uses RE2/J, which has the
+// same syntax. Patterns and names are UTF-8. Matching is linear in the length of the name. Any thread.
 
 #include "base/result.h"
 
-#include <array>
-#include <bitset>
-#include <cstdint>
-#include <map>
+#include <memory>
 #include <string_view>
-#include <utility>
-#include <vector>
+
+namespace re2 {
+class RE2;
+}
 
 namespace groups {
 
+/// Immutable and cheap to copy.
 class TopicPattern {
 public:
-    /// INVALID_REGULAR_EXPRESSION, and what is wrong with it.
+    /// Error: INVALID_REGULAR_EXPRESSION for a syntax error, or for a pattern that is too large to compile
+    /// and match quickly.
     static base::Result<TopicPattern> parse(std::string_view pattern);
-    TopicPattern(TopicPattern&&) = default;
-    TopicPattern& operator=(TopicPattern&&) = default;
-    /// The whole name.
-    bool matches(std::string_view topic);
 
-    // ---- the program that a pattern is compiled to
-    using Characters = std::bitset<128>;
-    struct Step {
-        enum class Kind : std::uint8_t { character, either, begin, end, word_edge, no_word_edge, matched };
-        Kind kind = Kind::matched;
-        std::size_t next = 0;
-        std::size_t other = 0; ///< of either
-        Characters characters;
-    };
-
-    explicit TopicPattern(std::vector<Step> program) : program_(std::move(program)) {}
+    /// True when the whole name matches.
+    bool matches(std::string_view name) const;
 
 private:
-    /// Where the program may stand, and whether the last character was one of a word.
-    struct Place {
-        std::vector<std::size_t> steps;
-        bool begin = false;
-        bool after_word = false;
-        auto operator<=>(const Place&) const = default;
-    };
-    struct Known {
-        const Place* place = nullptr;
-        std::array<std::int32_t, 128> next{}; ///< by character; 0: not worked out yet
-    };
-    static constexpr int no_character = -1;
+    explicit TopicPattern(std::shared_ptr<const re2::RE2> compiled) : compiled_(std::move(compiled)) {}
 
-    std::vector<std::size_t> reachable(const Place& place, int next) const;
-    std::int32_t after(std::int32_t state, unsigned char character);
-    std::int32_t number_of(Place place);
-
-    std::vector<Step> program_; ///< begins at its last step; the first is the match
-    std::map<Place, std::int32_t> numbers_;
-    std::vector<Known> known_; ///< by number
+    std::shared_ptr<const re2::RE2> compiled_;
 };
 
 } // namespace groups

@@ -18,6 +18,7 @@ LIBRARIES = [
     (r'boost/asio|boost/beast', ASIO_HOMES, False, 'Asio lives in net, client, the nodes and cluster'),
     (r'openssl/', ASIO_HOMES + ('security',), False, 'OpenSSL lives where Asio does'),
     (r'spdlog/', ('base', 'app'), True, 'spdlog is behind base/log.h'),
+    (r're2/', ('groups',), True, 'RE2 stays behind groups/topic_pattern.h'),
     (r'zlib\.h|lz4|snappy|zstd', ('records',), True, 'codecs live in records'),
     (r'isa-l|crc\.h', ('base',), True, 'ISA-L is behind base/crc32c.h'),
     (r'librdkafka/', ('workload', 'tests'), False, 'librdkafka is a client: workload and tests'),

@@ -47,7 +47,10 @@ private slots:
         row("[a-]+", "a-a", "b");
         row("|x", "x", "y");
         row("(a*)*b", "b aaaab", "aaaa");
-        row("größe.*", "", "groesse");
+        row("größe.*", "größe größen", "groesse");
+        row(".*", "größe 日本 🐟", "");
+        row("gr..e", "größe", "groesse");
+        row(R"((?i)\p{Han}+-Ä)", "日本-ä", "ab-ä");
     }
     void the_whole_name_has_to_match() {
         QFETCH(QString, pattern);
@@ -74,6 +77,12 @@ private slots:
     void no_pattern_takes_long() {
         QVERIFY(!TopicPattern::parse("((a{1000}){1000}){1000}").has_value());
         QVERIFY(!TopicPattern::parse(std::string(100'000, '(')).has_value());
+        QVERIFY(!TopicPattern::parse("((((){1000}){1000}){1000}){1000}").has_value());
+        for (const char* piece : {"\\pL", "a{0,1000}", "(?i)[a-🐟]"})
+            QVERIFY2(!TopicPattern::parse(QByteArray(piece).repeated(2000).toStdString()).has_value(), piece);
+        std::string many_topics = "orders";
+        for (int i = 0; i < 500; ++i) many_topics += "|" + std::to_string(i) + "-payments-europe-west";
+        QVERIFY(TopicPattern::parse(many_topics)->matches("499-payments-europe-west"));
         auto hard = *TopicPattern::parse("(a|aa|aaa)*(a?){100}a{100}b");
         const std::string name(249, 'a');
         for (int i = 0; i < 1000; ++i) QVERIFY(!hard.matches(name));
