@@ -4,6 +4,7 @@
 
 #include "base/bytes.h"
 #include "wire/codec.h"
+#include "wire/limits.h"
 #include "wire/messages/control_records.h"
 
 #include <algorithm>
@@ -20,8 +21,8 @@ std::optional<Message> embedded(const std::vector<base::Byte>& bytes) {
     const auto version = std::min(base::load_be<std::int16_t>(bytes.data()), Message::api.versions.max);
     if (version < 0) return std::nullopt;
     Message message;
-    if (wire::decode_prefix(base::Buffer::copy_of(base::Bytes(bytes).subspan(version_size)), version,
-                            message))
+    if (wire::decode_prefix(base::Buffer::copy_of(base::Bytes(bytes).subspan(version_size)), version, message,
+                            wire::client_limits))
         return message;
     return std::nullopt;
 }

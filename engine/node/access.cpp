@@ -141,6 +141,7 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
             grants_.tell(caller, decision<view::AccessGranted>(request, operation, type, name, verdict));
         return kafka::ErrorCode::none;
     }
+    if (!request.count_denial()) return refusal_of(type);
     auto fact = decision<view::AccessRefused>(request, operation, type, name, verdict);
     fact.cause = verdict.acl ? view::RefusalCause::acl_denies : view::RefusalCause::acl_missing;
     if (is_by_iam(caller)) explain_by_policies(*account_->access(), caller, clock_.wall_ms(), fact);

@@ -3,9 +3,11 @@
 #include "base/log.h"
 #include "node/codes.h"
 #include "node/error_response.h"
+#include "node/request_limits.h"
 #include "tap/tap.h"
 #include "wire/api_table.h"
 #include "wire/messages/cluster.h"
+#include "wire/messages/produce.h"
 #include "wire/registry.h"
 
 #include <fmt/format.h>
@@ -52,8 +54,26 @@ kafka::ErrorCode Request::injected(std::string_view topic) const {
     return rule && (rule->topic.empty() || rule->topic == topic) ? rule->error : kafka::ErrorCode::none;
 }
 
+bool Request::check_size() {
+    if (frame_.size() <= max_request_bytes || key() == wire::ProduceRequest::api.key || caller().node)
+        return true;
+    close_connection(
+        fmt::format("its {} request of {} bytes exceeds the limit of {} (split it into smaller requests)",
+                    wire::api_name(key()), frame_.size(), max_request_bytes));
+    return false;
+}
+
+bool Request::count_denial() const {
+    constexpr std::int32_t max_reported = 1000;
+    if (denials_ == max_reported) return false;
+    ++denials_;
+    return true;
+}
+
 bool Request::read(wire::Message& message) {
-    const auto decoded = wire::decode_prefix(body_, version(), message);
+    if (!check_size()) return false;
+    const wire::DecodeLimits limits = caller().node ? wire::DecodeLimits() : request_limits(key());
+    const auto decoded = wire::decode_prefix(body_, version(), message, limits);
     if (decoded.has_value()) return true;
     close_connection(fmt::format("its {} request (version {}) is malformed: {}", wire::api_name(key()),
                                  version(), decoded.error().detail));

@@ -34,7 +34,13 @@ public:
     kafka::ErrorCode injected(std::string_view topic) const;
 
     /// Decodes the body. False: it was malformed, the connection is being closed and the request is spent.
+    /// The same happens when a client exceeds the limits of request_limits.h.
     bool read(wire::Message& message);
+    /// The size check of read() alone, for a request that is forwarded without being decoded.
+    bool check_size();
+    /// Counts an authorization failure. False once this request has had so many that further ones are not
+    /// worth the cost of an event.
+    bool count_denial() const;
 
     void reply(const wire::Message& response);
     /// In another version than was asked for: only ApiVersions may.
@@ -58,6 +64,7 @@ private:
     wire::RequestHeader header_;
     base::Buffer frame_;
     base::Buffer body_;
+    mutable std::int32_t denials_ = 0;
 };
 
 } // namespace node

@@ -2,6 +2,7 @@
 
 #include "wire/api_table.h"
 #include "wire/codec.h"
+#include "wire/limits.h"
 #include "wire/messages/fetch.h"
 #include "wire/messages/produce.h"
 #include "wire/messages/share_fetch.h"
@@ -168,7 +169,7 @@ view::Frame keep_request(const base::Buffer& frame, std::vector<base::Byte> room
     const auto parsed = wire::parse_request(frame);
     wire::ProduceRequest request;
     if (!parsed || !parsed->known ||
-        !wire::decode_prefix(parsed->body, parsed->header.request_api_version, request))
+        !wire::decode_prefix(parsed->body, parsed->header.request_api_version, request, wire::client_limits))
         return frame_of(frame.size(), {frame});
     for (auto& topic : request.topic_data)
         for (auto& partition : topic.partition_data) cut(partition.records);

@@ -4,6 +4,7 @@
 #include "wire/api_table.h"
 #include "wire/decoder.h"
 #include "wire/encoder.h"
+#include "wire/limits.h"
 
 #include <fmt/format.h>
 
@@ -26,15 +27,15 @@ bool flexible(const Api& api, std::int16_t version) {
 
 enum class TrailingBytes { reject, ignore };
 
-base::Result<> decode_body(base::Buffer body, std::int16_t version, Message& message,
-                           TrailingBytes trailing) {
+base::Result<> decode_body(base::Buffer body, std::int16_t version, Message& message, TrailingBytes trailing,
+                           const DecodeLimits& limits = {}) {
     const Api& api = message.info();
     if (!api.versions.contain(version)) {
         return base::Error(kafka::ErrorCode::unsupported_version,
                            fmt::format("version {} of key {} is not between {} and {}", version, api.key,
                                        api.versions.min, api.versions.max));
     }
-    Decoder decoder(std::move(body), version, flexible(api, version));
+    Decoder decoder(std::move(body), version, flexible(api, version), limits);
     decoder.read(message);
     if (trailing == TrailingBytes::reject) decoder.expect_end();
     if (decoder.failed()) return decoder.error();
@@ -60,6 +61,11 @@ base::Result<> decode(base::Buffer body, std::int16_t version, Message& message)
 
 base::Result<> decode_prefix(base::Buffer body, std::int16_t version, Message& message) {
     return decode_body(std::move(body), version, message, TrailingBytes::ignore);
+}
+
+base::Result<> decode_prefix(base::Buffer body, std::int16_t version, Message& message,
+                             const DecodeLimits& limits) {
+    return decode_body(std::move(body), version, message, TrailingBytes::ignore, limits);
 }
 
 base::Buffers encode(const Message& message, std::int16_t version) {

@@ -13,8 +13,9 @@ constexpr std::size_t tag_cost = 64;
 
 } // namespace
 
-Decoder::Decoder(base::Buffer body, std::int16_t version, bool flexible)
-    : Visitor(version, flexible), body_(std::move(body)), at_(body_.data()), end_(at_ + body_.size()) {
+Decoder::Decoder(base::Buffer body, std::int16_t version, bool flexible, const DecodeLimits& limits)
+    : Visitor(version, flexible), body_(std::move(body)), at_(body_.data()), end_(at_ + body_.size()),
+      limits_(limits) {
     tagged_fields_ = false;
 }
 
@@ -40,8 +41,12 @@ void Decoder::expect_end() {
 void Decoder::read(Struct& part) {
     const bool plain = std::exchange(plain_fields_, true);
     const bool tagged = std::exchange(tagged_fields_, false);
+    const std::size_t outer_strings = std::exchange(string_bytes_, 0);
+    const std::size_t elements_before = elements_;
     part.fields(*this);
     if (flexible()) read_tags(part);
+    count_expanded("(strings)",
+                   std::exchange(string_bytes_, outer_strings) * (1 + elements_ - elements_before));
     plain_fields_ = plain;
     tagged_fields_ = tagged;
 }
@@ -50,7 +55,7 @@ void Decoder::read_tags(Struct& part) {
     const auto count = static_cast<std::int32_t>(uvarint("(tagged fields)"));
     plain_fields_ = false;
     tagged_fields_ = true;
-    for (std::int32_t i = 0; i < count && charge("(tag)", tag_cost); ++i) {
+    for (std::int32_t i = 0; i < count && charge("(tag)", tag_cost) && count_elements("(tag)", 1); ++i) {
         Tag tag{.number = uvarint("(tag)")};
         const std::uint32_t size = uvarint("(tag size)");
         Tag* outer = std::exchange(tag_, &tag);
@@ -82,6 +87,20 @@ const Byte* Decoder::take(const char* name, std::size_t n) {
 bool Decoder::charge(const char* name, std::size_t bytes) {
     memory_ += bytes;
     if (memory_ > max_array_memory) fail(name, "the arrays take too much memory");
+    return !failed_;
+}
+
+bool Decoder::count_elements(const char* name, std::size_t count) {
+    elements_ += count;
+    if (elements_ > limits_.max_elements) [[unlikely]]
+        fail(name, "the request has too many array elements (split it into smaller requests)");
+    return !failed_;
+}
+
+bool Decoder::count_expanded(const char* name, std::size_t bytes) {
+    expanded_bytes_ += bytes;
+    if (expanded_bytes_ > limits_.max_expanded_bytes) [[unlikely]]
+        fail(name, "the names and values of the request are too large (split it into smaller requests)");
     return !failed_;
 }
 
@@ -144,6 +163,7 @@ void Decoder::visit(const char* name, std::string& v, const FieldSpec& spec) {
     const std::int64_t length = text_length(name, spec, false);
     if (length <= 0) return;
     const auto size = static_cast<std::size_t>(length);
+    string_bytes_ += size;
     v.assign(reinterpret_cast<const char*>(take(name, size)), size);
 }
 
@@ -151,19 +171,20 @@ void Decoder::visit(const char* name, std::optional<std::string>& v, const Field
     const std::int64_t length = text_length(name, spec, null_allowed(spec));
     if (length < 0) return;
     const auto size = static_cast<std::size_t>(length);
+    string_bytes_ += size;
     v.emplace(reinterpret_cast<const char*>(take(name, size)), size);
 }
 
 void Decoder::visit(const char* name, std::vector<Byte>& v, const FieldSpec&) {
     const std::int64_t length = length32(name, false);
-    if (length <= 0) return;
+    if (length <= 0 || !count_expanded(name, static_cast<std::size_t>(length))) return;
     const Byte* p = take(name, static_cast<std::size_t>(length));
     v.assign(p, p + length);
 }
 
 void Decoder::visit(const char* name, std::optional<std::vector<Byte>>& v, const FieldSpec& spec) {
     const std::int64_t length = length32(name, null_allowed(spec));
-    if (length < 0) return;
+    if (length < 0 || !count_expanded(name, static_cast<std::size_t>(length))) return;
     const Byte* p = take(name, static_cast<std::size_t>(length));
     v.emplace(p, p + length);
 }
@@ -195,10 +216,15 @@ void Decoder::visit(const char* name, ArrayRef& v, const FieldSpec& spec) {
         if (!failed_) v.set_null();
         return;
     }
+    constexpr std::int64_t bytes_per_element = 16;
+    const std::int64_t counted = v.element_size() == 1 ? count / bytes_per_element : count;
+    if (!count_elements(name, static_cast<std::size_t>(counted))) return;
+    const std::size_t outer_strings = std::exchange(string_bytes_, 0);
     v.start(static_cast<std::size_t>(std::min(count, first_elements)));
     for (std::int64_t i = 0; i < count && !failed_; ++i) {
         if (charge(name, v.element_size())) v.visit_new(*this);
     }
+    count_expanded(name, std::exchange(string_bytes_, outer_strings));
 }
 
 } // namespace wire

@@ -5,6 +5,7 @@
 // repeated, a wrong size on a known tag, and any negative length for null.
 
 #include "base/result.h"
+#include "wire/limits.h"
 #include "wire/visitor.h"
 
 namespace wire {
@@ -15,7 +16,7 @@ inline constexpr std::size_t max_array_memory = std::size_t{64} << 20U;
 
 class Decoder : public Visitor {
 public:
-    Decoder(base::Buffer body, std::int16_t version, bool flexible);
+    Decoder(base::Buffer body, std::int16_t version, bool flexible, const DecodeLimits& limits = {});
 
     /// Fills `part`, which must be fresh, and skips the tagged fields that it does not know.
     void read(Struct& part);
@@ -67,6 +68,9 @@ private:
     }
     /// Counts memory that is not bounded by the bytes read. False after a failure.
     bool charge(const char* name, std::size_t bytes);
+    /// Count towards DecodeLimits. False after a failure.
+    bool count_elements(const char* name, std::size_t count);
+    bool count_expanded(const char* name, std::size_t bytes);
     std::uint32_t uvarint(const char* name);
     /// A length that fits into the bytes left, or -1 for null (where `nullable`) and after a failure.
     std::int64_t checked(const char* name, std::int64_t length, bool nullable);
@@ -83,6 +87,10 @@ private:
     const char* failed_why_ = "";
     std::size_t failed_at_ = 0;
     std::size_t memory_ = 0;
+    DecodeLimits limits_;
+    std::size_t elements_ = 0;
+    std::size_t expanded_bytes_ = 0;
+    std::size_t string_bytes_ = 0; ///< of the struct or array that is being read
     Tag* tag_ = nullptr; ///< The tagged field that is being read.
 };
 
