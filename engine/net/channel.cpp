@@ -18,6 +18,8 @@ namespace {
 constexpr std::size_t length_size = 4;
 constexpr std::size_t copy_below = 2048; // an iovec costs more than copying this much
 constexpr std::size_t max_iovecs = 128;
+/// After this time with the pipelined requests of one connection, the other connections get their turn.
+constexpr auto max_pipeline_time = std::chrono::milliseconds(20);
 constexpr base::Byte tls_handshake = 0x16; // what a TLS connection begins with
 
 std::atomic<std::uint64_t> next_id{1};
@@ -194,7 +196,9 @@ void Channel::hand_out() {
     handing_out_ = true;
     blocked_ = false;
     base::Instant now = std::chrono::steady_clock::now();
+    const base::Instant yield_at = now + max_pipeline_time;
     while (open_ && received_.complete()) {
+        if (now > yield_at) mute_for(base::Duration::zero());
         if (!may_hand_out()) {
             blocked_ = true;
             break;
