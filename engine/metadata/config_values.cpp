@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 #include <fmt/format.h>
+#include <unordered_set>
 
 namespace metadata {
 namespace {
@@ -209,9 +210,9 @@ std::optional<double> parse_double(std::string_view text) {
 
 std::vector<std::string_view> parse_list(std::string_view text) {
     std::vector<std::string_view> elements;
+    std::unordered_set<std::string_view> seen;
     for (const std::string_view element : split(text))
-        if (!element.empty() && std::ranges::find(elements, element) == elements.end())
-            elements.push_back(element);
+        if (!element.empty() && seen.insert(element).second) elements.push_back(element);
     return elements;
 }
 

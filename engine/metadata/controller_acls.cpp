@@ -2,7 +2,10 @@
 #include "metadata/controller.h"
 #include "metadata/record_versions.h"
 
+#include "wire/acl_codes.h"
+
 #include <fmt/format.h>
+#include <unordered_map>
 
 namespace metadata {
 namespace {
@@ -40,6 +43,44 @@ void refuse_acl(Answer& answer, const base::Error& error) {
     answer.error_message = error.detail;
 }
 
+/// Finds the ACLs that the filters of one DeleteAcls request match, with a limit on the work for all of them.
+class AclMatcher {
+public:
+    using Acls = std::vector<const AccessControlEntryRecord*>;
+
+    explicit AclMatcher(const AclTable& table) {
+        for (const auto& [id, acl] : table.by_id()) {
+            all_.push_back(&acl);
+            by_name_[acl.resource_name].push_back(&acl);
+        }
+        budget_ += static_cast<std::int64_t>(all_.size());
+    }
+
+    /// Empty once the limit is exceeded.
+    Acls matching(const AclFilter& filter) {
+        const bool exact_name =
+            filter.name && static_cast<wire::PatternType>(filter.pattern_type) != wire::PatternType::match;
+        Acls found;
+        for (const AccessControlEntryRecord* acl : exact_name ? by_name_[*filter.name] : all_) {
+            if (--budget_ < 0) return {};
+            if (!filter.matches(*acl)) continue;
+            found.push_back(acl);
+            budget_ -= match_cost + std::ssize(acl->resource_name) / 8 + std::ssize(acl->principal) / 8 +
+                       std::ssize(acl->host) / 8;
+        }
+        return found;
+    }
+    bool exceeded() const { return budget_ < 0; }
+
+private:
+    /// A match is copied into the response, which costs about as much as this many comparisons.
+    static constexpr std::int64_t match_cost = 64;
+
+    Acls all_;
+    std::unordered_map<std::string, Acls> by_name_;
+    std::int64_t budget_ = 4'000'000; ///< comparisons
+};
+
 } // namespace
 
 Decision<wire::CreateAclsResponse> ControllerCore::create_acls(const wire::CreateAclsRequest& request) {
@@ -70,6 +111,7 @@ Decision<wire::CreateAclsResponse> ControllerCore::create_acls(const wire::Creat
 Decision<wire::DeleteAclsResponse> ControllerCore::delete_acls(const wire::DeleteAclsRequest& request) {
     Decision<wire::DeleteAclsResponse> decision;
     std::set<base::Uuid> going;
+    AclMatcher matcher(image_.acls());
     for (const auto& asked : request.filters) {
         auto& result = decision.response.filter_results.emplace_back();
         const AclFilter filter(asked);
@@ -77,16 +119,17 @@ Decision<wire::DeleteAclsResponse> ControllerCore::delete_acls(const wire::Delet
             refuse_acl(result, checked.error());
             continue;
         }
-        for (const auto& [id, acl] : image_.acls().by_id()) {
-            if (!filter.matches(acl)) continue;
-            result.matching_acls.push_back(deleted_acl(acl));
-            going.insert(id);
+        for (const AccessControlEntryRecord* acl : matcher.matching(filter)) {
+            result.matching_acls.push_back(deleted_acl(*acl));
+            going.insert(acl->id);
         }
     }
-    if (going.size() > most_changes) {
+    if (going.size() > most_changes || matcher.exceeded()) {
         const base::Error error(
             kafka::ErrorCode::invalid_request,
-            fmt::format("Cannot remove more than {} acls in a single delete operation.", most_changes));
+            going.size() > most_changes
+                ? fmt::format("Cannot remove more than {} acls in a single delete operation.", most_changes)
+                : "The filters cover too many ACLs. Send fewer filters per request.");
         for (auto& result : decision.response.filter_results) {
             refuse_acl(result, error);
             result.matching_acls.clear();

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <unordered_set>
 
 namespace metadata {
 namespace {
@@ -47,19 +48,17 @@ base::Result<> check_shape(const Resource& resource, NullAllowed null_allowed) {
     return {};
 }
 
-std::vector<std::string> elements_of(std::string_view value) {
-    std::vector<std::string> elements;
-    for (const std::string_view element : parse_list(value)) elements.emplace_back(element);
-    return elements;
-}
-
 /// A list with elements added or taken away.
 std::string changed_list(std::string_view present, std::string_view change, bool append) {
-    std::vector<std::string> elements = elements_of(present);
-    for (std::string& element : elements_of(change)) {
-        const auto found = std::find(elements.begin(), elements.end(), element);
-        if (append && found == elements.end()) elements.push_back(std::move(element));
-        if (!append && found != elements.end()) elements.erase(found);
+    std::vector<std::string_view> elements = parse_list(present);
+    const std::vector<std::string_view> changes = parse_list(change);
+    if (append) {
+        const std::unordered_set<std::string_view> known(elements.begin(), elements.end());
+        for (const std::string_view element : changes)
+            if (!known.contains(element)) elements.push_back(element);
+    } else {
+        const std::unordered_set<std::string_view> removed(changes.begin(), changes.end());
+        std::erase_if(elements, [&](std::string_view element) { return removed.contains(element); });
     }
     return fmt::format("{}", fmt::join(elements, ","));
 }

@@ -3,6 +3,7 @@
 #include "metadata/record_versions.h"
 
 #include <algorithm>
+#include <unordered_map>
 
 namespace metadata {
 namespace {
@@ -34,14 +35,15 @@ struct ScramChanges {
         std::optional<RecordToWrite> record;
     };
     std::vector<Change> changes;
+    std::unordered_map<std::string, std::size_t> index_of_user;
 
     void add(const std::string& user, const base::Result<>& verdict, MetadataRecord record) {
-        const auto known = std::ranges::find(changes, user, &Change::user);
-        if (known == changes.end()) {
+        const auto [known, is_new] = index_of_user.try_emplace(user, changes.size());
+        if (is_new) {
             changes.push_back({user, verdict, versioned(std::move(record))});
-        } else if (known->verdict) {
-            known->verdict = base::Error(kafka::ErrorCode::duplicate_resource,
-                                         "A user credential cannot be altered twice in the same request");
+        } else if (Change& first = changes[known->second]; first.verdict) {
+            first.verdict = base::Error(kafka::ErrorCode::duplicate_resource,
+                                        "A user credential cannot be altered twice in the same request");
         }
     }
 };

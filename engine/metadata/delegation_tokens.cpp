@@ -1,6 +1,7 @@
 #include "metadata/delegation_tokens.h"
 
 #include <algorithm>
+#include <set>
 
 namespace metadata {
 namespace {
@@ -12,10 +13,10 @@ void name_principal(const std::string& principal, std::string& type, std::string
     name = colon == std::string::npos ? std::string() : principal.substr(colon + 1);
 }
 
-bool is_asked_for(const DelegationTokenRecord& token, const wire::DescribeDelegationTokenRequest& request) {
-    return !request.owners || std::ranges::any_of(*request.owners, [&](const auto& owner) {
-        return owns_or_renews(token, owner.principal_type + ":" + owner.principal_name);
-    });
+bool is_asked_for(const DelegationTokenRecord& token, const std::set<std::string>& owners) {
+    return owners.contains(token.owner) ||
+           std::ranges::any_of(token.renewers,
+                               [&](const std::string& renewer) { return owners.contains(renewer); });
 }
 
 } // namespace
@@ -33,8 +34,12 @@ describe_delegation_tokens(const ClusterImage& image, const wire::DescribeDelega
         response.error_code = static_cast<std::int16_t>(kafka::ErrorCode::delegation_token_auth_disabled);
         return response;
     }
+    std::set<std::string> owners;
+    if (request.owners)
+        for (const auto& owner : *request.owners)
+            owners.insert(owner.principal_type + ":" + owner.principal_name);
     for (const auto& [id, token] : image.tokens()) {
-        if (!is_asked_for(token, request)) continue;
+        if (request.owners && !is_asked_for(token, owners)) continue;
         if (!owns_or_renews(token, asker.principal) && may_see && !may_see(token)) continue;
         auto& told = response.tokens.emplace_back();
         name_principal(token.owner, told.principal_type, told.principal_name);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <set>
+#include <unordered_set>
 
 namespace metadata {
 namespace {
@@ -25,6 +26,8 @@ public:
         result.resource_type = resource.resource_type;
         result.resource_name = resource.resource_name;
         result.error_message = "";
+        keys_.clear();
+        if (const auto& keys = resource.configuration_keys) keys_.insert(keys->begin(), keys->end());
         const auto outcome = fill(resource, result);
         if (!outcome) {
             result.error_code = static_cast<std::int16_t>(outcome.error().code);
@@ -58,10 +61,7 @@ private:
         }
     }
 
-    static bool wanted(const Resource& resource, std::string_view key) {
-        const auto& keys = resource.configuration_keys;
-        return !keys || keys->empty() || std::find(keys->begin(), keys->end(), key) != keys->end();
-    }
+    bool wanted(std::string_view key) const { return keys_.empty() || keys_.contains(key); }
 
     base::Result<> topic(const Resource& resource, Result& result) {
         if (const auto ok = validate_topic_name(resource.resource_name); !ok) return ok;
@@ -69,7 +69,7 @@ private:
             return base::Error{ErrorCode::unknown_topic_or_partition, ""};
         const ConfigLayers layers = config_layers(image_, own_, static_, resource.resource_name);
         for (const ConfigDefinition& key : topic_config_definitions())
-            if (wanted(resource, key.name)) add(result, key, resolve_topic_config(key, layers), false);
+            if (wanted(key.name)) add(result, key, resolve_topic_config(key, layers), false);
         return {};
     }
 
@@ -79,7 +79,7 @@ private:
         ConfigLayers layers = config_layers(image_, own_, static_);
         layers.topic = &image_.configs_of(type, resource.resource_name);
         for (const ConfigDefinition& key : config_definitions(type)) {
-            if (!wanted(resource, key.name)) continue;
+            if (!wanted(key.name)) continue;
             ResolvedConfig resolved = resolve_topic_config(key, layers);
             if (resolved.source == ConfigSource::topic) resolved.source = own;
             if (key.synonyms.empty()) // as Kafka: a default that is nobody's setting has no name
@@ -108,7 +108,7 @@ private:
             if (layer)
                 for (const auto& [name, value] : *layer) names.insert(name);
         for (const std::string_view name : names)
-            if (wanted(resource, name)) add_broker_key(result, name, layers);
+            if (wanted(name)) add_broker_key(result, name, layers);
         return {};
     }
 
@@ -162,6 +162,7 @@ private:
     const wire::DescribeConfigsRequest& request_;
     BrokerId own_;
     const StaticConfig& static_;
+    std::unordered_set<std::string_view> keys_; ///< that are requested of the current resource; empty: all
 };
 
 } // namespace
