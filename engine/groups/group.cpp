@@ -5,6 +5,8 @@
 #include "groups/embedded.h"
 
 #include <algorithm>
+#include <set>
+#include <unordered_map>
 #include <utility>
 
 namespace groups {
@@ -121,11 +123,16 @@ std::string Group::select_protocol() const {
     std::vector<const Member*> voters;
     for (const auto& [id, member] : members_) voters.push_back(&member);
     std::ranges::sort(voters, {}, &Member::order);
+    std::unordered_map<std::string_view, std::size_t> supporters;
+    for (const Member* voter : voters) {
+        std::set<std::string_view> names;
+        for (const auto& protocol : voter->protocols)
+            if (names.insert(protocol.name).second) ++supporters[protocol.name];
+    }
     std::vector<std::pair<std::string, int>> votes; ///< the earliest vote wins a tie
     for (const Member* voter : voters) {
         const auto common = std::ranges::find_if(voter->protocols, [&](const auto& protocol) {
-            return std::ranges::all_of(
-                voters, [&](const Member* other) { return other->metadata(protocol.name) != nullptr; });
+            return supporters[protocol.name] == voters.size();
         });
         RIPARIUM_ASSERT(common != voter->protocols.end(), "members have a protocol in common");
         const auto counted = std::ranges::find(votes, common->name, &std::pair<std::string, int>::first);

@@ -60,8 +60,12 @@ std::int32_t operations_on_group(Broker& broker, const node::Request& request, c
 
 void handle_join_group(Broker& broker, node::Request request) {
     constexpr std::int16_t with_nullable_protocol = 7;
+    // Protocols are listed by preference, and each is compared with those of every member. Clients have a
+    // few.
+    constexpr std::size_t max_protocols = 100;
     wire::JoinGroupRequest body;
     if (!request.read(body)) return;
+    if (body.protocols.size() > max_protocols) body.protocols.resize(max_protocols);
     const auto shard = with_room(broker, request, body.group_id,
                                  named_group(broker, request, Operation::read, body.group_id));
     if (!shard) {
