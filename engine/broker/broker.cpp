@@ -78,6 +78,7 @@ base::Result<> Broker::start() {
     tap_.emplace(*this, services_.observer.wire_tap(), [this](net::Exchange exchange, base::Buffer frame) {
         dispatch(std::move(exchange), std::move(frame));
     });
+    background_ = std::make_unique<BackgroundWork>(services_.loop);
     produce_ = std::make_unique<ProduceHandler>(*this);
     fetch_ = std::make_unique<FetchHandler>(*this);
     share_fetch_ = std::make_unique<ShareFetchHandler>(*this);
@@ -172,6 +173,7 @@ void Broker::close(std::function<void()> stopped) {
 void Broker::drop_parts() {
     stop_timer_.cancel();
     early_.clear();
+    background_.reset();
     if (fetchers_) fetchers_->stop();
     reporter_.reset();
     isr_.reset();

@@ -6,6 +6,7 @@
 // broker.cpp: life and requests. broker_metadata.cpp: what the metadata log says is done.
 // broker_replication.cpp: what leaders and followers decide is done.
 
+#include "broker/background_work.h"
 #include "broker/capacity.h"
 #include "broker/client_quotas.h"
 #include "broker/clients.h"
@@ -94,6 +95,7 @@ public:
     const metadata::ClusterImage& image() const { return channel_->image(); }
     ControllerChannel& channel() { return *channel_; }
     storage::LogDir& log_dir() { return *log_dir_; }
+    BackgroundWork& background() { return *background_; }
     ProduceHandler& produce() { return *produce_; }
     FetchHandler& fetch() { return *fetch_; }
     ShareFetchHandler& share_fetch() { return *share_fetch_; }
@@ -240,6 +242,7 @@ private:
     bool caught_up_ = false;
     std::vector<EarlyRequest> early_; ///< until caught_up_
     std::shared_ptr<ControllerChannel> channel_;
+    std::unique_ptr<BackgroundWork> background_;
     std::unique_ptr<ProduceHandler> produce_;
     std::unique_ptr<FetchHandler> fetch_;
     std::unique_ptr<ShareFetchHandler> share_fetch_;

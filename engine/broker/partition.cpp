@@ -206,6 +206,7 @@ records::ProduceRules Partition::rules(std::int16_t version) const {
     rules.compression = codec_of(config_.compression_type);
     rules.compression_level = level_of(config_);
     rules.produce_version = version;
+    rules.rebuild_limit = std::max(rules.rebuild_limit, static_cast<std::size_t>(config_.max_message_bytes));
     return rules;
 }
 
@@ -234,6 +235,10 @@ bool Partition::awaits_folder() {
 }
 
 Produced Partition::append(const base::Buffer& records, const ProduceTerms& terms) {
+    return append_validated(records::validate_produced(records, rules(terms.version)), terms);
+}
+
+Produced Partition::append_validated(records::Validated checked, const ProduceTerms& terms) {
     Produced produced;
     const auto refuse = [&](ErrorCode code, std::string message) {
         produced.code = code;
@@ -242,13 +247,13 @@ Produced Partition::append(const base::Buffer& records, const ProduceTerms& term
     };
     if (terms.acks < 0 && !leader_->accepts_acks_all()) return refuse(ErrorCode::not_enough_replicas, {});
 
-    auto checked = records::validate_produced(records, rules(terms.version));
     if (auto* refusal = std::get_if<records::Refusal>(&checked)) {
         produced.record_errors = std::move(refusal->record_errors);
         if (refusal->reached_log) produced.log_start_offset = log_start().value;
         return refuse(refusal->code, std::move(refusal->message));
     }
     auto& valid = std::get<records::ValidBatch>(checked);
+    if (config_.log_append_time) records::update_append_time(valid, home_.clock.wall_ms());
 
     const auto log = writable_log();
     if (!log) return refuse(log.error().code, log.error().detail);

@@ -108,6 +108,10 @@ public:
 
     /// Checks a batch and stages it. `records` may be changed in place.
     Produced append(const base::Buffer& records, const ProduceTerms& terms);
+    /// The same for a batch that was validated under rules().
+    Produced append_validated(records::Validated checked, const ProduceTerms& terms);
+    /// What the topic demands of a batch in a Produce request of this version.
+    records::ProduceRules rules(std::int16_t version) const;
     /// Stages the marker that ends a producer's transaction here. INVALID_PRODUCER_EPOCH,
     /// TRANSACTION_COORDINATOR_FENCED, NOT_ENOUGH_REPLICAS.
     Produced append_marker(const TransactionEnd& end, const ProduceTerms& terms);
@@ -215,7 +219,6 @@ private:
 
     Produced repeat(const storage::ProducerState::Duplicate& duplicate, const ProduceTerms& terms,
                     Produced produced);
-    records::ProduceRules rules(std::int16_t version) const;
     base::Result<storage::Log*> writable_log();
     bool create_folder(base::LeaderEpoch first);
     bool folder_under_way() const;

@@ -1,7 +1,6 @@
 // CreateAcls, DeleteAcls (reference 3.14).
 #include "metadata/controller.h"
 #include "metadata/record_versions.h"
-
 #include "wire/acl_codes.h"
 
 #include <fmt/format.h>

@@ -8,6 +8,7 @@
 #include <snappy.h>
 #include <zlib.h>
 #include <zstd.h>
+#include <zstd_errors.h>
 
 namespace records {
 
@@ -201,20 +202,40 @@ Result<Buffer> unlz4(Bytes compressed, std::size_t limit) {
     });
 }
 
+/// Decodes in one call, which needs no window beside the output. The output grows by retrying.
+Result<Buffer> unzstd_without_window(ZSTD_DCtx* context, Bytes compressed, std::size_t limit) {
+    for (std::size_t room = std::size_t{1} << 20U;; room *= 4) {
+        Buffer out = Buffer::uninitialised(std::min(room, limit));
+        const std::size_t size = ZSTD_decompressDCtx(context, out.writable().data(), out.size(),
+                                                     compressed.data(), compressed.size());
+        if (ZSTD_isError(size) == 0U) return out.slice(0, size);
+        if (ZSTD_getErrorCode(size) != ZSTD_error_dstSize_tooSmall)
+            return malformed(Codec::zstd, ZSTD_getErrorName(size));
+        if (room >= limit) return beyond(limit);
+    }
+}
+
 Result<Buffer> unzstd(Bytes compressed, std::size_t limit) {
     // Kept: making one costs as much as a small batch.
     thread_local const std::unique_ptr<ZSTD_DCtx, FreeWith<ZSTD_DCtx, ZSTD_freeDCtx>> context(
         ZSTD_createDCtx());
     if (!context) return Error(ErrorCode::unknown_server_error, "zstd has no memory");
     ZSTD_DCtx_reset(context.get(), ZSTD_reset_session_only);
-    return stream(Codec::zstd, compressed, limit, [](Bytes in, std::span<Byte> room) {
+    // The streaming decoder allocates the window that a frame announces, up to 128 MiB, and keeps it.
+    constexpr int max_window_log = 23;
+    ZSTD_DCtx_setParameter(context.get(), ZSTD_d_windowLogMax, max_window_log);
+    bool large_window = false;
+    auto plain = stream(Codec::zstd, compressed, limit, [&large_window](Bytes in, std::span<Byte> room) {
         ZSTD_inBuffer source{in.data(), in.size(), 0};
         ZSTD_outBuffer sink{room.data(), room.size(), 0};
         const std::size_t wanted = ZSTD_decompressStream(context.get(), &sink, &source);
         Step step{source.pos, sink.pos, wanted == 0, {}};
         if (ZSTD_isError(wanted) != 0U) step.error = ZSTD_getErrorName(wanted);
+        large_window = ZSTD_getErrorCode(wanted) == ZSTD_error_frameParameter_windowTooLarge;
         return step;
     });
+    if (large_window) return unzstd_without_window(context.get(), compressed, limit);
+    return plain;
 }
 
 void gzip(int level, Bytes plain, std::vector<Byte>& out) {

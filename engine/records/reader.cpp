@@ -29,8 +29,8 @@ void read_headers(const RawRecord& raw, const Byte* end, std::vector<HeaderView>
 
 /// Offset and timestamp of each record in order, until `visit` returns false.
 template <class Visit>
-base::Result<> each_record(const base::Buffer& batch, Visit visit) {
-    auto reader = BatchReader::open(batch);
+base::Result<> each_record(const base::Buffer& batch, std::size_t limit, Visit visit) {
+    auto reader = BatchReader::open(batch, limit);
     if (!reader) return reader.error();
     RecordView record;
     while (reader->next(record)) {
@@ -72,7 +72,7 @@ bool BatchReader::next(RecordView& record) {
     }
     RawRecord raw;
     const Byte* after = read_record(begin, end, raw);
-    if (after == nullptr) {
+    if (after == nullptr || raw.header_count > max_record_headers) {
         error_.emplace(kafka::ErrorCode::invalid_record,
                        fmt::format("record {} of {} is malformed", read_, header_.record_count));
         return false;
@@ -89,10 +89,11 @@ bool BatchReader::next(RecordView& record) {
     return true;
 }
 
-base::Result<std::optional<TimestampOffset>>
-first_at_or_after(const base::Buffer& batch, std::int64_t timestamp, std::int64_t offset_from) {
+base::Result<std::optional<TimestampOffset>> first_at_or_after(const base::Buffer& batch,
+                                                               std::int64_t timestamp,
+                                                               std::int64_t offset_from, std::size_t limit) {
     std::optional<TimestampOffset> found;
-    const auto looked = each_record(batch, [&](const RecordView& record) {
+    const auto looked = each_record(batch, limit, [&](const RecordView& record) {
         if (record.timestamp < timestamp || record.offset < offset_from) return true;
         found = TimestampOffset{record.timestamp, record.offset};
         return false;
@@ -101,9 +102,9 @@ first_at_or_after(const base::Buffer& batch, std::int64_t timestamp, std::int64_
     return found;
 }
 
-base::Result<std::optional<TimestampOffset>> latest_record(const base::Buffer& batch) {
+base::Result<std::optional<TimestampOffset>> latest_record(const base::Buffer& batch, std::size_t limit) {
     std::optional<TimestampOffset> latest;
-    const auto looked = each_record(batch, [&](const RecordView& record) {
+    const auto looked = each_record(batch, limit, [&](const RecordView& record) {
         if (!latest || record.timestamp > latest->timestamp) latest = {record.timestamp, record.offset};
         return true;
     });

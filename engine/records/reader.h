@@ -10,6 +10,9 @@
 
 namespace records {
 
+/// A header takes two bytes in a batch and forty in a RecordView, so their number in one record is limited.
+inline constexpr std::int32_t max_record_headers = 100'000;
+
 /// A header of a record. Names may repeat and are ordered. Views, see RecordView.
 struct HeaderView {
     std::string_view key;
@@ -70,9 +73,11 @@ struct TimestampOffset {
 /// The first record of the batch at `offset_from` or after whose timestamp is `timestamp` or later
 /// (reference 3.5, ListOffsets by time); empty when there is none. Errors as BatchReader.
 base::Result<std::optional<TimestampOffset>>
-first_at_or_after(const base::Buffer& batch, std::int64_t timestamp, std::int64_t offset_from = 0);
+first_at_or_after(const base::Buffer& batch, std::int64_t timestamp, std::int64_t offset_from = 0,
+                  std::size_t limit = default_decompressed_limit);
 
 /// The first of the records with the greatest timestamp (ListOffsets -3); empty for a batch without records.
-base::Result<std::optional<TimestampOffset>> latest_record(const base::Buffer& batch);
+base::Result<std::optional<TimestampOffset>> latest_record(const base::Buffer& batch,
+                                                           std::size_t limit = default_decompressed_limit);
 
 } // namespace records

@@ -24,6 +24,10 @@ Refusal refuse(ErrorCode code, std::string message) {
     return {code, std::move(message), {}, true};
 }
 
+Refusal over_limit(std::string message) {
+    return {ErrorCode::message_too_large, std::move(message), {}, true, true};
+}
+
 /// Size of the batch at the front of `bytes` as any format declares it: 0 when no whole batch is there, empty
 /// when these bytes are no batch.
 std::optional<std::size_t> next_batch_size(Bytes bytes) {
@@ -159,7 +163,9 @@ private:
             index_of_max_ = index;
         }
         dense_ = dense_ && record.offset_delta == index;
-        if (rules_.compacted && record.key_length < 0) {
+        if (record.header_count > max_record_headers) [[unlikely]] {
+            fail(index, "the record has too many headers");
+        } else if (rules_.compacted && record.key_length < 0) {
             fail(index, "a compacted topic does not accept a record without a key");
         } else if (!rules_.log_append_time && timestamp != -1) {
             if (!bounds_.contain(timestamp)) [[unlikely]]
@@ -172,12 +178,13 @@ private:
 
     void out_of_bounds(std::int32_t index, std::int64_t timestamp) {
         bad_timestamp_ = true;
+        if (errors_.size() == most_record_errors) return;
         fail(index, fmt::format("timestamp {} is out of range [{}, {}]", timestamp, bounds_.earliest,
                                 bounds_.latest));
     }
 
-    void fail(std::int32_t index, std::string message) {
-        if (errors_.size() < most_record_errors) errors_.push_back({index, std::move(message)});
+    void fail(std::int32_t index, std::string_view message) {
+        if (errors_.size() < most_record_errors) errors_.push_back({index, std::string(message)});
     }
 
     Refusal with_errors() {
@@ -235,6 +242,8 @@ std::optional<Refusal> check_records(ValidBatch& valid, bool recompress, const P
     base::Buffer payload = valid.batch.slice(header_size);
     if (header.codec() != Codec::none) {
         auto plain = decompress(header.codec(), payload.bytes(), rules.decompressed_limit);
+        if (!plain && plain.error().code == ErrorCode::message_too_large)
+            return over_limit(plain.error().detail);
         if (!plain) return refuse(plain.error().code, plain.error().detail);
         payload = std::move(*plain);
     }
@@ -243,6 +252,10 @@ std::optional<Refusal> check_records(ValidBatch& valid, bool recompress, const P
     valid.max_timestamp = scan.max_timestamp();
     valid.offset_of_max_timestamp = scan.index_of_max();
     if (recompress || !scan.dense()) {
+        if (payload.size() > rules.rebuild_limit)
+            return over_limit(
+                fmt::format("the batch must be recompressed, and its {} bytes exceed the limit of {}",
+                            payload.size(), rules.rebuild_limit));
         valid.batch = rebuild(header, std::move(payload), rules.compression.value_or(header.codec()), rules);
         valid.header = *parse_header(valid.batch.bytes());
     }
@@ -280,6 +293,12 @@ Validated validate_produced(const wire::Records& records, const ProduceRules& ru
     for (const base::Buffer& part : records.parts)
         joined.insert(joined.end(), part.data(), part.data() + part.size());
     return validate_produced(base::Buffer::of(std::move(joined)), rules);
+}
+
+void update_append_time(ValidBatch& valid, std::int64_t now_ms) {
+    if (valid.log_append_time < 0) return;
+    valid.log_append_time = valid.max_timestamp = now_ms;
+    stamp(valid.batch, valid.header, true, now_ms);
 }
 
 } // namespace records

@@ -28,6 +28,8 @@ struct ProduceRules {
     std::optional<int> compression_level;
     std::int16_t produce_version = 12;
     std::size_t decompressed_limit = default_decompressed_limit;
+    /// The decompressed bytes of a batch that has to be rebuilt, which needs several copies of them.
+    std::size_t rebuild_limit = std::size_t{32} << 20U;
 };
 
 /// A batch that may be appended. Base offset and leader epoch are still the producer's.
@@ -53,6 +55,8 @@ struct Refusal {
     /// Kafka answers with the partition's log start offset when its log refused the batch, and with -1 when
     /// the request was refused before.
     bool reached_log = false;
+    /// The batch exceeds decompressed_limit or rebuild_limit, and may be valid under higher limits.
+    bool over_limit = false;
 };
 
 using Validated = std::variant<ValidBatch, Refusal>;
@@ -63,5 +67,8 @@ using Validated = std::variant<ValidBatch, Refusal>;
 Validated validate_produced(base::Buffer records, const ProduceRules& rules);
 /// The same for a field of a decoded request, which is one slice of its frame.
 Validated validate_produced(const wire::Records& records, const ProduceRules& rules);
+
+/// Sets the append time of a batch that was validated earlier. Does nothing under CreateTime.
+void update_append_time(ValidBatch& valid, std::int64_t now_ms);
 
 } // namespace records

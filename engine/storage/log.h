@@ -91,10 +91,10 @@ public:
         return segment_holding(from) != segment_holding(Offset(limit.value - 1));
     }
 
-    /// The first record with this timestamp or a later one, below `limit`; looks inside batches.
-    Result<std::optional<TimestampOffset>> find_by_timestamp(base::TimestampMs timestamp, Offset limit);
+    /// The first record with this timestamp or a later one, below `limit`. `search`, if any, opens batches.
+    TimestampResult find_by_timestamp(base::TimestampMs time, Offset limit, TimestampSearch* search = {});
     /// The (first) record with the largest timestamp, below `limit`.
-    Result<std::optional<TimestampOffset>> max_timestamp(Offset limit);
+    TimestampResult max_timestamp(Offset limit, TimestampSearch* search = {});
     /// Largest timestamp of the newest segment, as its index has it in memory: costs nothing. -1: none known.
     base::TimestampMs newest_timestamp() const { return segments_.back()->newest_timestamp(); }
 
@@ -244,9 +244,9 @@ private:
     struct Run;
     std::optional<Run> run_in_file(Segment& segment, const Segment::Place& place, std::uint64_t wanted,
                                    Offset limit);
-    Result<std::optional<TimestampOffset>> first_in_segment(Segment& segment, base::TimestampMs timestamp,
-                                                            Offset limit);
-    Result<std::optional<TimestampOffset>> latest_below(Segment& segment, Offset limit);
+    TimestampResult first_in_segment(Segment& segment, base::TimestampMs timestamp, Offset limit,
+                                     TimestampSearch& search);
+    TimestampResult latest_below(Segment& segment, Offset limit, TimestampSearch& search);
 
     // log_compaction.cpp
     Result<bool> is_overdue(std::size_t first_dirty);

@@ -4,6 +4,7 @@
 #include "storage/log.h"
 
 #include "records/reader.h"
+#include "records/timestamp_search.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -138,7 +139,9 @@ Result<Offset> Log::read_file_part(Offset from, std::size_t max_bytes, Offset li
 
 // ---- timestamps
 
-Result<std::optional<TimestampOffset>> Log::find_by_timestamp(base::TimestampMs timestamp, Offset limit) {
+Result<std::optional<TimestampOffset>> Log::find_by_timestamp(base::TimestampMs timestamp, Offset limit,
+                                                              records::TimestampSearch* search) {
+    records::TimestampSearch direct;
     limit = std::min(limit, log_end_offset_);
     files_.used();
     for (std::size_t i = segment_holding(log_start_offset_); i < segments_.size(); ++i) {
@@ -147,7 +150,7 @@ Result<std::optional<TimestampOffset>> Log::find_by_timestamp(base::TimestampMs 
         const auto latest = segment.latest(config_);
         if (!latest) return latest.error();
         if (latest->timestamp < timestamp) continue;
-        auto found = first_in_segment(segment, timestamp, limit);
+        auto found = first_in_segment(segment, timestamp, limit, search ? *search : direct);
         touch(segment);
         if (!found || *found) return found;
     }
@@ -173,7 +176,7 @@ std::optional<TimestampOffset> with_epoch(const std::optional<records::Timestamp
 } // namespace
 
 Result<std::optional<TimestampOffset>> Log::first_in_segment(Segment& segment, base::TimestampMs timestamp,
-                                                             Offset limit) {
+                                                             Offset limit, records::TimestampSearch& search) {
     const auto index = segment.index(config_);
     if (!index) return index.error();
     auto file = segment.file();
@@ -189,7 +192,7 @@ Result<std::optional<TimestampOffset>> Log::first_in_segment(Segment& segment, b
             continue;
         const auto batch = read_batch(**file, scanner);
         if (!batch) return batch.error();
-        const auto found = records::first_at_or_after(*batch, timestamp, log_start_offset_.value);
+        const auto found = search.first_at_or_after(*batch, timestamp, log_start_offset_.value);
         if (!found) return found.error();
         if (*found && (*found)->offset < limit.value) return with_epoch(*found, scanner.header());
         if (*found) break; // beyond the limit
@@ -197,7 +200,8 @@ Result<std::optional<TimestampOffset>> Log::first_in_segment(Segment& segment, b
     return std::optional<TimestampOffset>();
 }
 
-Result<std::optional<TimestampOffset>> Log::max_timestamp(Offset limit) {
+Result<std::optional<TimestampOffset>> Log::max_timestamp(Offset limit, records::TimestampSearch* search) {
+    records::TimestampSearch direct;
     limit = std::min(limit, log_end_offset_);
     files_.used();
     std::optional<TimestampOffset> best;
@@ -207,7 +211,7 @@ Result<std::optional<TimestampOffset>> Log::max_timestamp(Offset limit) {
         const auto latest = segment.latest(config_);
         if (!latest) return latest.error();
         if (latest->timestamp < 0 || (best && latest->timestamp <= best->timestamp)) continue;
-        const auto found = latest_below(segment, limit);
+        const auto found = latest_below(segment, limit, search ? *search : direct);
         touch(segment);
         if (!found) return found.error();
         if (*found && (!best || (*found)->timestamp > best->timestamp)) best = *found;
@@ -215,7 +219,8 @@ Result<std::optional<TimestampOffset>> Log::max_timestamp(Offset limit) {
     return best;
 }
 
-Result<std::optional<TimestampOffset>> Log::latest_below(Segment& segment, Offset limit) {
+Result<std::optional<TimestampOffset>> Log::latest_below(Segment& segment, Offset limit,
+                                                         records::TimestampSearch& search) {
     auto file = segment.file();
     if (!file) return file.error();
     const auto latest = segment.latest(config_);
@@ -235,7 +240,7 @@ Result<std::optional<TimestampOffset>> Log::latest_below(Segment& segment, Offse
         if (best && scanner.header().max_timestamp <= best->timestamp) continue;
         const auto batch = read_batch(**file, scanner);
         if (!batch) return batch.error();
-        const auto found = records::latest_record(*batch);
+        const auto found = search.latest_record(*batch);
         if (!found) return found.error();
         const auto candidate = with_epoch(*found, scanner.header());
         if (candidate && candidate->timestamp >= 0 && (!best || candidate->timestamp > best->timestamp))

@@ -9,7 +9,12 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
+
+namespace records {
+class TimestampSearch;
+}
 
 namespace storage {
 
@@ -45,6 +50,10 @@ struct TimestampOffset {
     Offset offset{-1};
     LeaderEpoch leader_epoch = base::no_epoch;
 };
+
+using records::TimestampSearch;
+/// Holds no value when no record matches.
+using TimestampResult = base::Result<std::optional<TimestampOffset>>;
 
 /// Makes everything up to `mark` survive a power cut. Run on the disk pool; on success give `mark` to
 /// Log::flushed, on failure take the whole log directory offline: what the kernel dropped cannot be written

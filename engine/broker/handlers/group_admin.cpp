@@ -5,6 +5,7 @@
 #include "broker/broker.h"
 #include "broker/handlers/groups.h"
 #include "broker/handlers/handlers.h"
+#include "broker/handlers/sliced_reply.h"
 #include "node/codes.h"
 
 #include <algorithm>
@@ -33,6 +34,26 @@ bool shows_hidden_topics(Broker& broker, const node::Request& request,
     });
 }
 
+/// Every group is compared with every entry of a ListGroups filter. This leaves each state or type once, and
+/// one entry that matches nothing in place of all others.
+void shorten_filter(std::vector<std::string>& filter) {
+    constexpr std::string_view known[] = {"Empty",
+                                          "PreparingRebalance",
+                                          "CompletingRebalance",
+                                          "Stable",
+                                          "Dead",
+                                          "Assigning",
+                                          "Reconciling",
+                                          "classic",
+                                          "consumer",
+                                          "share"};
+    if (filter.size() <= std::size(known)) return;
+    std::vector<std::string> shortened{"(unknown)"};
+    for (const std::string_view word : known)
+        if (groups::lets_through(filter, word)) shortened.emplace_back(word);
+    filter = std::move(shortened);
+}
+
 /// DeleteGroups names groups that several partitions may hold.
 struct PendingDeletion {
     node::Request request;
@@ -50,35 +71,42 @@ struct PendingDeletion {
 void handle_describe_groups(Broker& broker, node::Request request) {
     wire::DescribeGroupsRequest body;
     if (!request.read(body)) return;
-    wire::DescribeGroupsResponse response;
-    for (const std::string& id : body.groups) {
-        auto& row = response.groups.emplace_back();
-        const auto shard = named_group(broker, request, Operation::describe, id);
+    const auto response = std::make_shared<wire::DescribeGroupsResponse>();
+    const std::size_t rows = body.groups.size();
+    auto add_row = [&broker, response, body = std::move(body)](const node::Request& asking,
+                                                               std::size_t index) -> AddedRow {
+        const std::string& id = body.groups[index];
+        auto& row = response->groups.emplace_back();
+        const auto shard = named_group(broker, asking, Operation::describe, id);
         if (!shard) {
             row.group_id = id;
             row.error_code = node::to_wire(shard.error().code);
-            continue;
+            return row;
         }
         row = (*shard)->core().describe(id);
-        if (row.group_state == groups::dead_name && request.version() >= describe_with_not_found) {
+        if (row.group_state == groups::dead_name && asking.version() >= describe_with_not_found) {
             row.error_code = node::to_wire(ErrorCode::group_id_not_found);
             row.error_message = fmt::format("Group {} not found.", id);
         } else if (body.include_authorized_operations) {
-            row.authorized_operations = operations_on_group(broker, request, id);
+            row.authorized_operations = operations_on_group(broker, asking, id);
         }
-    }
-    request.reply(response);
+        return row;
+    };
+    reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 
 void handle_consumer_group_describe(Broker& broker, node::Request request) {
     wire::ConsumerGroupDescribeRequest body;
     if (!request.read(body)) return;
-    wire::ConsumerGroupDescribeResponse response;
-    for (const std::string& id : body.group_ids) {
-        auto& row = response.groups.emplace_back();
-        if (const auto shard = named_group(broker, request, Operation::describe, id)) {
+    const auto response = std::make_shared<wire::ConsumerGroupDescribeResponse>();
+    const std::size_t rows = body.group_ids.size();
+    auto add_row = [&broker, response, body = std::move(body)](const node::Request& asking,
+                                                               std::size_t index) -> AddedRow {
+        const std::string& id = body.group_ids[index];
+        auto& row = response->groups.emplace_back();
+        if (const auto shard = named_group(broker, asking, Operation::describe, id)) {
             row = (*shard)->core().describe_consumers(id);
-            if (shows_hidden_topics(broker, request, row)) {
+            if (shows_hidden_topics(broker, asking, row)) {
                 row = {};
                 row.group_id = id;
                 row.error_code = node::to_wire(ErrorCode::topic_authorization_failed);
@@ -89,14 +117,17 @@ void handle_consumer_group_describe(Broker& broker, node::Request request) {
             row.error_code = node::to_wire(shard.error().code);
         }
         if (body.include_authorized_operations && row.error_code == 0)
-            row.authorized_operations = operations_on_group(broker, request, id);
-    }
-    request.reply(response);
+            row.authorized_operations = operations_on_group(broker, asking, id);
+        return row;
+    };
+    reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 
 void handle_list_groups(Broker& broker, node::Request request) {
     wire::ListGroupsRequest body;
     if (!request.read(body)) return;
+    shorten_filter(body.states_filter);
+    shorten_filter(body.types_filter);
     wire::ListGroupsResponse response;
     if (broker.coordinators().groups().loading())
         response.error_code = node::to_wire(ErrorCode::coordinator_load_in_progress);

@@ -5,11 +5,13 @@
 #include "broker/handlers/by_topic.h"
 #include "broker/handlers/groups.h"
 #include "broker/handlers/handlers.h"
+#include "broker/handlers/sliced_reply.h"
 #include "metadata/topic_names.h"
 #include "node/codes.h"
 #include "wire/messages/transactions.h"
 
 #include <map>
+#include <set>
 
 namespace broker {
 
@@ -105,9 +107,30 @@ RefusedCommits take_refused_commits(Broker& broker, const node::Request& request
 }
 
 void put_back(const RefusedCommits& refused, wire::OffsetCommitResponse& response) {
+    if (refused.empty()) return;
+    auto others = std::exchange(response.topics, {});
+    auto next = others.begin();
     for (const auto& [place, topic] : refused) {
-        const std::size_t at = std::min(place, response.topics.size());
-        response.topics.insert(response.topics.begin() + static_cast<std::ptrdiff_t>(at), topic);
+        while (response.topics.size() < place && next != others.end())
+            response.topics.push_back(std::move(*next++));
+        response.topics.push_back(topic);
+    }
+    std::move(next, others.end(), std::back_inserter(response.topics));
+}
+
+/// Each partition of an OffsetFetch response may carry 4 KB of metadata. Like Kafka we answer a repeated
+/// partition again, but only a few times for one group.
+void limit_repeats(std::vector<wire::OffsetFetchRequest::OffsetFetchRequestTopics>& topics) {
+    std::size_t repeats_left = 100;
+    std::map<std::pair<std::string_view, base::Uuid>, std::set<std::int32_t>> seen;
+    for (auto& topic : topics) {
+        auto& partitions = seen[{topic.name, topic.topic_id}];
+        std::erase_if(topic.partition_indexes, [&](std::int32_t index) {
+            if (partitions.insert(index).second) return false;
+            if (repeats_left == 0) return true;
+            --repeats_left;
+            return false;
+        });
     }
 }
 
@@ -141,6 +164,7 @@ GroupOffsets offsets_of(Broker& broker, const node::Request& request,
     answer.error_code = node::to_wire(code);
     if (code != ErrorCode::none) return answer;
     if (ids && asked.topics) fill_names(broker, *asked.topics);
+    if (asked.topics) limit_repeats(*asked.topics);
     answer.topics = (*shard)->core().offsets(asked.group_id, asked.topics, stable);
     hide_offsets(broker, request, !asked.topics, answer);
     if (ids && asked.topics) {
@@ -283,13 +307,18 @@ void handle_txn_offset_commit(Broker& broker, node::Request request) {
 void handle_offset_fetch(Broker& broker, node::Request request) {
     wire::OffsetFetchRequest body;
     if (!request.read(body)) return;
-    wire::OffsetFetchResponse response;
     if (request.version() >= fetch_of_several_groups) {
-        const bool ids = request.version() >= by_topic_id;
-        for (auto& group : body.groups)
-            response.groups.push_back(offsets_of(broker, request, group, body.require_stable, ids));
-        return request.reply(response);
+        const auto response = std::make_shared<wire::OffsetFetchResponse>();
+        const std::size_t rows = body.groups.size();
+        auto add_row = [&broker, response, body = std::move(body)](const node::Request& asking,
+                                                                   std::size_t index) mutable -> AddedRow {
+            const bool ids = asking.version() >= by_topic_id;
+            return response->groups.emplace_back(
+                offsets_of(broker, asking, body.groups[index], body.require_stable, ids));
+        };
+        return reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
     }
+    wire::OffsetFetchResponse response;
     wire::OffsetFetchRequest::OffsetFetchRequestGroup only;
     only.group_id = body.group_id;
     if (body.topics) {

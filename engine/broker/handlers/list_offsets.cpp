@@ -3,10 +3,12 @@
 #include "wire/messages/list_offsets.h"
 #include "broker/broker.h"
 #include "broker/handlers/handlers.h"
+#include "broker/handlers/sliced_reply.h"
 #include "broker/leader_epochs.h"
 #include "node/codes.h"
+#include "records/timestamp_search.h"
 
-#include <set>
+#include <map>
 
 namespace broker {
 namespace {
@@ -50,11 +52,12 @@ void not_available(Answer& answer, std::int16_t version) {
 
 /// `end`: what the asker may read up to.
 void search(Partition& partition, const Asked& asked, std::int16_t version, base::Offset end,
-            Answer& answer) {
+            records::TimestampSearch& batches, Answer& answer) {
     storage::Log* log = partition.log();
     if (!log) return;
-    const auto found = asked.timestamp == max_timestamp ? log->max_timestamp(end)
-                                                        : log->find_by_timestamp(asked.timestamp, end);
+    const auto found = asked.timestamp == max_timestamp
+                           ? log->max_timestamp(end, &batches)
+                           : log->find_by_timestamp(asked.timestamp, end, &batches);
     if (!found) {
         answer.error_code = node::to_wire(found.error().code);
         return;
@@ -72,8 +75,7 @@ bool too_new(std::int64_t timestamp, std::int16_t version) {
 }
 
 void list_partition(Broker& broker, const std::string& topic, const Asked& asked, std::int16_t version,
-                    bool committed, Answer& answer) {
-    answer.partition_index = asked.partition_index;
+                    bool committed, records::TimestampSearch& batches, Answer& answer) {
     const auto found = broker.leader_of(topic, asked.partition_index);
     if (!found) {
         answer.error_code = node::to_wire(found.error().code);
@@ -101,42 +103,68 @@ void list_partition(Broker& broker, const std::string& topic, const Asked& asked
     case earliest_pending_upload:
         return; // nothing is tiered: -1
     default:
-        return search(partition, asked, version, end, answer);
+        return search(partition, asked, version, end, batches, answer);
     }
 }
+
+/// Answers the partitions of one ListOffsets request, one at a time.
+class OffsetLister {
+public:
+    OffsetLister(Broker& broker, wire::ListOffsetsRequest body)
+        : broker_(broker), body_(std::move(body)),
+          positions_(
+              partition_positions(body_.topics, &wire::ListOffsetsRequest::ListOffsetsTopic::partitions)) {
+        for (const auto& topic : body_.topics) {
+            response_->topics.emplace_back().name = topic.name;
+            auto& counts = counts_[topic.name];
+            for (const auto& partition : topic.partitions) ++counts[partition.partition_index];
+        }
+    }
+
+    std::shared_ptr<const wire::Message> response() const { return response_; }
+    std::size_t rows() const { return positions_.size(); }
+
+    AddedRow add_row(const node::Request& request, std::size_t index) {
+        const auto [t, p] = positions_[index];
+        const std::string& topic = body_.topics[t].name;
+        const Asked& asked = body_.topics[t].partitions[p];
+        if (p == 0) topic_error_ = broker_.access().to_topic(request, wire::AclOperation::describe, topic);
+        if (!batches_) batches_ = std::make_shared<records::TimestampSearch>(max_inline_batch_bytes);
+        Answer answer;
+        answer.partition_index = asked.partition_index;
+        if (topic_error_ != ErrorCode::none)
+            answer.error_code = node::to_wire(topic_error_);
+        else if (counts_.at(topic).at(asked.partition_index) > 1)
+            answer.error_code = node::to_wire(ErrorCode::invalid_request);
+        else
+            list_partition(broker_, topic, asked, request.version(), body_.isolation_level == 1, *batches_,
+                           answer);
+        if (batches_->has_deferred())
+            return AddedRow(BackgroundWork::Task([batches = batches_] { batches->run_deferred(); }));
+        batches_.reset();
+        return response_->topics[t].partitions.emplace_back(std::move(answer));
+    }
+
+private:
+    Broker& broker_;
+    const wire::ListOffsetsRequest body_;
+    const std::vector<std::pair<std::size_t, std::size_t>> positions_;
+    std::shared_ptr<wire::ListOffsetsResponse> response_ = std::make_shared<wire::ListOffsetsResponse>();
+    /// How often the request names each partition.
+    std::map<std::string_view, std::map<std::int32_t, std::int32_t>> counts_;
+    ErrorCode topic_error_ = ErrorCode::none;
+    std::shared_ptr<records::TimestampSearch> batches_; ///< of the current partition
+};
 
 } // namespace
 
 void handle_list_offsets(Broker& broker, node::Request request) {
     wire::ListOffsetsRequest body;
     if (!request.read(body)) return;
-    wire::ListOffsetsResponse response;
-    std::set<std::pair<std::string, std::int32_t>> seen;
-    std::set<std::pair<std::string, std::int32_t>> twice;
-    for (const auto& topic : body.topics)
-        for (const auto& partition : topic.partitions)
-            if (!seen.emplace(topic.name, partition.partition_index).second)
-                twice.emplace(topic.name, partition.partition_index);
-    for (const auto& topic : body.topics) {
-        auto& answered = response.topics.emplace_back();
-        answered.name = topic.name;
-        const ErrorCode right = broker.access().to_topic(request, wire::AclOperation::describe, topic.name);
-        for (const auto& asked : topic.partitions) {
-            auto& answer = answered.partitions.emplace_back();
-            if (right != ErrorCode::none) {
-                answer.partition_index = asked.partition_index;
-                answer.error_code = node::to_wire(right);
-                continue;
-            }
-            if (twice.contains({topic.name, asked.partition_index})) {
-                answer.partition_index = asked.partition_index;
-                answer.error_code = node::to_wire(ErrorCode::invalid_request);
-                continue;
-            }
-            list_partition(broker, topic.name, asked, request.version(), body.isolation_level == 1, answer);
-        }
-    }
-    request.reply(response);
+    const auto lister = std::make_shared<OffsetLister>(broker, std::move(body));
+    reply_in_slices(
+        broker, std::move(request), lister->response(), lister->rows(),
+        [lister](const node::Request& asking, std::size_t index) { return lister->add_row(asking, index); });
 }
 
 void handle_offset_for_leader_epoch(Broker& broker, node::Request request) {

@@ -4,6 +4,7 @@
 #include "broker/broker.h"
 #include "broker/handlers/handlers.h"
 #include "broker/handlers/leader_doubt.h"
+#include "broker/handlers/sliced_reply.h"
 #include "metadata/metadata_api.h"
 #include "node/codes.h"
 #include "node/identity.h"
@@ -129,21 +130,28 @@ void handle_describe_configs(Broker& broker, node::Request request) {
     for (auto& [key, value] : node::identity_settings(broker.config(), true))
         settings.insert_or_assign(std::string(key), std::move(value));
     settings["broker.id"] = settings["node.id"]; // as Kafka, which has two names for it
-    std::vector<ErrorCode> codes;
-    const auto refused = node::take_refused(body.resources, [&](const auto& resource) {
-        const ErrorCode code = right_to_configs(broker, request, resource);
-        if (code != ErrorCode::none) codes.push_back(code);
-        return code == ErrorCode::none;
-    });
-    auto response = metadata::describe_configs(broker.image(), body, broker.config().id, settings);
-    for (std::size_t i = 0; i < refused.size(); ++i) {
-        auto& result = response.results.emplace_back();
-        result.resource_type = refused[i].resource_type;
-        result.resource_name = refused[i].resource_name;
-        result.error_code = node::to_wire(codes[i]);
-        result.error_message = std::string(kafka::sentence(codes[i]));
-    }
-    request.reply(response);
+    const auto response = std::make_shared<wire::DescribeConfigsResponse>();
+    auto resources = std::exchange(body.resources, {});
+    const std::size_t rows = resources.size();
+    auto add_row = [&broker, response, body = std::move(body), resources = std::move(resources),
+                    settings = std::move(settings)](const node::Request& asking,
+                                                    std::size_t index) mutable -> AddedRow {
+        auto& result = response->results.emplace_back();
+        if (const ErrorCode code = right_to_configs(broker, asking, resources[index]);
+            code != ErrorCode::none) {
+            result.resource_type = resources[index].resource_type;
+            result.resource_name = resources[index].resource_name;
+            result.error_code = node::to_wire(code);
+            result.error_message = std::string(kafka::sentence(code));
+            return result;
+        }
+        body.resources.clear();
+        body.resources.push_back(std::move(resources[index]));
+        result = std::move(
+            metadata::describe_configs(broker.image(), body, broker.config().id, settings).results.at(0));
+        return result;
+    };
+    reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 
 void handle_describe_client_quotas(Broker& broker, node::Request request) {

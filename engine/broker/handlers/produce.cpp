@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <fmt/format.h>
 #include <utility>
 
 namespace broker {
@@ -20,6 +21,18 @@ constexpr std::int16_t produce_that_adds = 12;        // partitions to transacti
 constexpr std::int16_t produce_with_topic_ids = 13;
 /// Thousands of partitions take their time: heartbeats and votes of the same loop wait no longer than this.
 constexpr auto longest_write = std::chrono::milliseconds(20);
+
+/// Compressing is much slower than decompressing: a larger batch is rebuilt on the worker thread.
+constexpr std::size_t max_inline_rebuild_bytes = 128 << 10;
+constexpr std::size_t max_recompressed_request_bytes = 100 << 20;
+constexpr std::size_t max_record_errors_per_request = 10'000;
+
+/// The first call starts the time slice.
+bool slice_is_over(std::optional<base::Instant>& end) {
+    const base::Instant now = std::chrono::steady_clock::now();
+    if (!end) end = now + time_slice;
+    return now > *end;
+}
 
 bool acks_are_valid(std::int16_t acks) {
     return acks >= -1 && acks <= 1;
@@ -65,19 +78,87 @@ void ProduceHandler::handle(node::Request request) {
     const ErrorCode transaction = right_to_transaction(pending->request, body);
     // Counted up by one so that no partition that is decided at once finishes the request half way.
     pending->undecided = 1;
-    for (std::size_t t = 0; t < body.topic_data.size(); ++t) {
-        const ErrorCode right = transaction == ErrorCode::none
-                                    ? right_to_write(pending->request, body.topic_data[t])
-                                    : transaction;
-        if (right != ErrorCode::none) {
-            refuse_topic(*pending, body, t, right);
-            continue;
+    const std::uint64_t connection = pending->request.connection().id();
+    Job job{std::move(pending), std::move(body), transaction};
+    if ((!paused_.empty() && paused_.contains(connection)) || !run(job))
+        paused_[connection].push_back(std::move(job));
+}
+
+bool ProduceHandler::run(Job& job) {
+    Pending& pending = *job.pending;
+    std::optional<base::Instant> slice_end; // a request with one batch does not read the clock
+    bool first = true;
+    for (; job.topic < job.body.topic_data.size(); ++job.topic, job.partition = 0) {
+        const auto& topic = job.body.topic_data[job.topic];
+        if (job.partition == 0 && !job.validated) {
+            const ErrorCode right = job.transaction_error == ErrorCode::none
+                                        ? right_to_write(pending.request, topic)
+                                        : job.transaction_error;
+            if (right != ErrorCode::none) {
+                refuse_topic(pending, job.body, job.topic, right);
+                continue;
+            }
         }
-        for (std::size_t p = 0; p < body.topic_data[t].partition_data.size(); ++p)
-            produce_partition(*pending, pending, body, t, p);
+        for (; job.partition < topic.partition_data.size(); ++job.partition) {
+            if (!std::exchange(first, false) && slice_is_over(slice_end)) {
+                broker_.background().yield([this, id = pending.request.connection().id()] { resume(id); });
+                return false;
+            }
+            if (!produce_partition(job)) return false;
+            job.validated.reset();
+        }
     }
-    charge(*pending); // now: the next requests of this connection are read before this one is answered
-    if (--pending->undecided == 0) finish(*pending);
+    charge(pending); // now: the next requests of this connection are read before this one is answered
+    if (--pending.undecided == 0) finish(pending);
+    return true;
+}
+
+void ProduceHandler::resume(std::uint64_t connection) {
+    std::deque<Job>& jobs = paused_.at(connection);
+    std::optional<base::Instant> slice_end;
+    while (!jobs.empty()) {
+        if (slice_is_over(slice_end))
+            return broker_.background().yield([this, connection] { resume(connection); });
+        if (!run(jobs.front())) return;
+        jobs.pop_front();
+    }
+    paused_.erase(connection);
+}
+
+std::optional<records::Validated> ProduceHandler::validate(Job& job, const Partition& partition,
+                                                           const base::Buffer& batch) {
+    if (job.validated) return std::move(*job.validated);
+    const std::int16_t version = job.pending->request.version();
+    if (batch.size() <= max_inline_batch_bytes) {
+        records::ProduceRules rules = partition.rules(version);
+        rules.decompressed_limit = max_inline_batch_bytes;
+        rules.rebuild_limit = max_inline_rebuild_bytes;
+        records::Validated validated = records::validate_produced(batch, rules);
+        const auto* refusal = std::get_if<records::Refusal>(&validated);
+        if (!refusal || !refusal->over_limit) return validated;
+    }
+    job.validated = std::make_shared<records::Validated>();
+    broker_.background().run(
+        [result = job.validated, batch, rules = partition.rules(version)] {
+            *result = records::validate_produced(batch, rules);
+        },
+        [this, id = job.pending->request.connection().id()] { resume(id); });
+    return std::nullopt;
+}
+
+void ProduceHandler::limit_memory(Job& job, records::Validated& validated) {
+    if (auto* refusal = std::get_if<records::Refusal>(&validated)) {
+        job.record_errors += refusal->record_errors.size();
+        if (job.record_errors > max_record_errors_per_request)
+            refusal->record_errors = decltype(refusal->record_errors)();
+        return;
+    }
+    job.valid_bytes += std::get<records::ValidBatch>(validated).batch.size();
+    if (job.valid_bytes <= std::max(max_recompressed_request_bytes, job.pending->request.frame().size()))
+        return;
+    validated = records::Refusal{ErrorCode::message_too_large,
+                                 fmt::format("the batches of the request exceed {} bytes after recompression",
+                                             max_recompressed_request_bytes)};
 }
 
 ErrorCode ProduceHandler::right_to_transaction(const node::Request& request,
@@ -110,8 +191,10 @@ void ProduceHandler::refuse_topic(Pending& pending, const wire::ProduceRequest& 
     }
 }
 
-void ProduceHandler::produce_partition(Pending& pending, const std::shared_ptr<Pending>& shared,
-                                       const wire::ProduceRequest& request, std::size_t t, std::size_t p) {
+bool ProduceHandler::produce_partition(Job& job) {
+    Pending& pending = *job.pending;
+    const wire::ProduceRequest& request = job.body;
+    const std::size_t t = job.topic, p = job.partition;
     const auto& topic = request.topic_data[t];
     const auto& data = topic.partition_data[p];
     auto& answer = pending.response.responses[t].partition_responses[p];
@@ -120,6 +203,7 @@ void ProduceHandler::produce_partition(Pending& pending, const std::shared_ptr<P
     const auto refuse = [&](ErrorCode code, std::string message) {
         answer.error_code = node::to_wire(code);
         if (!message.empty()) answer.error_message = std::move(message);
+        return true;
     };
     if (!acks_are_valid(request.acks)) return refuse(ErrorCode::invalid_required_acks, {});
     const std::int16_t version = pending.request.version();
@@ -132,7 +216,7 @@ void ProduceHandler::produce_partition(Pending& pending, const std::shared_ptr<P
             hint_leader(broker_, pending.request.connection().listener(),
                         by_id ? topic.topic_id : broker_.topic_id(topic.name), data.index,
                         answer.current_leader, pending.response.node_endpoints);
-        return;
+        return true;
     }
     Partition& partition = **found;
     if (const ErrorCode code = pending.request.injected(partition.name().topic); code != ErrorCode::none)
@@ -144,43 +228,50 @@ void ProduceHandler::produce_partition(Pending& pending, const std::shared_ptr<P
         broker_.loop().turn_time() + std::chrono::milliseconds(std::max(0, request.timeout_ms));
     const ProduceTerms terms{request.acks, version, 0, deadline};
     const base::Buffer batch = batch_of(data.records);
+    auto validated = validate(job, partition, batch);
+    if (!validated) return false;
+    limit_memory(job, *validated);
     if (request.transactional_id && is_transactional(data))
-        append_verified(partition, {shared, t, p}, batch, *request.transactional_id, terms);
+        append_verified(partition, {job.pending, t, p}, batch, std::move(*validated),
+                        *request.transactional_id, terms);
     else
-        append_produced(partition, {shared, t, p}, batch, terms);
+        append_produced(partition, {job.pending, t, p}, batch.size(), std::move(*validated), terms);
+    return true;
 }
 
 void ProduceHandler::append_verified(Partition& partition, const Slot& at, const base::Buffer& batch,
-                                     const std::string& transactional_id, const ProduceTerms& terms) {
+                                     records::Validated validated, const std::string& transactional_id,
+                                     const ProduceTerms& terms) {
     const auto header = records::parse_header(batch.bytes());
     const transactions::Producer producer{base::ProducerId(header->producer_id), header->producer_epoch};
     const bool adds = terms.version >= produce_that_adds;
     TransactionGate& gate = broker_.coordinators().gate();
     const bool may_be_late = (adds || gate.verifies()) && partition.begins_transaction(*header);
     if (!may_be_late && !gate.asks(partition.key(), producer))
-        return append_produced(partition, at, batch, terms);
+        return append_produced(partition, at, batch.size(), std::move(validated), terms);
     ++at.pending->undecided;
-    const auto passed = [this, at, batch, terms, key = partition.key()](ErrorCode code) {
+    auto passed = [this, at, size = batch.size(), validated = std::move(validated), terms,
+                   key = partition.key()](ErrorCode code) mutable {
         Partition* here = broker_.partition(key.topic, key.partition);
         if (code == ErrorCode::none && !(here && here->leads())) code = ErrorCode::not_leader_or_follower;
         if (code == ErrorCode::none)
-            append_produced(*here, at, batch, terms);
+            append_produced(*here, at, size, std::move(validated), terms);
         else
             at.pending->response.responses[at.topic].partition_responses[at.partition].error_code =
                 node::to_wire(code);
         if (--at.pending->undecided == 0) finish(*at.pending);
     };
-    gate.pass(partition, {transactional_id, producer, terms.version, adds}, passed);
+    gate.pass(partition, {transactional_id, producer, terms.version, adds}, std::move(passed));
 }
 
-void ProduceHandler::append_produced(Partition& partition, const Slot& at, const base::Buffer& batch,
-                                     ProduceTerms terms) {
+void ProduceHandler::append_produced(Partition& partition, const Slot& at, std::size_t size,
+                                     records::Validated validated, ProduceTerms terms) {
     terms.waiter = next_waiter_++;
-    Produced produced = partition.append(batch, terms);
+    Produced produced = partition.append_validated(std::move(validated), terms);
     auto& answer = at.pending->response.responses[at.topic].partition_responses[at.partition];
     answer.log_start_offset = produced.log_start_offset;
     if (produced.code != ErrorCode::none) {
-        broker_.meter().count(metrics::Counter::bytes_rejected, static_cast<std::int64_t>(batch.size()));
+        broker_.meter().count(metrics::Counter::bytes_rejected, static_cast<std::int64_t>(size));
         answer.error_code = node::to_wire(produced.code);
         if (!produced.message.empty()) answer.error_message = std::move(produced.message);
         for (auto& error : produced.record_errors) {

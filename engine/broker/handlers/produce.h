@@ -5,11 +5,14 @@
 
 #include "net/loop.h"
 #include "node/request.h"
+#include "records/validate.h"
 #include "replica/leader.h"
 #include "wire/messages/produce.h"
 
+#include <deque>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -63,19 +66,40 @@ private:
         std::int64_t bytes = 0, records = 0;
     };
 
+    /// A request whose batches are being validated and appended, in order. It pauses at the end of its time
+    /// slice, and while the worker thread validates a large batch.
+    struct Job {
+        std::shared_ptr<Pending> pending;
+        wire::ProduceRequest body;
+        kafka::ErrorCode transaction_error = kafka::ErrorCode::none;
+        std::size_t topic = 0, partition = 0;          ///< the next batch
+        std::shared_ptr<records::Validated> validated; ///< the worker thread's result for the next batch
+        std::size_t valid_bytes = 0, record_errors = 0;
+    };
+
+    /// False: the job has paused, and resume() will be called for its connection.
+    bool run(Job& job);
+    void resume(std::uint64_t connection);
+    /// Empty: the batch was handed to the worker thread.
+    std::optional<records::Validated> validate(Job& job, const Partition& partition,
+                                               const base::Buffer& batch);
+    /// Keeps what one request holds in memory, beyond its own bytes, within limits.
+    static void limit_memory(Job& job, records::Validated& validated);
     /// NONE when nothing in it belongs to a transaction, or whoever sent it may write in the one it names.
     kafka::ErrorCode right_to_transaction(const node::Request& request, const wire::ProduceRequest& body);
     kafka::ErrorCode right_to_write(const node::Request& request,
                                     const wire::ProduceRequest::TopicProduceData& topic);
     static void refuse_topic(Pending& pending, const wire::ProduceRequest& request, std::size_t topic,
                              kafka::ErrorCode code);
-    void produce_partition(Pending& pending, const std::shared_ptr<Pending>& shared,
-                           const wire::ProduceRequest& request, std::size_t topic, std::size_t index);
+    /// Handles the next batch of the job. False: it was handed to the worker thread.
+    bool produce_partition(Job& job);
     /// What becomes of one partition's batch; `at` is where its answer belongs.
-    void append_produced(Partition& partition, const Slot& at, const base::Buffer& batch, ProduceTerms terms);
+    void append_produced(Partition& partition, const Slot& at, std::size_t size, records::Validated validated,
+                         ProduceTerms terms);
     /// The same once its coordinator has said that it belongs to a transaction.
     void append_verified(Partition& partition, const Slot& at, const base::Buffer& batch,
-                         const std::string& transactional_id, const ProduceTerms& terms);
+                         records::Validated validated, const std::string& transactional_id,
+                         const ProduceTerms& terms);
     void write_staged();
     void charge(Pending& pending);
     void finish(Pending& pending);
@@ -85,6 +109,8 @@ private:
     replica::WaiterId next_waiter_ = 1;
     std::unordered_map<replica::WaiterId, Slot> waiting_;
     std::unordered_map<replica::WaiterId, OnStored> own_;
+    /// By connection: a paused job, then the later requests that must not overtake it.
+    std::unordered_map<std::uint64_t, std::deque<Job>> paused_;
     std::vector<Partition*> staged_;
     std::vector<replica::Answered> answered_; ///< in this turn
     std::vector<Partition*> with_deadlines_;

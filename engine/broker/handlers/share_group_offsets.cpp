@@ -9,6 +9,7 @@
 #include "node/codes.h"
 #include "wire/messages/list_offsets.h"
 
+#include <fmt/format.h>
 #include <memory>
 
 namespace broker {
@@ -16,6 +17,9 @@ namespace {
 
 using OffsetsResponse = wire::DescribeShareGroupOffsetsResponse;
 using OffsetRow = OffsetsResponse::PartitionResponse;
+
+/// Each partition costs two requests to other brokers.
+constexpr std::size_t max_described_share_partitions = 20'000;
 
 struct PendingOffsets {
     node::Request request;
@@ -64,7 +68,10 @@ void count_lag(Broker& broker, const RowPlace& place, std::int32_t settled) {
 }
 
 /// What nobody knows is no error: -1, as in OffsetFetch.
-void describe_row(Broker& broker, const RowPlace& place, const shares::ShareKey& key) {
+void describe_row(Broker& broker, const RowPlace& place) {
+    const auto& group = place.pending->response.groups[place.group];
+    const shares::ShareKey key{group.group_id, group.topics[place.topic].topic_id,
+                               place.row().partition_index};
     ++place.pending->undecided;
     broker.coordinators().persister().summarize(
         key, [&broker, place](const base::Result<SharePersister::Summary>& summary) {
@@ -94,8 +101,9 @@ std::vector<wire::DescribeShareGroupOffsetsRequest::TopicRequest> all_of(const B
     return topics;
 }
 
+/// Adds the rows of a group to the response, and those that need a lookup to `places`.
 void describe_group(Broker& broker, const std::shared_ptr<PendingOffsets>& pending, std::size_t number,
-                    const AskedGroup& asked) {
+                    const AskedGroup& asked, std::vector<RowPlace>& places) {
     OffsetsResponse::GroupResponse& told = pending->response.groups[number];
     told.group_id = asked.group_id;
     const auto served = serves_share_groups(broker);
@@ -132,10 +140,7 @@ void describe_group(Broker& broker, const std::shared_ptr<PendingOffsets>& pendi
     }
     for (std::size_t t = 0; t < told.topics.size(); ++t)
         for (std::size_t p = 0; p < told.topics[t].partitions.size(); ++p)
-            if (!told.topics[t].topic_id.is_zero())
-                describe_row(
-                    broker, {pending, number, t, p},
-                    {asked.group_id, told.topics[t].topic_id, told.topics[t].partitions[p].partition_index});
+            if (!told.topics[t].topic_id.is_zero()) places.push_back({pending, number, t, p});
 }
 
 } // namespace
@@ -145,8 +150,23 @@ void handle_describe_share_group_offsets(Broker& broker, node::Request request) 
     if (!request.read(body)) return;
     const auto pending = std::make_shared<PendingOffsets>(PendingOffsets{std::move(request), {}});
     pending->response.groups.resize(body.groups.size());
-    for (std::size_t i = 0; i < body.groups.size(); ++i) describe_group(broker, pending, i, body.groups[i]);
-    pending->decided();
+    std::vector<RowPlace> places;
+    for (std::size_t i = 0; i < body.groups.size(); ++i) {
+        describe_group(broker, pending, i, body.groups[i], places);
+        if (places.size() > max_described_share_partitions)
+            return pending->request.close_connection(
+                fmt::format("its DescribeShareGroupOffsets request names more than {} partitions (split it "
+                            "into smaller requests)",
+                            max_described_share_partitions));
+    }
+    const std::size_t count = places.size();
+    broker.background().for_each(
+        count,
+        [&broker, places = std::move(places)](std::size_t index) {
+            describe_row(broker, places[index]);
+            return BackgroundWork::Next();
+        },
+        [pending] { pending->decided(); });
 }
 
 } // namespace broker

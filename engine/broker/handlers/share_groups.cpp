@@ -4,6 +4,7 @@
 #include "broker/broker.h"
 #include "broker/handlers/groups.h"
 #include "broker/handlers/handlers.h"
+#include "broker/handlers/sliced_reply.h"
 #include "metadata/record_versions.h"
 #include "node/codes.h"
 
@@ -108,15 +109,18 @@ void handle_share_group_heartbeat(Broker& broker, node::Request request) {
 void handle_share_group_describe(Broker& broker, node::Request request) {
     wire::ShareGroupDescribeRequest body;
     if (!request.read(body)) return;
-    wire::ShareGroupDescribeResponse response;
-    const auto served = serves_share_groups(broker);
-    for (const std::string& id : body.group_ids) {
-        auto& row = response.groups.emplace_back();
+    const auto response = std::make_shared<wire::ShareGroupDescribeResponse>();
+    const std::size_t rows = body.group_ids.size();
+    auto add_row = [&broker, response, body = std::move(body)](const node::Request& asking,
+                                                               std::size_t index) -> AddedRow {
+        const std::string& id = body.group_ids[index];
+        const auto served = serves_share_groups(broker);
+        auto& row = response->groups.emplace_back();
         row.group_id = id;
-        const auto shard = served ? named_group(broker, request, Operation::describe, id) : served.error();
+        const auto shard = served ? named_group(broker, asking, Operation::describe, id) : served.error();
         if (shard) {
             row = (*shard)->shares().describe(id);
-            if (shows_hidden_topics(broker, request, row)) {
+            if (shows_hidden_topics(broker, asking, row)) {
                 row = {};
                 row.group_id = id;
                 row.error_code = node::to_wire(ErrorCode::topic_authorization_failed);
@@ -127,9 +131,10 @@ void handle_share_group_describe(Broker& broker, node::Request request) {
             row.error_message = shard.error().detail;
         }
         if (body.include_authorized_operations && row.error_code == 0)
-            row.authorized_operations = operations_on_group(broker, request, id);
-    }
-    request.reply(response);
+            row.authorized_operations = operations_on_group(broker, asking, id);
+        return row;
+    };
+    reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 
 void handle_alter_share_group_offsets(Broker& broker, node::Request request) {

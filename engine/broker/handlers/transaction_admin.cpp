@@ -3,11 +3,13 @@
 #include "wire/messages/transaction_admin.h"
 #include "broker/broker.h"
 #include "broker/handlers/handlers.h"
+#include "broker/handlers/sliced_reply.h"
 #include "broker/handlers/transactions.h"
 #include "groups/topic_pattern.h"
 #include "node/codes.h"
 
 #include <algorithm>
+#include <chrono>
 #include <set>
 
 namespace broker {
@@ -49,15 +51,33 @@ void describe(Broker& broker, const node::Request& request, const std::string& i
     }
 }
 
+/// Runs on the worker thread: an id may have 32 KB, and a pattern thousands of instructions.
+void keep_matching(wire::ListTransactionsResponse& response, const groups::TopicPattern& pattern) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+    bool timed_out = false;
+    std::erase_if(response.transaction_states, [&](const auto& row) {
+        timed_out = std::chrono::steady_clock::now() > deadline;
+        return timed_out || !pattern.matches(row.transactional_id);
+    });
+    if (!timed_out) return;
+    response.transaction_states.clear();
+    response.error_code = node::to_wire(ErrorCode::request_timed_out);
+}
+
 } // namespace
 
 void handle_describe_transactions(Broker& broker, node::Request request) {
     wire::DescribeTransactionsRequest body;
     if (!request.read(body)) return;
-    wire::DescribeTransactionsResponse response;
-    for (const std::string& id : body.transactional_ids)
-        describe(broker, request, id, response.transaction_states.emplace_back());
-    request.reply(response);
+    const auto response = std::make_shared<wire::DescribeTransactionsResponse>();
+    const std::size_t rows = body.transactional_ids.size();
+    auto add_row = [&broker, response, body = std::move(body)](const node::Request& asking,
+                                                               std::size_t index) -> AddedRow {
+        auto& row = response->transaction_states.emplace_back();
+        describe(broker, asking, body.transactional_ids[index], row);
+        return row;
+    };
+    reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 
 void handle_list_transactions(Broker& broker, node::Request request) {
@@ -94,7 +114,7 @@ void handle_list_transactions(Broker& broker, node::Request request) {
     };
     log.each([&](CoordinatorShard& shard) {
         static_cast<TransactionShard&>(shard).core().each([&](const std::string& id, const auto& one) {
-            if (!wanted(one) || (pattern && !pattern->matches(id))) return;
+            if (!wanted(one)) return;
             if (!broker.access().may(request, wire::AclOperation::describe,
                                      wire::ResourceType::transactional_id, id))
                 return;
@@ -104,7 +124,12 @@ void handle_list_transactions(Broker& broker, node::Request request) {
             row.transaction_state = name(one.state);
         });
     });
-    request.reply(response);
+    if (!pattern) return request.reply(response);
+    const auto filtered = std::make_shared<wire::ListTransactionsResponse>(std::move(response));
+    broker.background().run([filtered, pattern = *pattern] { keep_matching(*filtered, pattern); },
+                            [filtered, waiting = std::make_shared<node::Request>(std::move(request))] {
+                                waiting->reply(*filtered);
+                            });
 }
 
 } // namespace broker
