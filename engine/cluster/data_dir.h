@@ -10,9 +10,6 @@
 
 namespace cluster {
 
-/// In the folder: the document of the last view::UseAccount.
-inline constexpr const char* account_file = "iam.json";
-
 class DataDir {
 public:
     /// An empty `wanted` asks for a fresh temporary folder.

@@ -101,6 +101,9 @@ void add_security(Properties& settings, const NodeList& list, const NodeList::No
     settings["ssl.keystore.type"] = settings["ssl.truststore.type"] = "PEM";
     settings["ssl.keystore.location"] = folder / graduate_folder / (node.name + ".served.pem");
     settings["ssl.truststore.location"] = folder / "security/ca.pem";
+    const base::SystemClock clock;
+    if (const Secrets secrets(folder, clock); secrets.client_authorities() != secrets.authority())
+        settings["listener.name.ssl.ssl.truststore.location"] = secrets.client_authorities();
     settings["listener.name.ssl.ssl.client.auth"] = client_auth[static_cast<std::size_t>(plan.certificate)];
     for (const std::string inner : {"listener.name.controller.", "listener.name.replication_secure."}) {
         settings[inner + "ssl.keystore.location"] = folder / graduate_folder / (node.name + ".pem");

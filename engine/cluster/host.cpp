@@ -546,6 +546,7 @@ void EmbeddedCluster::Host::torn_down() {
     }
     pass_facts_on();
     monitor_.end();
+    account_document_.clear(); // the next start reads the account again
     if (const auto ticket = std::exchange(rolling_out_, {}))
         answers_.fail(*ticket, ErrorCode::operation_not_attempted, "The cluster was stopped.");
     claim_ = {};

@@ -1,8 +1,8 @@
-// What a hosted cluster knows of the account that it belongs to. It is kept in the data folder, so that who
-// had a key gets in, and who had none does not, whoever hosts the cluster next.
+// What a hosted cluster knows of the account that it belongs to. The data folder names the account
+// (account_file.h), so the same IAM keys are accepted whichever process hosts the cluster next.
 #include "cluster/host.h"
 
-#include "storage/private_files.h"
+#include "cluster/account_file.h"
 
 #include <fmt/format.h>
 
@@ -10,18 +10,17 @@ namespace cluster {
 
 base::Result<> EmbeddedCluster::Host::recall_account() {
     const auto file = data_dir_.path() / account_file;
-    if (account_document_.empty() && bare_disk_.exists(file)) {
-        auto kept = storage::read_private_file(file);
-        if (!kept) return kept.error();
-        account_document_ = std::move(*kept);
-    }
+    if (!account_document_.empty()) return keep_account(); // it arrived while the cluster was stopped
+    auto stored = load_account_document(data_dir_.path());
+    if (!stored) return stored.error();
+    account_document_ = std::move(*stored);
     const auto taken = follow_account(account_document_.empty() ? "{}" : account_document_);
     if (!taken)
         return base::Error(
             taken.error().code,
             fmt::format("{} cannot be used: {} Without the file any credentials will do for IAM.",
                         file.string(), taken.error().detail));
-    return keep_account();
+    return {};
 }
 
 /// In the local network not everybody is a friend.
@@ -30,8 +29,7 @@ base::Result<> EmbeddedCluster::Host::follow_account(const std::string& document
 }
 
 base::Result<> EmbeddedCluster::Host::keep_account() {
-    if (account_document_.empty()) return {};
-    return storage::write_private_file(data_dir_.path() / account_file, account_document_);
+    return write_account_file(data_dir_.path(), base::parse_object(account_document_).value());
 }
 
 base::Result<> EmbeddedCluster::Host::use_account(std::string document) {

@@ -55,7 +55,9 @@ net::TlsContext::Identify by_rules(security::PrincipalRules rules) {
 Result<net::TlsFiles> NodeTls::files_of(const std::string& node, bool inner) {
     const auto shown = inner ? secrets_.node(node, names_[node]) : secrets_.served(node, names_[node]);
     if (!shown) return shown.error();
-    return net::TlsFiles{shown->certificates, shown->key, secrets_.authority(), secrets_.revocations()};
+    return net::TlsFiles{shown->certificates, shown->key,
+                         inner ? secrets_.authority() : secrets_.client_authorities(),
+                         secrets_.revocations()};
 }
 
 Result<> NodeTls::equip(node::Config& node, net::ClientCertificate certificates) {

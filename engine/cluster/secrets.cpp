@@ -17,6 +17,9 @@ namespace {
 
 constexpr int authority_days = 3650;
 constexpr int node_days = 730;
+constexpr const char* account_ca_file = "account-ca.pem";
+constexpr const char* cross_certificate_file = "ca.cross";
+constexpr const char* client_cas_file = "client-cas.pem";
 
 /// A third of its time is left, or less.
 bool old(const security::Period& period, base::TimestampMs now) {
@@ -74,6 +77,11 @@ Secrets::Secrets(fs::path data_dir, const base::Clock& clock)
 bool Secrets::exists() const {
     std::error_code error;
     return fs::exists(authority(), error);
+}
+
+fs::path Secrets::client_authorities() const {
+    std::error_code error;
+    return fs::exists(folder_ / client_cas_file, error) ? folder_ / client_cas_file : authority();
 }
 
 base::Result<> Secrets::prepare() {
@@ -149,8 +157,10 @@ base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::v
     wanted.names = names;
     wanted.usage = security::Usage::node;
     wanted.period = security::days_from(now, node_days);
-    const auto made = security::issue(*authority_now, wanted);
+    auto made = security::issue(*authority_now, wanted);
     if (!made) return made.error();
+    if (const auto cross = storage::read_private_file(folder_ / cross_certificate_file))
+        made->certificates += *cross;
     if (auto done = write_identity(files.certificates, files.key, *made); !done) return done.error();
     return files;
 }
@@ -202,6 +212,8 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     if (!gone) return gone.error();
     const auto root = storage::read_private_file(authority());
     if (!root) return root.error();
+    // Older versions signed a cluster's clients with the account's CA. They stay valid, and revocable.
+    const auto account_ca = storage::read_private_file(folder_ / account_ca_file);
     std::vector<Issued> all;
     std::error_code error;
     for (fs::directory_iterator at(folder_ / "issued", error), end; !error && at != end;
@@ -210,7 +222,8 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
         const auto text = storage::read_private_file(at->path());
         if (!text) return text.error();
         const auto facts = security::describe(*text);
-        if (facts && security::signed_by(*text, *root))
+        if (facts &&
+            (security::signed_by(*text, *root) || (account_ca && security::signed_by(*text, *account_ca))))
             all.push_back({*facts, std::ranges::find(*gone, facts->serial) != gone->end()});
     }
     std::ranges::sort(all, [](const Issued& a, const Issued& b) {
@@ -316,7 +329,32 @@ base::Result<> Secrets::import_authority(const security::Identity& brought) {
         const std::string name = (folder_ / fmt::format("former-ca-{}", clock_.wall_ms())).string();
         if (auto kept = write_identity(name + ".pem", name + ".key", *former); !kept) return kept;
     }
+    std::error_code error;
+    for (const char* name : {client_cas_file, cross_certificate_file, account_ca_file})
+        fs::remove(folder_ / name, error);
     return take_authority(brought);
+}
+
+base::Result<> Secrets::join_account(const security::Identity& account_ca) {
+    if (auto made = storage::make_private_folder(folder_); !made) return made;
+    const storage::FolderTurn turn(folder_);
+    const auto holds = [](const fs::path& file, const std::string& text) {
+        const auto content = storage::read_private_file(file);
+        return content && *content == text;
+    };
+    std::error_code error, ignored;
+    for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error))
+        if (at->path().filename().native().starts_with("former-ca-") && holds(at->path(), account_ca.key))
+            fs::remove(at->path(), ignored);
+    if (exists() && !holds(authority(), account_ca.certificates)) return {};
+    const auto own = new_authority(clock_.wall_ms());
+    const auto cross = own ? security::cross_certify_for_servers(account_ca, own->certificates) : own.error();
+    if (!cross) return cross.error();
+    for (const auto& [name, text] :
+         {std::pair(account_ca_file, account_ca.certificates), std::pair(cross_certificate_file, *cross),
+          std::pair(client_cas_file, own->certificates + account_ca.certificates)})
+        if (auto done = storage::write_private_file(folder_ / name, text); !done) return done;
+    return take_authority(*own);
 }
 
 base::Result<> Secrets::import_served(const std::string& name, const security::Identity& identity,

@@ -10,6 +10,9 @@
 //   NODE.pem NODE.key     broker-1 ...: signed by ca.pem
 //   NODE.own.pem, .key    what people brought for this node to show to its clients
 //   NODE.signers          who signed that
+//   account-ca.pem        in an account's cluster: the account's CA certificate, never its key
+//   ca.cross              ca.pem, cross-certified by the account's CA; nodes send it after their certificate
+//   client-cas.pem        ca.pem and account-ca.pem: the CAs whose clients are accepted
 //   former-ca-TIME.*      an authority that another has replaced; it can be imported again
 //   issued/SERIAL.pem     every client's certificate, never its key
 
@@ -44,6 +47,8 @@ public:
 
     /// Who may sign clients and nodes; of in-cluster traffic ask for CertificateFacts::node.
     std::filesystem::path authority() const { return folder_ / "ca.pem"; }
+    /// The CAs whose client certificates are accepted: authority(), and the account's CA if there is one.
+    std::filesystem::path client_authorities() const;
     /// What clients are to trust. Whoever only signed a broker's certificate signs no client.
     std::filesystem::path trusted() const { return folder_ / "trusted.pem"; }
     /// For X509_V_FLAG_CRL_CHECK. It has only what `authority()` revoked.
@@ -73,6 +78,10 @@ public:
     /// Another authority with its key in place of the cluster's own: nodes get new certificates when they
     /// next ask, and clients need theirs anew.
     base::Result<> import_authority(const security::Identity& authority);
+    /// Gives a new cluster its own CA, cross-certified by the account's. The account's key is not stored, and
+    /// the cluster's key is of no use on the account's other clusters (decision 0055). In a folder where an
+    /// older version stored the account's key, replaces that key. Leaves any other CA as it is.
+    base::Result<> join_account(const security::Identity& account_ca);
     /// What this node is to show to clients, and whom they trust then (PEM; may be empty when everybody knows
     /// them).
     base::Result<> import_served(const std::string& name, const security::Identity& identity,

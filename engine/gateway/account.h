@@ -4,7 +4,7 @@
 //
 //   account.json   the books: private, for they hold secrets
 //   credentials    of the root, as ~/.aws/credentials has them
-//   security/      the authority of all its clusters; clients trust trusted.pem
+//   security/      the CA that cross-certifies each cluster's own CA; clients trust trusted.pem
 //   clusters/      NAME.riparium and NAME.data of each
 //   buckets/ keys/ where broker logs are delivered; master keys of KMS
 #pragma once

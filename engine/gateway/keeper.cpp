@@ -2,9 +2,9 @@
 #include "gateway/keeper.h"
 
 #include "base/log.h"
+#include "cluster/account_file.h"
 #include "cluster/attach.h"
 #include "cluster/control_socket.h"
-#include "cluster/data_dir.h"
 #include "cluster/document.h"
 #include "cluster/embedded_cluster.h"
 #include "cluster/secrets.h"
@@ -94,6 +94,20 @@ void Keeper::drain() {
     office_.poke();
 }
 
+/// Links the data folder to the account's CA and identities, and removes the copies of their secrets that an
+/// older version stored there.
+base::Result<> Keeper::join_account() {
+    const std::filesystem::path folder = text_at(entry(), "folder"),
+                                authority = office_.options().folder / "security";
+    const auto certificate = storage::read_private_file(authority / "ca.pem"),
+               key = storage::read_private_file(authority / "ca.key");
+    if (!certificate || !key) return (certificate ? key : certificate).error();
+    if (const auto joined = cluster::Secrets(folder, office_.clock()).join_account({*certificate, *key});
+        !joined)
+        return joined;
+    return cluster::write_account_file(folder, account_document());
+}
+
 /// Its document, and a folder that knows the account's authority and identities before anybody can connect.
 base::Result<> Keeper::lay_out() {
     const std::filesystem::path document = text_at(entry(), "document"), folder = text_at(entry(), "folder");
@@ -101,16 +115,7 @@ base::Result<> Keeper::lay_out() {
     if (disk.exists(document)) return {};
     for (const auto& each : {office_.options().folder / "keys", folder.parent_path(), folder})
         if (const auto made = storage::make_private_folder(each); !made) return made;
-    const auto authority = office_.options().folder / "security";
-    const auto certificate = storage::read_private_file(authority / "ca.pem"),
-               key = storage::read_private_file(authority / "ca.key");
-    if (!certificate || !key) return (certificate ? key : certificate).error();
-    cluster::Secrets secrets(folder, office_.clock());
-    if (const auto ready = secrets.prepare(); !ready) return ready;
-    if (const auto taken = secrets.import_authority({*certificate, *key}); !taken) return taken;
-    if (const auto written = storage::write_private_file(folder / cluster::account_file, account_document());
-        !written)
-        return written;
+    if (const auto joined = join_account(); !joined) return joined;
     view::ClusterLayout layout = msk::layout_of(object_at(entry(), "info"));
     for (const auto& setting : object_at(entry(), "settings"))
         layout.broker_config[setting.key()] = setting.value().as_string();
@@ -125,6 +130,9 @@ void Keeper::begin() {
     const bool creates = state == "CREATING";
     const HostWish wish{HostWish::start, text_at(entry(), "document"), text_at(entry(), "masterKey")};
     const std::filesystem::path folder = text_at(entry(), "folder");
+    if (std::error_code error; !flag_at(entry(), "drawn") && state != "DELETING" && exists(folder, error))
+        if (const auto joined = join_account(); !joined)
+            base::log::warn("gateway", "{}", joined.error().detail);
     const base::Result<> laid = creates ? lay_out() : base::Result<>();
     const auto layout = laid ? cluster::load_document(wish.document) : laid.error();
     if (creates && !layout) finish(layout.error().detail);
@@ -213,7 +221,7 @@ void Keeper::remove() {
     office_.poke();
 }
 
-std::string Keeper::account_document() const {
+JsonObject Keeper::account_document() const {
     const JsonObject& info = object_at(entry(), "info");
     JsonObject document{{"arn", arn_},
                         {"account", office_.options().folder.string()},
@@ -231,12 +239,12 @@ std::string Keeper::account_document() const {
                             {"requests", most.requests},
                             {"connections", most.connections}};
     }
-    return base::json_text(document);
+    return document;
 }
 
 void Keeper::tell(const std::shared_ptr<void>& hold) {
     if (is_gone() || !is_running()) return;
-    if (std::string document = account_document(); document != told_document_) {
+    if (std::string document = base::json_text(account_document()); document != told_document_) {
         told_document_ = document;
         ask(view::UseAccount{std::move(document)},
             [weak = weak_from_this(), hold](const view::AnswerKind& answer) {

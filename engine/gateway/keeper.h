@@ -44,6 +44,7 @@ private:
     JsonObject& entry() const;
     bool is_gone() const;
     void begin();
+    base::Result<> join_account();
     base::Result<> lay_out();
     void use(std::unique_ptr<view::Session> session);
     void drain();
@@ -53,7 +54,7 @@ private:
     void finish(const std::string& failure);
     void remove();
     bool is_due() const;
-    std::string account_document() const;
+    JsonObject account_document() const;
     void tell_users(const std::shared_ptr<void>& hold);
 
     Office& office_;

@@ -1,6 +1,7 @@
 #include "gateway/office.h"
 
 #include "base/log.h"
+#include "cluster/account_file.h"
 #include "cluster/secrets.h"
 #include "gateway/keeper.h"
 #include "gateway/mirror.h"
@@ -16,7 +17,7 @@
 namespace gateway {
 namespace {
 
-constexpr const char* books_file = "account.json";
+constexpr const char* books_file = cluster::account_store_file;
 constexpr std::int64_t books_version = 1;
 
 base::Error unusable(std::string sentence) {

@@ -107,9 +107,26 @@ struct TlsSession::Ends {
         return 1;
     }
 
+    /// Whether a revocation list of any issuer has the current certificate's serial number.
+    static bool is_listed_as_revoked(X509_STORE_CTX* state) {
+        X509_STORE* const store = X509_STORE_CTX_get0_store(state);
+        const ASN1_INTEGER* const serial = X509_get0_serialNumber(X509_STORE_CTX_get_current_cert(state));
+        bool listed = false;
+        X509_STORE_lock(store);
+        const auto* const objects = X509_STORE_get0_objects(store);
+        for (int i = 0; i < sk_X509_OBJECT_num(objects) && !listed; ++i)
+            if (X509_CRL* const list = X509_OBJECT_get0_X509_CRL(sk_X509_OBJECT_value(objects, i)))
+                listed = X509_CRL_get0_by_serial(list, nullptr, serial) == 1;
+        X509_STORE_unlock(store);
+        return listed;
+    }
+
     static int verified(int good, X509_STORE_CTX* state) {
         if (good == 1) return 1;
-        // A revocation list speaks of its own issuer's certificates only; others are good without one.
+        // A cluster cannot sign a list for its account's CA, so its own list revokes those certificates too.
+        if (X509_STORE_CTX_get_error(state) == X509_V_ERR_UNABLE_TO_GET_CRL && is_listed_as_revoked(state))
+            X509_STORE_CTX_set_error(state, X509_V_ERR_CERT_REVOKED);
+        // Other certificates are good without a list of their issuer.
         // It is our own file, so it counts also when its issuer was not made to sign such lists.
         if (const int error = X509_STORE_CTX_get_error(state);
             error == X509_V_ERR_UNABLE_TO_GET_CRL || error == X509_V_ERR_KEYUSAGE_NO_CRL_SIGN) {

@@ -279,6 +279,25 @@ base::Result<std::string> renewed(const Identity& authority, std::string_view ce
     return sign(*copy, *signer);
 }
 
+base::Result<std::string> cross_certify_for_servers(const Identity& authority, std::string_view certificate) {
+    auto signer = signer_of(authority);
+    if (!signer) return signer.error();
+    const auto roots = read_certificates(certificate);
+    if (roots.empty()) return refused("This is no certificate in PEM");
+    const CertificateFacts root = describe(*roots[0]);
+    const auto drafted =
+        draft(root.subject, *X509_get0_pubkey(roots[0].get()), cut(root.period, *signer->certificate));
+    if (!drafted) return drafted.error();
+    X509& cross = **drafted;
+    if (X509_set_subject_name(&cross, X509_get_subject_name(roots[0].get())) != 1 ||
+        !extend(cross, *signer->certificate, NID_basic_constraints, "critical,CA:TRUE,pathlen:0") ||
+        !extend(cross, *signer->certificate, NID_key_usage, "critical,keyCertSign,cRLSign") ||
+        !extend(cross, *signer->certificate, NID_ext_key_usage, "serverAuth") ||
+        !extend(cross, *signer->certificate, NID_subject_key_identifier, "hash"))
+        return not_made("a cross-certificate");
+    return sign(cross, *signer);
+}
+
 // ---- revocation
 
 namespace {

@@ -62,6 +62,11 @@ base::Result<std::string> issue_on_request(const Identity& authority, std::strin
 /// The same key, subject and names for another period; the key itself is not needed.
 base::Result<std::string> renewed(const Identity& authority, std::string_view certificate, Period period);
 
+/// Cross-certifies the root CA `certificate` for TLS servers only: a client that trusts `authority` accepts
+/// the servers that it signs, but a server that trusts `authority` does not accept its clients (extended key
+/// usage serverAuth, path length 0).
+base::Result<std::string> cross_certify_for_servers(const Identity& authority, std::string_view certificate);
+
 /// A revocation list with these serials, valid as long as the authority.
 base::Result<std::string> revocation_list(const Identity& authority, std::span<const std::string> serials,
                                           base::TimestampMs now);

@@ -1,7 +1,7 @@
 // riparium: what AWS has no call for: the account's switches, clusters drawn by hand, advice on policies,
 // export and import. Cost: riparium_cost.cpp.
 #include "base/words.h"
-#include "cluster/data_dir.h"
+#include "cluster/account_file.h"
 #include "cluster/document.h"
 #include "cluster/node_list.h"
 #include "gateway/authorization.h"
@@ -15,7 +15,6 @@
 #include "msk/description.h"
 #include "msk/export.h"
 #include "msk/import.h"
-#include "storage/private_files.h"
 #include "view/acl_text.h"
 #include "view/reach.h"
 
@@ -53,9 +52,8 @@ JsonObject put_settings(Call& call) {
 
 /// Taking it would put our identities and policies in the place of its own.
 void refuse_that_of_another(const Call& call, const std::filesystem::path& folder) {
-    const auto kept = storage::read_private_file(folder / cluster::account_file);
-    const std::filesystem::path other =
-        text_at(base::parse_object(kept ? *kept : "").value_or(JsonObject()), "account");
+    const auto kept = cluster::read_account_file(folder);
+    const std::filesystem::path other = kept ? text_at(*kept, "account") : std::string();
     if (std::error_code error;
         !other.empty() && exists(other, error) && !equivalent(other, call.office.options().folder, error))
         refuse_as("ValidationException",

@@ -50,6 +50,40 @@ class SecretsTest : public QObject {
     Q_OBJECT
 
 private slots:
+    void an_accounts_cluster_serves_under_the_accounts_ca_but_cannot_sign_its_clients() {
+        const SecretsCase account;
+        const security::Identity ca{text_in(account.secrets.authority()),
+                                    text_in(account.secrets.folder() / "ca.key")};
+        const base::TimestampMs now = account.clock.wall_ms();
+        const QTemporaryDir folder;
+        Secrets cluster(folder.path().toStdString(), account.clock);
+        QVERIFY(cluster.join_account(ca));
+        const std::string chain = text_in(cluster.node("broker-1", names)->certificates);
+        QVERIFY(security::check_chain(chain, ca.certificates, security::Side::server, now));
+        QVERIFY(security::check_chain(chain, text_in(cluster.authority()), security::Side::client, now));
+        QVERIFY(!security::check_chain(chain, ca.certificates, security::Side::client, now));
+        const std::string own = text_in(cluster.authority());
+        QVERIFY(cluster.join_account(ca));
+        QCOMPARE(text_in(cluster.authority()), own);
+    }
+
+    void joining_removes_a_stored_account_key_and_keeps_issued_certificates() {
+        SecretsCase at; // its CA plays the account's, which older versions copied into each cluster
+        const security::Identity ca{text_in(at.secrets.authority()), text_in(at.secrets.folder() / "ca.key")};
+        const security::Identity client = at.client("CN=app");
+        at.client("CN=gone");
+        QVERIFY(at.secrets.revoke("CN=gone"));
+        QVERIFY(at.secrets.import_authority(ca)); // leaves a second copy in former-ca-*.key
+        at.clock.advance(day);
+        QVERIFY(at.secrets.join_account(ca));
+        for (const auto& entry : fs::recursive_directory_iterator(at.secrets.folder()))
+            QVERIFY2(text_in(entry.path()) != ca.key, entry.path().c_str());
+        QVERIFY(security::check_chain(client.certificates, text_in(at.secrets.client_authorities()),
+                                      security::Side::client, at.clock.wall_ms()));
+        QCOMPARE(security::revoked_in(text_in(at.secrets.revocations()))->size(), 1U);
+        QCOMPARE(*at.secrets.revoke("CN=app"), 1U);
+    }
+
     void everything_in_the_folder_is_its_owners_alone() {
         SecretsCase at;
         QVERIFY(at.secrets.node("broker-1", names));

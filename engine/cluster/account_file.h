@@ -1,0 +1,29 @@
+// `iam.json` in a data folder: which account the cluster belongs to, with its ARN, policy and limits. It
+// holds no identities and no secrets. Those are read from the account's own folder when the cluster starts,
+// so a copy of a data folder gives no access to the account. Any thread; reads and writes files. Source:
+// decision 0055.
+#pragma once
+
+#include "base/json_members.h"
+#include "base/result.h"
+
+#include <filesystem>
+
+namespace cluster {
+
+inline constexpr const char* account_file = "iam.json";
+/// In an account's folder: the gateway's store, whose member "iam" has the identities.
+inline constexpr const char* account_store_file = "account.json";
+
+/// Returns the content of the file, or an empty object if the cluster belongs to no account.
+base::Result<base::JsonObject> read_account_file(const std::filesystem::path& data_dir);
+
+/// Stores a view::UseAccount document without its identities. Does not write if the file is up to date.
+base::Result<> write_account_file(const std::filesystem::path& data_dir, base::JsonObject document);
+
+/// Returns the view::UseAccount document for a start, or an empty string if the cluster belongs to no
+/// account. If the account cannot be read, the document admits nobody by IAM. Removes the identities that an
+/// older version stored in the file, unless they are the only copy.
+base::Result<std::string> load_account_document(const std::filesystem::path& data_dir);
+
+} // namespace cluster
