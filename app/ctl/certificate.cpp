@@ -5,6 +5,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "app/ctl/which.h"
+#include "cluster/approval_scan.h"
 #include "cluster/certificate_commands.h"
 #include "cluster/client_files.h"
 #include "cluster/node_list.h"
@@ -30,6 +31,7 @@ MaybeSecrets secrets_of(const Call& call) {
     static const base::SystemClock clock;
     const auto data_dir = data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
+    if (const auto safe = cluster::check_symlinks(*data_dir); !safe) return failed(safe.error().detail);
     std::error_code error;
     if (!fs::exists(fs::path(*data_dir) / cluster::node_list_name, error))
         return failed(fmt::format("{} is not the data folder of a cluster.", *data_dir));

@@ -4,6 +4,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/which.h"
+#include "cluster/approval_scan.h"
 
 #include <iostream>
 
@@ -12,6 +13,7 @@ namespace ctl {
 int graduate(const Call& call) {
     const auto data_dir = data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
+    if (const auto safe = cluster::check_symlinks(*data_dir); !safe) return failed(safe.error().detail);
     if (call.has("--master-key")) {
         if (!sure(call,
                   "Apache Kafka cannot read what is encrypted. Write every record to disk anew, readable?"))

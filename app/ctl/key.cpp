@@ -5,6 +5,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "app/ctl/which.h"
+#include "cluster/approval_scan.h"
 #include "cluster/at_rest.h"
 
 #include <boost/json.hpp>
@@ -23,6 +24,7 @@ MaybeAtRest at_rest_of(const Call& call) {
     static const base::SystemClock clock;
     const auto data_dir = data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
+    if (const auto safe = cluster::check_symlinks(*data_dir); !safe) return failed(safe.error().detail);
     cluster::AtRest keys(*data_dir, call.value("--master-key").value_or(""), clock);
     if (!keys.is_on())
         return failed(fmt::format("The cluster in {} is not encrypted: `serve --master-key FILE` does that.",

@@ -7,6 +7,7 @@
 #include "app/ctl/topic_words.h"
 #include "app/ctl/which.h"
 #include "cluster/address_book.h"
+#include "cluster/approval_scan.h"
 #include "cluster/document.h"
 
 #include <array>
@@ -53,6 +54,15 @@ base::Result<Throwaway> read_plan(const Call& call) {
         return base::Error(kafka::ErrorCode::invalid_request, "run takes --preset or --document, not both.");
     auto layout = document ? cluster::load_document(*document) : view::preset(preset.value_or("ha"));
     if (!layout) return layout.error();
+    if (const auto reach = layout->listeners.reach;
+        document && reach != view::ListenerReach::machine && !call.has("--reach") &&
+        !cluster::ApprovalStore().contains(
+            cluster::reach_approval(cluster::default_data_dir(*document), reach)))
+        return base::Error(
+            kafka::ErrorCode::policy_violation,
+            fmt::format("{0} opens ports beyond loopback, which is not approved. Choose with --reach, "
+                        "or run 'ripariumctl approval grant {0}'.",
+                        *document));
     layout->address_range = 0; // the document's own cluster may be running there
     auto words = hosting_words(call, std::move(*layout), base::log::Level::error);
     if (!words) return words.error();
@@ -253,6 +263,7 @@ private:
 
 void clear_away(const fs::path& folder) {
     std::error_code error;
+    cluster::ApprovalStore().forget(folder);
     fs::remove_all(folder, error);
     // Forgets whose folder is gone.
     cluster::AddressBook(cluster::AddressBook::of_user()).settle({}, [](const auto&) { return 0; });

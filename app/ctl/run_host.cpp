@@ -3,6 +3,7 @@
 #include "app/ctl/hosting.h"
 #include "app/ctl/run.h"
 #include "app/ctl/topic_words.h"
+#include "cluster/approval_scan.h"
 #include "cluster/own_way.h"
 
 #include <boost/json.hpp>
@@ -76,6 +77,9 @@ int host_throwaway(const Throwaway& plan, int socket) {
         cluster::EmbeddedOptions options;
         options.data_dir = plan.folder;
         options.loops = plan.words.loops;
+        if (const auto reach = plan.words.layout.listeners.reach; reach != view::ListenerReach::machine)
+            cluster::ApprovalStore().remember(
+                cluster::reach_approval(plan.folder, reach)); // `run` checked it
         Hosting hosting(plan.words.layout, options);
         hosting.start(false);
         code = host_until_alone(hosting, plan, socket);

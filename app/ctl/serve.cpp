@@ -8,6 +8,7 @@
 #include "app/last_words.h"
 #include "base/log.h"
 #include "base/words.h"
+#include "cluster/approval_scan.h"
 #include "cluster/document.h"
 #include "cluster/node_list.h"
 #include "cluster/timings.h"
@@ -75,6 +76,9 @@ boost::system::result<Arguments, int> parse_serve(const Call& call) {
     };
     arguments.options.master_key = call.value("--master-key").value_or("");
     if (!file.empty() && kept.empty()) kept = cluster::default_data_dir(file);
+    if (const auto reach = arguments.words.layout.listeners.reach;
+        call.has("--reach") && reach != view::ListenerReach::machine && !kept.empty())
+        cluster::ApprovalStore().remember(cluster::reach_approval(kept, reach));
     return arguments;
 }
 

@@ -30,6 +30,9 @@ const Option reach_option{"--reach", "machine|containers|network",
                           "local network, where everybody can then try to log in by scram or mtls"};
 const Option throttle_option{"--throttle", "RATE", "moves replicas no faster than this, as 10MB/s"};
 
+const Option document_data_option{"--data-dir", "DIR",
+                                  "Use this data folder instead of the one beside the document"};
+
 const Option master_key_option{
     "--master-key", "FILE", "what it keeps on disk is encrypted, and this file opens it (made when missing)"};
 
@@ -75,7 +78,7 @@ std::vector<Command> hosting_commands() {
          {{"--data-dir", "DIR", "keeps the account and its clusters"},
           {"--port", "N", "0: any that is free (default: the one it had, at first 4590)"},
           {"--known-credentials", "", "from now on only keys of its users, and the root's in DIR/credentials"},
-          {"--any-credentials", "", "from now on who has a key of nobody's is the root (as a new account is)"},
+          {"--any-credentials", "", "Treat unknown access keys from your own operating-system user as the account root (default)"},
           {"--strict", "", "refuses subnets, keys and other ids that it has not (default: takes them, and says so)"},
           {"--slow", "", "operations take as long as on AWS"},
           {"--enforce", "", "brokers carry no more than AWS publishes for their type (nothing for t3.small)"},
@@ -86,6 +89,18 @@ std::vector<Command> hosting_commands() {
          "they come back with it. Clients trust DIR/security/trusted.pem; each cluster is DIR/clusters/NAME.data to every "
          "other command and to the window.\n"
          "  aws --endpoint-url http://127.0.0.1:4590 kafka list-clusters-v2"},
+        {clusters, "approval list", "PATH", "List the actions in a cluster's files that need your approval", Asks::nobody, approval_list,
+         {document_data_option, as_json_option},
+         "PATH is a document, a data folder or an account folder. Its alarm commands, webhooks, log delivery folder, "
+         "listeners beyond loopback, symbolic links and outside clusters are blocked until you approve them. What you "
+         "configure yourself is approved already."},
+        {clusters, "approval grant", "PATH [APPROVAL-ID...]", "Approve the listed actions, or all that are blocked", Asks::nobody, approval_change,
+         {document_data_option, yes_option},
+         "An approval covers one exact value in one folder, and is stored in $XDG_STATE_HOME/riparium/approvals. Listeners "
+         "beyond loopback open at the next start.\n"
+         "  ripariumctl approval grant demo.riparium"},
+        {clusters, "approval revoke", "PATH [APPROVAL-ID...]", "Revoke the listed approvals, or all", Asks::nobody, approval_change,
+         {document_data_option}, {}},
         {clusters, "graduate", "", "writes what Apache Kafka needs to go on with a stopped cluster", Asks::host, graduate,
          {{"--master-key", "FILE", "of an encrypted cluster, which is decrypted for good"}, yes_option},
          "That is DIR/kafka/NODE.properties and a README.md: Apache Kafka 4 starts with them on the same folders."},

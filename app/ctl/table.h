@@ -9,6 +9,9 @@ int run(const Call& call);
 int serve(const Call& call);
 int account(const Call& call);
 int graduate(const Call& call);
+int approval_list(const Call& call);
+/// `approval grant` and `approval revoke`.
+int approval_change(const Call& call);
 /// Everything that is asked of the host of a running cluster.
 int remote(const Call& call);
 

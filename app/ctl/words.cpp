@@ -37,6 +37,8 @@ constexpr std::array kinds{
     ValueKind{"RULE-NUMBER", "the number of a rule", Offer::nothing},
     ValueKind{"FILE", "a file", Offer::files},
     ValueKind{"DIR", "a folder", Offer::folders},
+    ValueKind{"PATH", "a document, a data folder or an account folder", Offer::files},
+    ValueKind{"APPROVAL-ID", "an ID from 'approval list'", Offer::nothing},
     ValueKind{"CERTIFICATE", "a file with a certificate", Offer::files},
     ValueKind{"KEY-FILE", "a file with its key", Offer::files},
     ValueKind{"NUMBER", "the number of a key", Offer::nothing},

@@ -23,6 +23,10 @@ base::Result<base::JsonObject> read_json_object(const std::filesystem::path& fil
 
 } // namespace
 
+base::Result<base::JsonObject> read_account_store(const std::filesystem::path& account) {
+    return read_json_object(account / account_store_file);
+}
+
 base::Result<base::JsonObject> read_account_file(const std::filesystem::path& data_dir) {
     std::error_code error;
     return exists(data_dir / account_file, error) ? read_json_object(data_dir / account_file)
@@ -40,7 +44,7 @@ base::Result<std::string> load_account_document(const std::filesystem::path& dat
     if (!document) return document.error();
     if (document->empty()) return std::string();
     const std::filesystem::path account = base::text_at(*document, "account");
-    if (const auto store = read_json_object(account / account_store_file); store && account.is_absolute()) {
+    if (const auto store = read_account_store(account); store && account.is_absolute()) {
         if (const auto written = write_account_file(data_dir, *document); !written) return written.error();
         (*document)["iam"] = base::object_at(*store, "iam");
     } else if (!document->contains("iam")) {

@@ -15,7 +15,10 @@ inline constexpr const char* account_file = "iam.json";
 /// In an account's folder: the gateway's store, whose member "iam" has the identities.
 inline constexpr const char* account_store_file = "account.json";
 
-/// Returns the content of the file, or an empty object if the cluster belongs to no account.
+/// Returns the content of account.json in an account's folder.
+base::Result<base::JsonObject> read_account_store(const std::filesystem::path& account);
+
+/// Returns the content of iam.json, or an empty object if the cluster belongs to no account.
 base::Result<base::JsonObject> read_account_file(const std::filesystem::path& data_dir);
 
 /// Stores a view::UseAccount document without its identities. Does not write if the file is up to date.

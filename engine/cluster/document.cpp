@@ -242,6 +242,9 @@ bool has_secret(const view::ClusterLayout& layout) {
 Result<> save_document(const std::filesystem::path& path, const view::ClusterLayout& layout) {
     if (has_secret(layout)) return storage::write_private_file(path, print_document(layout));
     storage::PosixDisk disk;
+    // replace_file() would follow a symbolic link that came with the document under its temporary name.
+    std::error_code error;
+    std::filesystem::remove(path.native() + ".tmp", error);
     return storage::replace_file(disk, path, base::as_bytes(print_document(layout)), true);
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "base/rng.h"
+#include "cluster/approval_scan.h"
 #include "cluster/certificate_commands.h"
 #include "cluster/graduate.h"
 #include "cluster/node_list.h"
@@ -108,6 +109,12 @@ view::Ticket EmbeddedCluster::Host::submit(view::Command command) {
 void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
     if (const auto* begin = std::get_if<view::StartCluster>(&command)) return start(ticket, *begin);
     if (std::holds_alternative<view::StopCluster>(command)) return stop(ticket);
+    if (const auto safe = check_offline_write(command); !safe) return answers_.answer(ticket, safe);
+    // Switching a listener of somebody else's cluster does not approve the reach that it came with.
+    if (const auto* wanted = std::get_if<view::SwitchListeners>(&command);
+        wanted && wanted->plan.reach != layout_.listeners.reach &&
+        wanted->plan.reach != view::ListenerReach::machine)
+        approve(reach_approval(data_dir_.path(), wanted->plan.reach));
     if (std::holds_alternative<view::Graduate>(command)) return graduate(ticket);
     if (auto* watching = std::get_if<view::WatchCommand>(&command))
         return ask_monitor(ticket, std::move(*watching));
@@ -192,6 +199,7 @@ void EmbeddedCluster::Host::begin() {
 }
 
 base::Result<> EmbeddedCluster::Host::prepare() {
+    if (const auto safe = check_symlinks(data_dir_.path(), approvals_); !safe) return safe;
     if (const auto made = data_dir_.prepare(); !made) return made.error();
     row_.data_dir = data_dir_.path().string();
     if (!memory_)

@@ -4,6 +4,7 @@
 
 #include "cluster/addresses.h"
 #include "cluster/answers.h"
+#include "cluster/approval_store.h"
 #include "cluster/at_rest.h"
 #include "cluster/audit_log.h"
 #include "cluster/control_socket.h"
@@ -62,6 +63,13 @@ private:
     base::Result<> follow_account(const std::string& document);
     base::Result<> keep_account();
     base::Result<> use_account(std::string document);
+    /// Any thread. Everything in a temporary folder was configured by the user.
+    bool is_approved(const view::Approval& approval) const;
+    void approve(const view::Approval& approval) const;
+    /// Returns `wanted` if it is approved. Otherwise logs a warning and returns loopback only.
+    view::ListenerReach approved_reach(view::ListenerReach wanted) const;
+    /// Fails if `command` would write to the folder of a stopped cluster that has unapproved symbolic links.
+    base::Result<> check_offline_write(const view::Command& command) const;
     base::Result<> secure_nodes();
     base::Result<> equip(node::Config& node);
     using RuleTexts = std::optional<std::vector<std::string>>;
@@ -138,6 +146,7 @@ private:
     std::atomic<view::Ticket> next_ticket_{1};
 
     DataDir data_dir_;
+    const ApprovalStore approvals_;
     view::UseMasterKey master_key_;
     std::optional<AtRest> watched_keys_;  ///< of this start
     std::shared_ptr<SharedKeyring> keys_; ///< none: the cluster is not encrypted

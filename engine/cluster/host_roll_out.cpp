@@ -59,7 +59,7 @@ void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wa
     if (const auto problems = view::problems_of(wanted); !problems.empty())
         return answers_.fail(ticket, ErrorCode::invalid_request, problems[0].sentence);
     if (const auto may = may_roll_out(); !may) return answers_.answer(ticket, may);
-    const auto host = public_host(wanted.listeners.reach);
+    const auto host = public_host(approved_reach(wanted.listeners.reach));
     if (!host) return answers_.fail(ticket, host.error().code, host.error().detail);
     auto planned = nodes_listening_as(wanted, *host);
     if (!planned) return answers_.fail(ticket, planned.error().code, planned.error().detail);

@@ -57,7 +57,7 @@ base::Result<> EmbeddedCluster::Host::secure_nodes() {
     if (const auto set = apply_network_rules(layout_.network_rules); !set) return set;
     node_tls_.emplace(data_dir_.path(), clock_);
     // A laptop that has left its network still starts its cluster.
-    const auto host = public_host(layout_.listeners.reach);
+    const auto host = public_host(approved_reach(layout_.listeners.reach));
     public_host_ = host ? *host : std::string();
     if (!host)
         base::log::warn("cluster", "{} is reached from this machine only: {}", row_.name,

@@ -19,6 +19,8 @@ watch::Monitor::Cluster EmbeddedCluster::Host::for_monitor() {
             [this](const base::Uuid& id) { return overview_.topic_name(id); },
             [this](view::FactKind what) { overview_.fact(std::move(what)); },
             show,
+            [this](const view::Approval& approval) { return is_approved(approval); },
+            [this](const view::Approval& approval) { approve(approval); },
             network_rules_};
 }
 

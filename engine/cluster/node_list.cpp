@@ -6,6 +6,7 @@
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
+#include <stdexcept>
 
 namespace cluster {
 
@@ -49,6 +50,12 @@ NodeList read(const json::value& from) {
         node.az = json::value_to<std::string>(one.at("az"));
         node.endpoint.host = json::value_to<std::string>(one.at("host"));
         node.endpoint.port = one.at("port").to_number<std::uint16_t>();
+        // The name becomes part of file names and the node listens on the host, so neither is taken on trust.
+        if (node.name != fmt::format("{}-{}", broker ? "broker" : "controller", node.ref.id))
+            throw std::invalid_argument("a node's name does not match its id");
+        if (!node.endpoint.host.starts_with("127.") ||
+            node.endpoint.host.find_first_not_of("0123456789.") != std::string::npos)
+            throw std::invalid_argument("a node's host is not a loopback address");
     }
     for (const auto& [key, value] : from.at("settings").as_object())
         list.settings[std::string(key)] = json::value_to<std::string>(value);

@@ -31,6 +31,8 @@ struct HostWish {
 struct AccountOptions {
     static constexpr std::uint16_t usual_port = 4590;
     std::filesystem::path folder;
+    /// False: no port is opened until the owner calls riparium:PutEndpoint. Nothing in the folder enables it.
+    bool listen = true;
     std::string address = "127.0.0.1";
     /// None: the one it had, or the usual one; any when that is taken. 0: any.
     std::optional<std::uint16_t> port;
@@ -47,7 +49,7 @@ public:
     /// Stops the clusters that it hosts, and waits for them.
     ~Account();
 
-    /// "http://127.0.0.1:4590"
+    /// "http://127.0.0.1:4590", or empty if it does not listen. Not after a call of riparium:PutEndpoint.
     std::string endpoint() const;
     /// Once the clusters that it had run again, or have failed to. Called on `gateway`.
     void when_started(std::function<void()> then);

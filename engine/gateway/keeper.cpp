@@ -8,6 +8,7 @@
 #include "cluster/document.h"
 #include "cluster/embedded_cluster.h"
 #include "cluster/secrets.h"
+#include "gateway/account_folder.h"
 #include "gateway/office.h"
 #include "gateway/operations.h"
 #include "msk/description.h"
@@ -105,6 +106,11 @@ base::Result<> Keeper::join_account() {
     if (const auto joined = cluster::Secrets(folder, office_.clock()).join_account({*certificate, *key});
         !joined)
         return joined;
+    // Delivery into the account's own folder needs no decision by the user.
+    if (const std::string logs =
+            log_delivery_folder(office_.options().folder, object_at(entry(), "info.provisioned"));
+        !logs.empty())
+        cluster::ApprovalStore().remember({view::ApprovalKind::log_folder, folder, logs});
     return cluster::write_account_file(folder, account_document());
 }
 
@@ -158,9 +164,18 @@ void Keeper::begin_to_stop() {
     if (hosts_) session_->submit(view::StopCluster());
 }
 
+bool Keeper::awaits_approval() const {
+    return flag_at(entry(), "drawn") &&
+           !cluster::ApprovalStore().contains(adoption_approval(office_.options().folder, entry()));
+}
+
 void Keeper::work() {
     for (auto& then : std::exchange(after_news_, {})) office_.loop().post(std::move(then));
     if (is_gone() || busy_) return;
+    if (!session_ && awaits_approval()) {
+        if (text_at(entry(), "info.state") == "DELETING") remove(); // drops only the entry
+        return;
+    }
     if (!session_) begin();
     const std::string state = text_at(entry(), "info.state");
     if (state == "DELETING") return remove();
@@ -212,6 +227,7 @@ void Keeper::remove() {
         hosts_ = false;
         storage::PosixDisk disk;
         (void)disk.remove(document);
+        cluster::ApprovalStore().forget(folder);
         if (const auto removed = disk.exists(folder) ? storage::remove_tree(disk, folder) : base::Result<>();
             !removed)
             base::log::warn("gateway", "{}", removed.error().detail);

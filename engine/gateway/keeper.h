@@ -20,6 +20,8 @@ public:
     const view::RowStore& rows() const { return rows_; }
     bool is_running() const { return rows_.cluster.state == view::ClusterState::running; }
     bool is_starting() const { return starting_; }
+    /// Whether this is a cluster outside the account's folder that the user has not let the account manage.
+    bool awaits_approval() const;
     /// One that is not online, or does not answer.
     std::optional<std::int32_t> missing_broker() const;
     void show_changes_by_hand(JsonObject& info) const;

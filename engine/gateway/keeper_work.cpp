@@ -1,6 +1,8 @@
 // The work of an operation: stage by stage, the commands that the cluster still lacks.
 #include "gateway/keeper.h"
 
+#include "cluster/approval_scan.h"
+#include "gateway/account_folder.h"
 #include "gateway/office.h"
 #include "gateway/operations.h"
 #include "msk/description.h"
@@ -104,16 +106,18 @@ std::deque<view::Command> Keeper::commands_of(Stage stage) {
         if (plan.reach == view::ListenerReach::machine &&
             layout.listeners.reach == view::ListenerReach::containers)
             plan.reach = layout.listeners.reach; // MSK has no word for it
+        // The cluster would take this for the user's choice. UpdateConnectivity approves it; a file does not.
+        if (plan.reach == view::ListenerReach::network &&
+            !cluster::ApprovalStore().contains(
+                cluster::reach_approval(text_at(entry(), "folder"), plan.reach)))
+            plan.reach = layout.listeners.reach;
         if (plan != layout.listeners) return {view::SwitchListeners{plan}};
     }
     if (stage == Stage::settings && work.contains("settings")) return settings_commands();
     if (stage == Stage::watch && flag_at(work, "watch")) {
-        const JsonObject& bucket = object_at(wanted, "loggingInfo.brokerLogs.s3");
-        const std::string folder = fmt::format("{}/buckets/{}/{}", office_.options().folder.string(),
-                                               text_at(bucket, "bucket"), text_at(bucket, "prefix"));
         const bool open = flag_at(wanted, msk::jmx_exporter_path) || flag_at(wanted, msk::node_exporter_path);
         return {view::WatchCommand(view::SetOpenMonitoring{open}),
-                view::WatchCommand(view::DeliverLogs{flag_at(bucket, "enabled") ? folder : ""})};
+                view::WatchCommand(view::DeliverLogs{log_delivery_folder(office_.options().folder, wanted)})};
     }
     if (stage == Stage::restart && work.contains("reboot")) {
         const view::NodeRef broker{view::NodeKind::broker,

@@ -2,7 +2,9 @@
 
 #include "base/log.h"
 #include "cluster/account_file.h"
+#include "cluster/approval_scan.h"
 #include "cluster/secrets.h"
+#include "gateway/account_folder.h"
 #include "gateway/keeper.h"
 #include "gateway/mirror.h"
 #include "gateway/operations.h"
@@ -32,10 +34,6 @@ void rehouse(JsonObject& clusters, const std::filesystem::path& before, const st
     for (auto& entry : clusters) {
         JsonObject& cluster = entry.value().as_object();
         if (flag_at(cluster, "drawn") && is_copy) continue; // it stays the original's
-        for (const char* path : {"document", "folder", "masterKey"})
-            if (const std::filesystem::path was = text_at(cluster, path);
-                !flag_at(cluster, "drawn") && !was.empty())
-                cluster[path] = (now / was.parent_path().filename() / was.filename()).string();
         // Its bucket is a folder of the account too.
         const JsonObject provisioned = object_at(cluster, "info.provisioned");
         if (flag_at(provisioned, "loggingInfo.brokerLogs.s3.enabled") &&
@@ -60,6 +58,7 @@ Office::~Office() {
 base::Result<> Office::open() {
     std::error_code error;
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
+    if (const auto safe = cluster::check_symlinks(options_.folder); !safe) return safe;
     if (const auto made = disk_.make_folder(options_.folder); !made) return made;
     storage::restrict_to_owner(options_.folder);
     auto lock = disk_.lock(options_.folder / ".lock");
@@ -71,16 +70,21 @@ base::Result<> Office::open() {
     lock_ = std::move(*lock);
     if (const auto read = read_books(); !read) return read;
     if (const auto ready = cluster::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
-    if (const auto listens = listen(); !listens) return listens;
+    if (const auto listens = set_listening(options_.listen); !listens) return listens;
     if (const auto saved = save(); !saved) return saved;
     const auto& key = *object_at(books("iam"), "root.keys").begin();
     const std::string credentials = fmt::format(
         "[default]\naws_access_key_id = {}\naws_secret_access_key = {}\n", std::string_view(key.key()),
         text_at(books("iam"), "root.keys." + std::string(key.key())));
+    // A line break in a key could add credential_process, which makes the AWS CLI run a command.
+    if (std::ranges::count(credentials, '\n') != 3 || credentials.find('\r') != std::string::npos)
+        return unusable(fmt::format("The root's access key in {} contains a line break. Remove iam.root.keys "
+                                    "from the file to get a new key.",
+                                    (options_.folder / books_file).string()));
     if (const auto written = storage::write_private_file(options_.folder / "credentials", credentials);
         !written)
         return written;
-    if (directory_.any_credentials)
+    if (options_.listen && directory_.any_credentials)
         base::log::info("gateway",
                         "unknown access keys from this operating-system user act as the account root");
     loop_.post([this] { each_second(); });
@@ -107,6 +111,7 @@ base::Result<> Office::read_books() {
          {"settings", "journal", "iam", "rates", "clusters", "configurations", "replicators", "connections",
           "secrets", "keys", "authorities", "subnets", "securityGroups", "logGroups", "alarms"})
         make_object_at(books_, section);
+    confine_clusters(books("clusters"), options_.folder);
     if (const std::string before = text_at(books("journal"), "folder"); before != options_.folder.string())
         rehouse(books("clusters"), before, options_.folder);
     books("journal")["folder"] = options_.folder.string();
@@ -120,6 +125,13 @@ base::Result<> Office::read_books() {
     auto directory = iam::Directory::of(iam);
     if (!directory) return unusable(fmt::format("{}: {}", file.string(), directory.error().detail));
     directory_ = std::move(*directory);
+    return {};
+}
+
+base::Result<> Office::set_listening(bool listening) {
+    if (listening) return server_ ? base::Result<>() : listen();
+    server_.reset();
+    endpoint_.clear();
     return {};
 }
 

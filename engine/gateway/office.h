@@ -23,6 +23,8 @@ public:
 
     net::Loop& loop() { return loop_; }
     const std::string& endpoint() const { return endpoint_; }
+    /// Opens or closes the HTTP port. Fails if the port cannot be opened.
+    base::Result<> set_listening(bool listening);
     const AccountOptions& options() const { return options_; }
     /// Only this machine reaches the port.
     bool is_local() const { return options_.address.starts_with("127."); }

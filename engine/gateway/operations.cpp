@@ -64,7 +64,12 @@ JsonObject described(Office& office, const JsonObject& cluster) {
     JsonObject info = object_at(cluster, "info");
     const Keeper* keeper = office.keeper(text_at(info, "clusterArn"));
     const std::string stopped =
-        fmt::format("Its brokers do not run: start {}.", text_at(cluster, "document"));
+        keeper && keeper->awaits_approval()
+            ? fmt::format(
+                  "It is outside the account's folder and not approved. Open it in the window, or review "
+                  "it with 'ripariumctl approval list {}'.",
+                  office.options().folder.string())
+            : fmt::format("Its brokers do not run: start {}.", text_at(cluster, "document"));
     if (keeper && !keeper->is_running() && info.contains("activeOperationArn"))
         info["stateInfo"] = {{"code", "Riparium.Stopped"}, {"message", stopped}};
     if (!keeper || text_at(info, "state") != "ACTIVE") return info;

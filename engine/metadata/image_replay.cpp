@@ -133,6 +133,9 @@ struct ClusterImage::Replay {
 
     // ---- topics
     Done operator()(const TopicRecord& r) {
+        // The name becomes a folder name, and the log may come from someone else.
+        if (r.name.find('/') != std::string::npos || r.name.find('\0') != std::string::npos)
+            return contradiction(fmt::format("topic {} has a path as its name", r.topic_id.text()));
         if (image.topics_.contains(r.name) || image.topics_by_id_.contains(r.topic_id))
             return contradiction(fmt::format("topic {} ({}) exists already", r.name, r.topic_id.text()));
         TopicInfo& topic = image.topics_[r.name];

@@ -60,7 +60,8 @@ base::Result<> LogStore::deliver(const std::filesystem::path& folder, const std:
     std::map<std::pair<std::string, std::string>, std::pair<std::string, std::string>>
         files; // by hour and node: name and content
     for (const auto& [id, line] : fresh.events) {
-        if (!line.node.starts_with(broker)) continue;
+        // The node's name becomes part of a file name, and the database may come from someone else.
+        if (!line.node.starts_with(broker) || line.node.find('/') != std::string::npos) continue;
         const std::tm time = fmt::gmtime(line.time_ms / 1000);
         auto& [name, content] = files[{fmt::format("{:%Y-%m-%d-%H}", time), line.node}];
         // By its first line: one that is written again after a crash replaces itself.

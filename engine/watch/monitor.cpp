@@ -24,6 +24,12 @@ void Monitor::begin(Run run) {
         second_ = cluster_.clock.wall_ms() / 1000; // which may have a value of the run before
         stores_.reset(); // opened with the first second: a start does not wait for the disk because of us
         (void)load_settings();
+        if (!std::ranges::all_of(approvals_needed(settings_, run_.folder), cluster_.is_approved))
+            base::log::warn(
+                "cluster",
+                "Some alarm actions or log deliveries are disabled until you approve them. Review "
+                "them with 'ripariumctl approval list {}'.",
+                run_.folder.string());
         wait();
     });
 }
@@ -102,7 +108,10 @@ void Monitor::open_stores() {
     if (stores_) return;
     const fs::path file = run_.folder / store_name;
     // Who only looks makes no file.
-    stores_.emplace(running_ || (!run_.folder.empty() && cluster_.disk.exists(file)) ? file : fs::path());
+    // Symbolic links are checked only when the cluster starts, and SQLite writes to what it opens.
+    std::error_code error;
+    const bool is_there = !run_.folder.empty() && cluster_.disk.exists(file) && !fs::is_symlink(file, error);
+    stores_.emplace(running_ || is_there ? file : fs::path());
 }
 
 void Monitor::store(bool everything) {
@@ -136,6 +145,8 @@ void Monitor::store(bool everything) {
 
 base::Result<> Monitor::deliver(const std::string& folder) {
     if (folder.empty() || !running_) return {};
+    if (!cluster_.is_approved({view::ApprovalKind::log_folder, run_.folder, folder}))
+        return base::Error(kafka::ErrorCode::policy_violation, "the delivery folder is not approved.");
     std::string cluster = run_.name;
     std::ranges::replace(cluster, '/', '-');
     open_stores();
@@ -168,8 +179,16 @@ void Monitor::judge() {
         const view::AlarmStatus& status = judge.status();
         cluster_.fact(view::AlarmChanged{judge.alarm().name, status.state, status.series, status.value,
                                          judge.alarm().notify});
-        actions_.run(judge.alarm(), metrics::print_alarm_state(run_.name, judge.alarm(), status));
+        actions_.run(approved_part(judge.alarm()),
+                     metrics::print_alarm_state(run_.name, judge.alarm(), status));
     }
+}
+
+view::Alarm Monitor::approved_part(view::Alarm alarm) const {
+    for (const auto& [kind, target] : {std::pair(view::ApprovalKind::command, &alarm.command),
+                                       std::pair(view::ApprovalKind::webhook, &alarm.webhook)})
+        if (!target->empty() && !cluster_.is_approved({kind, run_.folder, *target})) target->clear();
+    return alarm;
 }
 
 void Monitor::follow_brokers(const std::vector<view::BrokerRow>& brokers) {

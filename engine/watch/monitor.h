@@ -11,6 +11,7 @@
 #include "net/http_server.h"
 #include "storage/disk.h"
 #include "tap/tap.h"
+#include "view/approvals.h"
 #include "view/commands.h"
 #include "view/facts.h"
 #include "watch/actions.h"
@@ -25,6 +26,10 @@ namespace watch {
 inline constexpr const char* store_name = "watch.db";
 inline constexpr const char* settings_name = "watch.json";
 
+/// The commands, webhooks and log delivery folder in the settings of the cluster in `folder`.
+std::vector<view::Approval> approvals_needed(const view::WatchSettings& settings,
+                                             const std::filesystem::path& folder);
+
 class Monitor {
 public:
     /// What it needs of the cluster; called on `watch`.
@@ -35,6 +40,8 @@ public:
         tap::TopicNames topic_names;
         std::function<void(view::FactKind)> fact;
         std::function<void(view::WatchRow)> show;
+        std::function<bool(const view::Approval&)> is_approved;
+        std::function<void(const view::Approval&)> approve; ///< for what the user configures
         std::shared_ptr<net::NetworkRules> network_rules; ///< They also apply to the Prometheus ports.
     };
     /// Of one start.
@@ -76,6 +83,8 @@ private:
     void store(bool everything);
     base::Result<> deliver(const std::string& folder);
     void judge();
+    /// Returns the alarm without a command or webhook that the user has not approved.
+    view::Alarm approved_part(view::Alarm alarm) const;
     void resume_alarms();
     base::Result<> keep_ringing();
     void follow_brokers(const std::vector<view::BrokerRow>& brokers);

@@ -18,6 +18,20 @@ view::Failed refused(const base::Error& error) {
 
 } // namespace
 
+std::vector<view::Approval> approvals_needed(const view::WatchSettings& settings,
+                                             const std::filesystem::path& folder) {
+    std::vector<view::Approval> approvals;
+    const auto add = [&](view::ApprovalKind kind, const std::string& value) {
+        if (!value.empty()) approvals.push_back({kind, folder, value});
+    };
+    for (const view::Alarm& alarm : settings.alarms) {
+        add(view::ApprovalKind::command, alarm.command);
+        add(view::ApprovalKind::webhook, alarm.webhook);
+    }
+    add(view::ApprovalKind::log_folder, settings.log_folder);
+    return approvals;
+}
+
 void Monitor::ask(view::WatchCommand command, std::function<void(view::AnswerKind)> then) {
     loop_.post([this, command = std::move(command), then = std::move(then)] {
         view::AnswerKind told = std::visit([this](const auto& what) { return answer(what); }, command);
@@ -78,7 +92,9 @@ view::AnswerKind Monitor::answer(const view::DescribeWatch&) {
     if (const auto loaded = load_settings(); !loaded) return refused(loaded.error());
     view::WatchAnswer told{settings_};
     for (const metrics::AlarmJudge& judge : judges_)
-        told.alarms.emplace_back(judge.status()).action_failure = actions_.failure(judge.alarm().name);
+        told.alarms.emplace_back(judge.status()).action_failure =
+            approved_part(judge.alarm()) == judge.alarm() ? actions_.failure(judge.alarm().name)
+                                                          : "its command or webhook is not approved";
     return told;
 }
 
@@ -92,8 +108,14 @@ view::AnswerKind Monitor::answer(const view::SetAlarm& command) {
             std::ranges::count(alarms, command.alarm.name, &view::Alarm::name) > 0)
             return fmt::format("There is an alarm \"{}\" already.", command.alarm.name);
         const auto old = std::ranges::find(alarms, command.replaces, &view::Alarm::name);
-        (old == alarms.end() ? alarms.emplace_back() : *old) = command.alarm;
-        return metrics::problem_of(command.alarm);
+        view::Alarm& alarm = old == alarms.end() ? alarms.emplace_back() : *old;
+        const auto inherited =
+            approvals_needed({.alarms = {std::exchange(alarm, command.alarm)}}, run_.folder);
+        if (std::string problem = metrics::problem_of(alarm); !problem.empty()) return problem;
+        // Editing the threshold of somebody else's alarm does not approve its command.
+        for (const view::Approval& approval : approvals_needed({.alarms = {alarm}}, run_.folder))
+            if (std::ranges::count(inherited, approval) == 0) cluster_.approve(approval);
+        return std::string();
     });
 }
 
@@ -139,6 +161,8 @@ view::AnswerKind Monitor::answer(const view::SetLogLevel& command) {
 view::AnswerKind Monitor::answer(const view::DeliverLogs& command) {
     if (!command.folder.empty() && !command.folder.starts_with('/'))
         return refused("Name the folder by its whole path.");
+    if (!command.folder.empty())
+        cluster_.approve({view::ApprovalKind::log_folder, run_.folder, command.folder});
     if (running_) store(false);
     if (const auto first = deliver(command.folder); !first) return refused(first.error());
     note("delivery", {});

@@ -1,5 +1,6 @@
 // kafka: what changes a cluster is an operation, which its keeper then carries out.
 #include "base/text.h"
+#include "cluster/approval_scan.h"
 #include "gateway/keeper.h"
 #include "gateway/office.h"
 #include "gateway/operations.h"
@@ -232,11 +233,15 @@ JsonObject update_connectivity(Call& call) {
     if (objection && !msk::objection_to(update.wanted)) refuse(objection->parameter, objection->sentence);
     JsonObject target = only(call.in, {"zookeeperAccess"});
     target["connectivityInfo"] = object_at(update.wanted, path);
-    return update.begin({"UPDATE_CONNECTIVITY",
-                         "UPDATE_CONNECTIVITY",
-                         {{"listeners", true}, {"minutes", update.rolling_minutes()}},
-                         {{"connectivityInfo", object_at(update.is, path)}},
-                         target});
+    const std::string folder = text_at(update.cluster, "folder");
+    JsonObject response = update.begin({"UPDATE_CONNECTIVITY",
+                                        "UPDATE_CONNECTIVITY",
+                                        {{"listeners", true}, {"minutes", update.rolling_minutes()}},
+                                        {{"connectivityInfo", object_at(update.is, path)}},
+                                        target});
+    if (text_at(call.in, "connectivityInfo.publicAccess.type") == "SERVICE_PROVIDED_EIPS")
+        cluster::ApprovalStore().remember(cluster::reach_approval(folder, view::ListenerReach::network));
+    return response;
 }
 
 JsonObject update_rebalancing(Call& call) {

@@ -4,6 +4,7 @@
 #include "cluster/account_file.h"
 #include "cluster/document.h"
 #include "cluster/node_list.h"
+#include "gateway/account_folder.h"
 #include "gateway/authorization.h"
 #include "gateway/keeper.h"
 #include "gateway/office.h"
@@ -50,6 +51,14 @@ JsonObject put_settings(Call& call) {
     return {};
 }
 
+JsonObject put_endpoint(Call& call) {
+    if (!call.by_owner)
+        throw ApiError{403, "AccessDeniedException", "Only the window enables or disables the endpoint.", {}};
+    if (const auto done = call.office.set_listening(flag_at(call.in, "enabled")); !done)
+        refuse_as("ValidationException", done.error().detail);
+    return {{"endpoint", call.office.endpoint()}};
+}
+
 /// Taking it would put our identities and policies in the place of its own.
 void refuse_that_of_another(const Call& call, const std::filesystem::path& folder) {
     const auto kept = cluster::read_account_file(folder);
@@ -62,16 +71,35 @@ void refuse_that_of_another(const Call& call, const std::filesystem::path& folde
                               other.string()));
 }
 
+/// Returns the ARN under which the account has the cluster in `folder`, or an empty string. The user has
+/// opened that cluster, which approves an entry that the cluster confirms. Any other unapproved entry is
+/// dropped.
+std::string confirm_member(const Call& call, const std::string& folder) {
+    JsonObject& clusters = call.books("clusters");
+    const auto entry = std::ranges::find(
+        clusters, folder, [](const auto& it) { return text_at(it.value().as_object(), "folder"); });
+    if (entry == clusters.end()) return {};
+    std::string arn = entry->key();
+    const cluster::ApprovalStore approvals;
+    const view::Approval approval =
+        adoption_approval(call.office.options().folder, entry->value().as_object());
+    if (!flag_at(entry->value().as_object(), "drawn") || approvals.contains(approval)) return arn;
+    if (const auto own = cluster::read_account_file(folder); own && text_at(*own, "arn") == arn) {
+        approvals.remember(approval);
+        return arn;
+    }
+    clusters.erase(entry);
+    return confirm_member(call, folder); // there may be several
+}
+
 /// The ARN of the cluster in a folder, which becomes one of the account if it is none.
 JsonObject adopt_cluster(Call& call) {
     if (!call.by_owner) throw ApiError{403, "AccessDeniedException", "Only the window names folders.", {}};
     const std::string folder = call.text("folder"), document = call.text("document");
+    if (const std::string arn = confirm_member(call, folder); !arn.empty()) return {{"clusterArn", arn}};
     std::vector<std::string> names;
-    for (const JsonObject* cluster : sorted(call.books("clusters"))) {
-        if (text_at(*cluster, "folder") == folder)
-            return {{"clusterArn", text_at(*cluster, "info.clusterArn")}};
+    for (const JsonObject* cluster : sorted(call.books("clusters")))
         names.push_back(text_at(*cluster, "info.clusterName"));
-    }
     refuse_that_of_another(call, folder);
     const auto layout =
         document == folder ? cluster::layout_kept_in(folder) : cluster::load_document(document);
@@ -91,6 +119,7 @@ JsonObject adopt_cluster(Call& call) {
     make_at(cluster, "info.provisioned") = std::move(provisioned);
     make_at(cluster, "info.state") = "ACTIVE";
     base::merge(cluster, {{"drawn", true}, {"folder", folder}, {"document", document}});
+    cluster::ApprovalStore().remember(adoption_approval(call.office.options().folder, cluster));
     return {{"clusterArn", text_at(cluster, "info.clusterArn")}};
 }
 
@@ -251,6 +280,7 @@ Service riparium_service() {
         "ValidationException",
         {{"GetAccount", "", get_account},
          {"PutSettings", "anyCredentials:b strict:b slow:b enforce:b skipCooldown:b", put_settings},
+         {"PutEndpoint", "enabled*:b", put_endpoint},
          {"AdoptCluster", "folder* document*", adopt_cluster},
          {"ListIdentities", "", list_everybody},
          {"CheckPolicy", "policy*", check_policy},

@@ -1,0 +1,38 @@
+// Where a hosted cluster consults the user's approvals (decision 0053).
+#include "cluster/host.h"
+
+#include "base/log.h"
+#include "cluster/approval_scan.h"
+#include "cluster/certificate_commands.h"
+
+namespace cluster {
+
+bool EmbeddedCluster::Host::is_approved(const view::Approval& approval) const {
+    return data_dir_.temporary() || approvals_.contains(approval);
+}
+
+void EmbeddedCluster::Host::approve(const view::Approval& approval) const {
+    if (!data_dir_.temporary()) approvals_.remember(approval);
+}
+
+view::ListenerReach EmbeddedCluster::Host::approved_reach(view::ListenerReach wanted) const {
+    const view::Approval approval = reach_approval(data_dir_.path(), wanted);
+    if (wanted == view::ListenerReach::machine || is_approved(approval)) return wanted;
+    base::log::warn("cluster",
+                    "{} listens on loopback only, because the reach '{}' is not approved. Review it with "
+                    "'ripariumctl approval list {}', then restart the cluster.",
+                    row_.name, approval.value, approval.folder);
+    return view::ListenerReach::machine;
+}
+
+base::Result<> EmbeddedCluster::Host::check_offline_write(const view::Command& command) const {
+    const bool writes =
+        std::holds_alternative<view::Graduate>(command) ||
+        std::holds_alternative<view::UseMasterKey>(command) ||
+        std::holds_alternative<view::ChangeKey>(command) ||
+        std::holds_alternative<view::DecryptCluster>(command) ||
+        (is_about_certificates(command) && !std::holds_alternative<view::DescribeCertificates>(command));
+    return writes && !fleet_ ? check_symlinks(data_dir_.path(), approvals_) : base::Result<>();
+}
+
+} // namespace cluster
