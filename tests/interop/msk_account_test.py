@@ -2,10 +2,13 @@
 """An account among those who do not mean well, and across its own death: AWS's answer, and nothing half done."""
 import datetime
 import http.client
+import json
 import os
 import pathlib
 import resource
+import shutil
 import socket
+import ssl
 import stat
 import subprocess
 import unittest
@@ -14,7 +17,7 @@ from unittest import mock
 import aws
 import confluent_kafka
 from aws import Account, provisioned, refusal
-from by_hand import owner, until
+from by_hand import Line, owner, until
 from server import CTL, Folder, Server
 
 
@@ -187,6 +190,49 @@ class Lives(unittest.TestCase):
             for words in ['--known-credentials'], []:
                 with Account(folder, *words) as account:
                     self.assertEqual(refusal(account.client('kafka', {'AWS_ACCESS_KEY_ID': 'a', 'AWS_SECRET_ACCESS_KEY': 'b'}).list_clusters)[0], 403)
+
+    def test_a_cluster_folder_holds_no_secret_of_the_account_however_large_iam_is(self):
+        with Folder() as folder:
+            with Account(folder) as account:
+                arn = account.create('lean', Serverless=aws.SERVERLESS)
+                iam = account.client('iam')
+                iam.create_user(UserName='alice')
+                secret = iam.create_access_key(UserName='alice')['AccessKey']['SecretAccessKey']
+                for number in range(60):
+                    iam.put_user_policy(UserName='alice', PolicyName=f'p{number}', PolicyDocument=aws.policy(('Allow', '*', 'arn:' + 'x' * 19_000)))
+            data, store = pathlib.Path(account.data_dir('lean')), json.loads(pathlib.Path(folder, 'account.json').read_text())
+            secrets = [secret, store['iam']['sessionKey'], account.root['AWS_SECRET_ACCESS_KEY'], pathlib.Path(folder, 'security/ca.key').read_text()]
+            leaks = lambda: [path.name for path in data.rglob('*') if path.is_file() and any(one.encode() in path.read_bytes() for one in secrets)]
+            self.assertEqual(leaks(), [])
+            with Server('--data-dir', data) as alone:
+                self.assertNotIn('IAM logins are refused', alone.stderr())
+            # The folder as older versions left it.
+            (data / 'iam.json').write_text(json.dumps({**json.loads((data / 'iam.json').read_text()), 'iam': store['iam']}))
+            for name in 'ca.pem', 'ca.key':
+                shutil.copy(f'{folder}/security/{name}', data / 'security')
+            with Account(folder) as account:
+                account.active(arn)
+                with Line(account.brokers(arn, 'SaslIam'), account.authority) as line:
+                    self.assertTrue(line.is_heard())
+            self.assertEqual(leaks(), [])
+
+    def test_a_certificate_of_one_cluster_does_not_open_another(self):
+        with Folder() as folder, Account(folder) as account:
+            authority = account.client('acm-pca').create_certificate_authority(CertificateAuthorityType='ROOT', CertificateAuthorityConfiguration={
+                'KeyAlgorithm': 'RSA_2048', 'SigningAlgorithm': 'SHA256WITHRSA', 'Subject': {}})['CertificateAuthorityArn']
+            mutual = provisioned(ClientAuthentication={'Tls': {'Enabled': True, 'CertificateAuthorityArnList': [authority]}})
+            brokers = {name: account.brokers(account.create(name, Provisioned=mutual), 'Tls') for name in ('east', 'west')}
+            east = pathlib.Path(account.data_dir('east'), 'security')
+
+            def is_accepted(name):
+                context = ssl.create_default_context(cafile=account.authority)
+                context.load_cert_chain(east / 'broker-1.pem', east / 'broker-1.key')
+                with Line(brokers[name]) as line:
+                    line.input.close()
+                    line.socket = context.wrap_socket(line.socket, server_hostname='localhost')
+                    line.input = line.socket.makefile('rb')
+                    return line.is_heard()
+            self.assertEqual([is_accepted('east'), is_accepted('west')], [True, False])
 
     def test_an_enforced_type_throttles_who_writes_more_than_it_carries(self):
         with Folder() as folder, Account(folder, '--enforce') as account:

@@ -10,7 +10,7 @@ import unittest
 import registries
 from by_hand import Line, owner
 from control_test import ctl, status
-from server import Folder, Server
+from server import CTL, Folder, Server
 
 UNSHARE = ['unshare', '--net'] + ([] if os.geteuid() == 0 else ['--map-root-user'])
 BRIDGE, NETWORK = '127.0.17.1', '127.0.168.1'
@@ -66,6 +66,22 @@ class Reach(unittest.TestCase):
             owner(self.data, 'listeners', 'plaintext,tls,scram,sasl_plaintext', '--reach', 'network')
             listening = subprocess.run(['ss', '-Hltn', 'src', NETWORK], capture_output=True, text=True, check=True).stdout
             self.assertEqual([line.split()[3] for line in listening.splitlines()], [self.public()['scram']])
+
+    def test_a_document_opens_ports_beyond_loopback_only_after_approval(self):
+        plug('eth1', '127.0.169.1')
+        self.addCleanup(ip, 'link delete eth1')
+        document = f'{self.data}/demo.riparium'
+        with open(document, 'w') as file:
+            json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
+                       'listeners': {'scram': True, 'reach': 'network'}}, file)
+        self.assertIn('not approved', subprocess.run([CTL, 'run', '--document', document, '--', 'true'], capture_output=True, text=True).stderr)
+        with Server(document) as server:
+            self.assertIn('is not approved', server.stderr())
+            owner(self.data, 'listeners', 'tls,mtls,scram')
+            self.assertEqual(self.public(), {})
+        owner(f'{self.data}/demo.data', 'approval', 'grant', document)
+        with Server(document):
+            self.assertIn('scram', self.public())
 
 
 if __name__ == '__main__':

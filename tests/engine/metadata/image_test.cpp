@@ -133,6 +133,10 @@ private slots:
         const auto refused = [&](const MetadataRecord& r) {
             return !image.apply(r, Offset(1000), LeaderEpoch(1), delta);
         };
+        TopicRecord escaping;
+        escaping.name = "../../outside";
+        escaping.topic_id = uuid_of(8, 8);
+        QVERIFY(refused(escaping));
         PartitionRecord orphan;
         orphan.partition_id = 0;
         orphan.topic_id = uuid_of(7, 7);

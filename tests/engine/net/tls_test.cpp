@@ -207,6 +207,19 @@ private slots:
         QVERIFY(!refusal.why.empty());
     }
 
+    void the_revocation_list_also_covers_another_trusted_authority() {
+        TestAuthority account("CN=Account");
+        net::TlsFiles client = account.client("CN=gone"), server_files = files_;
+        client.authorities = files_.authorities;
+        authority_.revoke({client});
+        server_files.authorities = account.nobody().authorities;
+        server_files.revocations = authority_.revocations();
+        SecureServer server(
+            TlsContext::server(server_files, ClientCertificate::required, test_support::by_subject).value());
+        is_refused(server.endpoint(), client);
+        QCOMPARE(server.refusal().tls, TlsProblem::revoked);
+    }
+
     void a_valid_certificate_may_still_not_be_welcome() {
         const auto nobody_is = [](const x509_st&) -> base::Result<net::TlsPeer> {
             return base::Error(kafka::ErrorCode::cluster_authorization_failed, "only on Sundays");

@@ -1,0 +1,172 @@
+#!/usr/bin/env python3
+"""A cluster or account folder from someone else acts outside itself only after the user has approved it."""
+import http.server
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import threading
+import unittest
+
+from by_hand import owner, until
+from server import CTL, Folder, Server
+
+ALWAYS_IN_ALARM = ('--metric', 'ActiveControllerCount', '--at-least', '0', '--period', '1s')
+
+
+def run_ctl(*words):
+    return subprocess.run([CTL, *map(str, words)], input='', capture_output=True, text=True, timeout=60, check=False)
+
+
+def blocked(path):
+    """The actions that are not approved, by kind."""
+    return {one['kind']: one for one in json.loads(run_ctl('approval', 'list', path, '--json').stdout) if not one['approved']}
+
+
+def edit_json(path, change):
+    content = json.loads(path.read_text())
+    change(content)
+    path.write_text(json.dumps(content))
+
+
+class AccountServer(Server):
+    command = 'account'
+
+    def __init__(self, folder):
+        super().__init__('--data-dir', folder, '--port', '0')
+
+
+class Approvals(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(Folder()))
+        self.data, self.outside = self.root / 'demo.data', self.root / 'outside'
+        self.outside.mkdir()
+
+    def webhook(self):
+        """Returns a URL and the list of the requests that it has received."""
+        received = []
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                received.append(self.rfile.read(int(self.headers['Content-Length'])))
+                self.send_response(204)
+                self.end_headers()
+
+            def log_message(self, *_):
+                pass
+        server = self.enterContext(http.server.HTTPServer(('127.0.0.1', 0), Handler))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        return f'http://127.0.0.1:{server.server_port}/hook', received
+
+    def test_alarm_actions_and_log_delivery_wait_for_approval(self):
+        theirs, mark, logs = self.root / 'theirs.data', self.outside / 'ran', self.outside / 'logs'
+        url, received = self.webhook()
+        with Server('--preset', 'single', '--data-dir', theirs):
+            owner(theirs, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, '--command', f'touch {mark}', '--webhook', url)
+            owner(theirs, 'logs', 'deliver', logs)
+            self.assertEqual(blocked(theirs), {})
+            until(lambda: mark.exists() and received, 'what the user configured runs')
+        theirs.rename(self.data)
+        for name in 'watch.db', 'watch.db-wal', 'watch.db-shm':  # so that the alarm fires again
+            (self.data / name).unlink(missing_ok=True)
+        mark.unlink()
+        shutil.rmtree(logs)
+        received.clear()
+        with Server('--data-dir', self.data) as server:
+            owner(self.data, 'alarm', 'add', 'own', *ALWAYS_IN_ALARM, '--periods', 2, '--command', f'touch {self.outside}/own')
+            until((self.outside / 'own').exists, 'a later alarm has fired')
+            self.assertIn('not approved', owner(self.data, 'alarm', 'list'))
+            self.assertIn('ripariumctl approval list', server.stderr())
+        self.assertEqual((os.listdir(self.outside), received), (['own'], []))
+        self.assertEqual(set(blocked(self.data)), {'command', 'webhook', 'log-folder'})
+
+        self.assertEqual(run_ctl('approval', 'grant', self.data, blocked(self.data)['command']['id']).returncode, 0)
+        self.assertEqual(set(blocked(self.data)), {'webhook', 'log-folder'})
+        for path in self.data.glob('watch.db*'):
+            path.unlink()
+        with Server('--data-dir', self.data):
+            until(mark.exists, 'the approved command runs')
+
+        settings = self.data / 'watch.json'
+        settings.write_text(settings.read_text().replace(f'touch {mark}', 'true\\u001b[2K'))
+        self.assertIn('command', blocked(self.data))
+        self.assertIn('true\\x1b[2K', run_ctl('approval', 'list', self.data).stdout)
+        run_ctl('approval', 'grant', self.data)
+        self.assertEqual(blocked(self.data), {})
+        run_ctl('approval', 'revoke', self.data)
+        self.assertEqual(len(blocked(self.data)), 3)
+
+    def test_nothing_is_written_through_an_unapproved_symbolic_link(self):
+        with Server('--preset', 'single', '--data-dir', self.data):
+            pass
+        shutil.rmtree(self.data / 'security', ignore_errors=True)
+        (self.data / 'security').symlink_to(self.outside)
+        for words in ['serve'], ['certificate', 'issue', 'app'], ['graduate'], ['key', 'rotate']:
+            self.assertIn('is not approved', run_ctl(*words, '--data-dir', self.data).stderr, words)
+        self.assertEqual(os.listdir(self.outside), [])
+        run_ctl('approval', 'grant', self.data)
+        with Server('--data-dir', self.data, '--listeners', 'tls'):
+            self.assertIn('ca.pem', os.listdir(self.outside))
+
+    def test_links_beside_a_document_do_not_redirect_its_writes(self):
+        document, victim = self.root / 'demo.riparium', self.outside / 'victim'
+        document.write_text(json.dumps({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}]}))
+        self.data.symlink_to(self.outside)
+        self.assertIn('is not approved', run_ctl('serve', document).stderr)
+        self.assertEqual((set(blocked(document)), os.listdir(self.outside)), ({'symlink'}, []))
+        self.data.unlink()
+        victim.write_text('precious')
+        (self.root / 'demo.riparium.tmp').symlink_to(victim)
+        with Server(document, '--config', 'num.partitions=2'):
+            self.assertIn('num.partitions', document.read_text())
+        self.assertEqual(victim.read_text(), 'precious')
+
+    def test_a_node_list_chooses_neither_addresses_nor_file_names(self):
+        with Server('--preset', 'single', '--data-dir', self.data):
+            pass
+        nodes = self.data / 'nodes.json'
+        original = nodes.read_text()
+        edit_json(nodes, lambda content: content['nodes'][0].update(name='../../outside/x'))
+        self.assertIn('name does not match', run_ctl('graduate', '--data-dir', self.data).stderr)
+        nodes.write_text(original)
+        edit_json(nodes, lambda content: [node.update(host='0.0.0.0') for node in content['nodes']])
+        with Server('--preset', 'single', '--data-dir', self.data) as server:
+            self.assertTrue(server.bootstrap.startswith('127.'))
+
+    def foreign_account(self, change):
+        folder = self.root / 'account'
+        with AccountServer(folder):
+            pass
+        edit_json(folder / 'account.json', change)
+        return folder
+
+    def test_an_account_deletes_and_stops_nothing_outside_its_folder(self):
+        (self.outside / 'thesis').write_text('precious')
+
+        def plant(content):
+            entries = [{'folder': str(self.outside), 'document': str(self.outside / 'thesis')},
+                       {'folder': '/a/../../outside', 'document': '/a/..'},
+                       {'folder': str(self.data), 'document': str(self.data), 'drawn': True}]
+            for number, entry in enumerate(entries):
+                arn = f'arn:aws:kafka:us-east-1:000000000000:cluster/x/{number}'
+                content['clusters'][arn] = {'info': {'clusterArn': arn, 'clusterName': 'x', 'state': 'DELETING'}, **entry}
+        account = self.foreign_account(plant)
+        self.assertEqual(blocked(account)['cluster']['value'], str(self.data))
+        with Server('--preset', 'single', '--data-dir', self.data), AccountServer(account):
+            until(lambda: not json.loads((account / 'account.json').read_text())['clusters'], 'the entries are dropped')
+            owner(self.data, 'topic', 'list')
+        self.assertEqual((self.outside / 'thesis').read_text(), 'precious')
+        self.assertFalse((self.data / 'iam.json').exists())
+
+    def test_an_account_with_a_link_or_a_forged_key_does_not_open(self):
+        account = self.foreign_account(lambda content: content['iam']['root'].update(keys={'AKIA': 'x\ncredential_process = evil'}))
+        self.assertIn('line break', run_ctl('account', '--data-dir', account, '--port', 0).stderr)
+        self.assertNotIn('evil', (account / 'credentials').read_text())
+        (account / 'clusters').symlink_to(self.outside)
+        self.assertIn('is not approved', run_ctl('account', '--data-dir', account, '--port', 0).stderr)
+
+
+if __name__ == '__main__':
+    unittest.main()
