@@ -1,0 +1,170 @@
+// Small requests that cause much work, and requests beyond the limits: neither may stop other clients.
+#ifndef Q_MOC_RUN
+#include "measured_rig.h"
+#include "records/builder.h"
+#include "wire/limits.h"
+#include "wire/messages/configs.h"
+#include "wire/messages/group_offsets.h"
+#include "wire/messages/list_offsets.h"
+#include "wire/messages/produce.h"
+#include "wire/messages/topics.h"
+#endif
+
+using kafka::ErrorCode;
+using namespace test_support;
+
+namespace {
+
+constexpr std::int16_t hostile_produce_version = 9;
+
+/// `megabytes` records of one MiB of zeros; record i has the timestamp 1000 + i.
+base::Buffer zeros_batch(records::Codec codec, int megabytes) {
+    records::BatchOptions options;
+    options.codec = codec;
+    records::BatchBuilder builder(options);
+    const std::vector<base::Byte> zeros(1 << 20);
+    for (int i = 0; i < megabytes; ++i) builder.add(1000 + i, std::nullopt, base::Bytes(zeros));
+    return std::move(builder).build();
+}
+
+base::Buffer tiny_batch() {
+    records::BatchBuilder builder;
+    builder.add(1, std::nullopt, base::as_bytes("x"));
+    return std::move(builder).build();
+}
+
+std::vector<base::Byte> produce_frame(const std::vector<base::Buffer>& batches) {
+    wire::ProduceRequest request;
+    request.acks = 1;
+    request.timeout_ms = 60'000;
+    auto& topic = request.topic_data.emplace_back();
+    topic.name = "orders";
+    for (const base::Buffer& batch : batches)
+        topic.partition_data.emplace_back().records = wire::Records::of(batch);
+    return frame_of(request, hostile_produce_version);
+}
+
+template <class Response>
+Response decoded_response(const base::Buffer& frame, std::int16_t version) {
+    Response response;
+    const auto parsed = wire::parse_response(frame, Response::api, version);
+    if (!parsed || !wire::decode(parsed->body, version, response)) qFatal("the response cannot be decoded");
+    return response;
+}
+
+auto produced_in(const base::Buffer& frame) {
+    return decoded_response<wire::ProduceResponse>(frame, hostile_produce_version)
+        .responses.at(0)
+        .partition_responses;
+}
+
+} // namespace
+
+class HostileRequestsTest : public QObject {
+    Q_OBJECT
+    std::optional<MeasuredRig> rig_;
+
+private slots:
+    void init() { rig_.emplace().create_topic("orders", 1); }
+    void cleanup() { rig_.reset(); }
+
+    void compression_bombs_are_rejected_off_the_loop() {
+        const auto frame = produce_frame(std::vector(8, zeros_batch(records::Codec::zstd, 129)));
+        const RequestCost cost = rig_->measure(frame);
+        QCOMPARE(cost.violation(), std::string());
+        for (const auto& partition : produced_in(cost.responses.at(0)))
+            QCOMPARE(static_cast<ErrorCode>(partition.error_code), ErrorCode::message_too_large);
+    }
+
+    void a_batch_that_is_validated_off_the_loop_is_not_overtaken() {
+        auto frames = produce_frame({tiny_batch(), zeros_batch(records::Codec::gzip, 20), tiny_batch()});
+        const auto second = produce_frame({tiny_batch()});
+        frames.insert(frames.end(), second.begin(), second.end());
+        const RequestCost cost = rig_->measure(frames, 2);
+        std::vector<std::int64_t> offsets;
+        for (const base::Buffer& response : cost.responses)
+            for (const auto& partition : produced_in(response)) offsets.push_back(partition.base_offset);
+        QCOMPARE(offsets, (std::vector<std::int64_t>{0, 1, 21, 22}));
+    }
+
+    void a_broker_stops_while_a_batch_is_validated() {
+        boost::asio::ip::tcp::socket socket(rig_->client_context());
+        socket.connect({boost::asio::ip::make_address(rig_->endpoint(1).host), rig_->endpoint(1).port});
+        const auto frame = produce_frame(std::vector(200, zeros_batch(records::Codec::zstd, 20)));
+        boost::asio::write(socket, boost::asio::buffer(frame));
+        QTRY_VERIFY(rig_->on_loop([&] { return rig_->replica(1, "orders", 0)->log_end().value > 0; }));
+        rig_->kill(1);
+        rig_->start(1);
+        QTRY_VERIFY(rig_->ready());
+    }
+
+    void pipelined_requests_let_other_clients_in() {
+        // The CRC is right and the record count is wrong, so each batch is decompressed and then rejected.
+        base::Buffer batch = zeros_batch(records::Codec::zstd, 3);
+        base::store_be(batch.writable().data() + 23, std::int32_t{3}); // last offset delta
+        base::store_be(batch.writable().data() + 57, std::int32_t{4}); // record count
+        records::set_max_timestamp(batch.writable(), 1, false);        // renews the CRC
+        const auto frame = produce_frame({batch});
+        std::vector<base::Byte> frames;
+        constexpr std::size_t count = 600;
+        for (std::size_t i = 0; i < count; ++i) frames.insert(frames.end(), frame.begin(), frame.end());
+        const RequestCost cost = rig_->measure(frames, count);
+        QCOMPARE(cost.responses.size(), count);
+        QCOMPARE(cost.violation(), std::string());
+        QVERIFY(cost.longest_turn_ms < std::max(60.0, cost.cpu_ms / 4) || !resource_usage_is_meaningful);
+    }
+
+    void timestamps_are_found_in_a_large_batch_off_the_loop() {
+        rig_->measure(produce_frame({zeros_batch(records::Codec::gzip, 100)}));
+        constexpr std::int16_t version = 7;
+        constexpr std::int64_t max_timestamp = -3;
+        for (const auto& [timestamp, offset] :
+             {std::pair<std::int64_t, std::int64_t>{1090, 90}, {max_timestamp, 99}}) {
+            wire::ListOffsetsRequest request;
+            request.replica_id = -1;
+            request.topics.emplace_back().name = "orders";
+            request.topics[0].partitions.emplace_back().timestamp = timestamp;
+            const RequestCost cost = rig_->measure(frame_of(request, version));
+            QVERIFY(cost.cpu_ms < 100 || !resource_usage_is_meaningful);
+            const auto response = decoded_response<wire::ListOffsetsResponse>(cost.responses.at(0), version);
+            QCOMPARE(response.topics.at(0).partitions.at(0).offset, offset);
+        }
+    }
+
+    void a_long_name_is_not_copied_for_thousands_of_partitions() {
+        wire::OffsetCommitRequest request;
+        request.group_id = std::string(32'000, 'g');
+        request.topics.emplace_back().name = "orders";
+        request.topics[0].partitions.resize(100'000);
+        QVERIFY(rig_->measure(frame_of(request, 8)).responses.empty());
+        request.group_id = "billing";
+        QCOMPARE(rig_->measure(frame_of(request, 8)).responses.size(), std::size_t{1});
+    }
+
+    void too_many_elements_close_the_connection() {
+        wire::OffsetCommitRequest request;
+        request.topics.emplace_back().partitions.resize(wire::client_limits.max_elements);
+        QVERIFY(rig_->measure(frame_of(request, 8)).responses.empty());
+    }
+
+    void a_huge_request_is_not_forwarded() {
+        auto frame = frame_of(wire::CreateTopicsRequest(), 5);
+        frame.resize(90 << 20);
+        base::store_be(frame.data(), static_cast<std::int32_t>(frame.size() - 4));
+        const RequestCost cost = rig_->measure(frame);
+        QVERIFY(cost.responses.empty());
+        QCOMPARE(cost.violation(), std::string());
+    }
+
+    void the_configurations_of_ten_thousand_topics_fit_into_a_response() {
+        wire::DescribeConfigsRequest request;
+        auto& resource = request.resources.emplace_back();
+        resource.resource_type = 2;
+        resource.resource_name = "orders";
+        request.resources.resize(10'000, request.resources[0]);
+        QCOMPARE(rig_->measure(frame_of(request, 4)).responses.size(), std::size_t{1});
+    }
+};
+
+RIPARIUM_TEST(HostileRequestsTest)
+#include "hostile_requests_test.moc"

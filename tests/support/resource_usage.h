@@ -1,0 +1,52 @@
+#pragma once
+// CPU time and peak memory of the test's own process, for tests of resource limits. Unlike wall time they do
+// not depend on the load of the machine. Linux only; any thread.
+
+#include <malloc.h>
+#include <time.h>
+
+#include <cstdint>
+#include <fstream>
+#include <string>
+
+namespace test_support {
+
+/// False in debug and sanitizer builds, whose time and memory say nothing about a release.
+#if defined(NDEBUG) && !defined(RIPARIUM_SANITIZED)
+inline constexpr bool resource_usage_is_meaningful = true;
+#else
+inline constexpr bool resource_usage_is_meaningful = false;
+#endif
+
+/// The CPU time of the calling thread in milliseconds.
+inline double thread_cpu_ms() {
+    timespec time{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return static_cast<double>(time.tv_sec) * 1e3 + static_cast<double>(time.tv_nsec) / 1e6;
+}
+
+/// Measures how far resident memory rises above its size at construction. Only one may exist at a time.
+class PeakMemory {
+public:
+    PeakMemory() {
+        malloc_trim(0);
+        std::ofstream("/proc/self/clear_refs") << "5"; // resets VmHWM, see proc(5)
+        start_kb_ = peak_kb();
+    }
+
+    std::int64_t growth_mb() const { return (peak_kb() - start_kb_) / 1024; }
+
+private:
+    static std::int64_t peak_kb() {
+        std::ifstream status("/proc/self/status");
+        for (std::string word; status >> word && word != "VmHWM:";) {
+        }
+        std::int64_t kb = 0;
+        status >> kb;
+        return kb;
+    }
+
+    std::int64_t start_kb_ = 0;
+};
+
+} // namespace test_support
