@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/utf8.h"
 #include "broker/broker.h"
+#include "broker/security_configs.h"
 #include "iam/login.h"
 #include "metadata/configs.h"
 #include "metadata/scram_credentials.h"
@@ -32,18 +33,6 @@ ScramCredential known_credential(const metadata::UserScramCredentialRecord& reco
 std::string text_setting(std::string_view key, const metadata::ConfigLayers& layers) {
     const auto* definition = metadata::find_config(metadata::ConfigResourceType::broker, key);
     return metadata::resolve_broker_config(*definition, layers).value.value_or("");
-}
-
-/// Those that we have. Kafka's default is Kerberos alone, which we have not: then it is SCRAM.
-std::vector<std::string> usable_mechanisms(const std::string& listed) {
-    std::string between_commas = ",";
-    std::ranges::copy_if(listed, std::back_inserter(between_commas), [](char c) { return c != ' '; });
-    between_commas += ',';
-    std::vector<std::string> usable;
-    for (const std::string_view one : security::sasl_mechanisms())
-        if (between_commas.find(fmt::format(",{},", one)) != std::string::npos) usable.emplace_back(one);
-    if (usable.empty()) usable = {"SCRAM-SHA-512", "SCRAM-SHA-256"};
-    return usable;
 }
 
 view::RefusalCause cause_of_login(security::LoginProblem problem) {
@@ -101,7 +90,7 @@ void Logins::configure() {
     const auto ms = [&](std::string_view key) {
         return std::chrono::milliseconds(std::max<std::int64_t>(0, metadata::broker_integer(key, layers)));
     };
-    rules_.mechanisms = usable_mechanisms(text_setting("sasl.enabled.mechanisms", layers));
+    rules_.mechanisms = enabled_sasl_mechanisms(layers);
     rules_.longest_session = ms("connections.max.reauth.ms");
     web_keys_url_ = text_setting("sasl.oauthbearer.jwks.endpoint.url", layers);
     const bool unsigned_tokens =

@@ -1,6 +1,7 @@
 #include "cluster/node_plan.h"
 
 #include "cluster/timings.h"
+#include "metadata/configs.h"
 #include "metadata/controller.h"
 #include "net/interfaces.h"
 #include "security/authorizer.h"
@@ -327,10 +328,11 @@ view::SecurityRow security_row(const view::ClusterLayout& layout, const std::vec
         one.bootstrap = bootstrap_of(brokers, listener_name(kind));
         one.public_bootstrap = bootstrap_of(brokers, public_name(kind));
     }
-    if (brokers.empty()) return row;
-    const auto& settings = brokers.front().settings; // all have the same
-    const auto open = settings.find("allow.everyone.if.no.acl.found");
-    row.open_without_acl = open == settings.end() || open->second == "true";
+    // All brokers have the same settings. A stopped cluster reports those of its next start.
+    const metadata::StaticConfig settings =
+        brokers.empty() ? node_settings(layout) : brokers.front().settings;
+    row.open_without_acl =
+        metadata::broker_boolean("allow.everyone.if.no.acl.found", {.static_broker = &settings});
     if (const auto users = settings.find("super.users"); users != settings.end())
         for (const std::string& user : security::super_users_in(users->second)) row.admins.push_back(user);
     return row;

@@ -5,6 +5,7 @@
 #include "broker/handlers/handlers.h"
 #include "broker/handlers/leader_doubt.h"
 #include "broker/handlers/sliced_reply.h"
+#include "broker/security_configs.h"
 #include "metadata/metadata_api.h"
 #include "node/codes.h"
 #include "node/identity.h"
@@ -130,6 +131,7 @@ void handle_describe_configs(Broker& broker, node::Request request) {
     for (auto& [key, value] : node::identity_settings(broker.config(), true))
         settings.insert_or_assign(std::string(key), std::move(value));
     settings["broker.id"] = settings["node.id"]; // as Kafka, which has two names for it
+    add_security_configs(settings, broker.config(), broker.image());
     const auto response = std::make_shared<wire::DescribeConfigsResponse>();
     auto resources = std::exchange(body.resources, {});
     const std::size_t rows = resources.size();
