@@ -72,7 +72,25 @@ std::string az_text(const json::object& status, const json::object& az) {
     return out;
 }
 
+bool has_no_active_controller(const json::object& status) {
+    return std::ranges::any_of(list(status, "problems"), [](const json::object* problem) {
+        return text(*problem, "kind") == "no_active_controller";
+    });
+}
+
+std::string node_counts_text(const json::object& status) {
+    if (!status.contains("brokers_online")) return {};
+    return fmt::format("{} of {} online, {} of {} running{}\n", text(status, "brokers_online"),
+                       counted(std::to_string(list(status, "brokers").size()), "broker"),
+                       text(status, "controllers_alive"),
+                       counted(std::to_string(list(status, "controllers").size()), "controller"),
+                       has_no_active_controller(status) ? ", no active controller" : "");
+}
+
 std::string counts_text(const json::object& status, const json::object& counts) {
+    // Only an active controller reports topics, so an empty list does not mean that none is offline.
+    if (text(counts, "total") == "0" && has_no_active_controller(status))
+        return "Topics and partitions are unknown until a controller is active.\n";
     std::string out = fmt::format(
         "{}, {}: {} offline, {} refusing writes, {} at min ISR, {} under-replicated\n",
         counted(std::to_string(list(status, "topics").size()), "topic"),
@@ -233,6 +251,7 @@ std::string status_text(const json::object& status) {
         if (text(row, "network_rules") == "[]") out += "  network rules let no client in\n";
     }
     for (const json::object* az : list(status, "azs")) out += az_text(status, *az);
+    out += node_counts_text(status);
     if (const json::value* partitions = status.if_contains("partitions");
         partitions && partitions->is_object()) {
         out += counts_text(status, partitions->as_object());

@@ -486,6 +486,8 @@ json::object status_json(const view::Batch& batch, bool each_partition) {
     status["links"] = rows_json(batch.links);
     status["faults"] = rows_json(batch.faults);
     status["topics"] = rows_json(batch.topics);
+    status["brokers_online"] = summary.brokers_online;
+    status["controllers_alive"] = summary.controllers_alive;
     status["partitions"] = counts_json(summary.partitions);
     if (!each_partition) return status;
     const view::Reach reach(rows);

@@ -18,7 +18,9 @@ Reach::Reach(const RowStore& rows) {
     for (const auto& [key, fault] : rows.faults)
         if (fault.kind == FaultKind::link && (fault.link.cut || fault.link.loss >= 1))
             silent_.insert({fault.az, fault.to_az});
-    const bool elects = quorum_of(rows).elects();
+    // Controllers that run but have no leader register no broker either.
+    const Quorum quorum = quorum_of(rows);
+    const bool elects = quorum.elects() && (quorum.total == 0 || quorum.active);
     for (const auto& [key, row] : rows.brokers) {
         // One that starts serves nobody before a controller has let it in. While there are controllers, they
         // give it partitions only then.

@@ -54,6 +54,15 @@ private slots:
         QCOMPARE(it.controllers_alive, 0);
         QCOMPARE(replica_state(rows.partitions.at({"orders", 1}), 1, Reach(rows)), ReplicaState::offline);
     }
+    void a_restarted_leader_is_offline_while_the_running_controllers_have_no_leader() {
+        RowStore rows = healthy();
+        for (auto& [key, row] : rows.controllers) row.active = false;
+        rows.brokers[{2}].state = NodeState::starting;
+        const Summary it = told(rows);
+        QCOMPARE(it.controllers_alive, 3);
+        QCOMPARE(it.partitions.count(PartitionState::offline), 1);
+        QCOMPARE(it.partitions.count(PartitionState::writes_wait), 2);
+    }
     void of_three_azs_with_two_cut_off_the_third_waits_for_replicas_that_nobody_takes_out() {
         RowStore rows = healthy();
         for (const char* az : {"a", "b"}) fault(rows, FaultKind::az_cut, std::nullopt, az);
