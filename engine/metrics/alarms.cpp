@@ -6,6 +6,12 @@
 #include <utility>
 
 namespace metrics {
+namespace {
+
+/// A sample may be this many seconds late before its series counts as having no data.
+constexpr std::int32_t max_sample_gap_s = 2;
+
+} // namespace
 
 std::vector<view::Alarm> recommended_alarms() {
     using enum view::Comparison;
@@ -57,12 +63,32 @@ bool AlarmJudge::take(const std::vector<view::Point>& points, std::int64_t now_m
             value = fold(metric.fold(), value, point.value);
         }
     for (const auto& [curve, value] : second) curves_[curve].period.add(value);
+    record_latest(second);
     if (++seconds_ < alarm_.period_s) return false;
     seconds_ = 0;
     const view::AlarmState before = std::exchange(status_.state, end_period());
     if (before == status_.state) return false;
     status_.since_ms = now_ms;
     return before == view::AlarmState::alarm || status_.state == view::AlarmState::alarm;
+}
+
+void AlarmJudge::record_latest(const std::map<view::Series, double>& second) {
+    if (second.empty()) {
+        if (status_.latest && ++seconds_without_sample_ > max_sample_gap_s) status_.latest.reset();
+        return;
+    }
+    seconds_without_sample_ = 0;
+    const auto [lowest, highest] =
+        std::ranges::minmax_element(second, {}, [](const auto& sample) { return sample.second; });
+    const auto worst = alarm_.comparison < view::Comparison::below ? highest : lowest;
+    status_.latest = view::Point{qualified(worst->first), worst->second};
+}
+
+view::Series AlarmJudge::qualified(view::Series series) const {
+    if (alarm_.what.broker != 0) series.broker = alarm_.what.broker;
+    if (!alarm_.what.topic.empty()) series.topic = alarm_.what.topic;
+    if (!alarm_.what.group.empty()) series.group = alarm_.what.group;
+    return series;
 }
 
 view::AlarmState AlarmJudge::end_period() {
@@ -75,9 +101,8 @@ view::AlarmState AlarmJudge::end_period() {
         if (resumes) curve.breaches = alarm_.periods;
         curve.breaches = breaches(curve.value) ? std::min(alarm_.periods, curve.breaches + 1) : 0;
     }
-    static constexpr std::int32_t patience_s = 2; // a reading that is late ends no alarm
     std::erase_if(curves_, [](const std::pair<const view::Series, Watched>& curve) {
-        return curve.second.missing > patience_s;
+        return curve.second.missing > max_sample_gap_s;
     });
     status_.value.reset();
     status_.series = {alarm_.what.metric};
@@ -86,10 +111,7 @@ view::AlarmState AlarmJudge::end_period() {
     const auto worst = std::ranges::max_element(curves_, {}, [&](const auto& curve) {
         return std::pair(curve.second.breaches, worse * curve.second.value);
     });
-    status_.series = worst->first;
-    if (alarm_.what.broker != 0) status_.series.broker = alarm_.what.broker;
-    if (!alarm_.what.topic.empty()) status_.series.topic = alarm_.what.topic;
-    if (!alarm_.what.group.empty()) status_.series.group = alarm_.what.group;
+    status_.series = qualified(worst->first);
     status_.value = worst->second.value;
     return worst->second.breaches == alarm_.periods ? view::AlarmState::alarm : view::AlarmState::ok;
 }

@@ -32,11 +32,16 @@ private:
     };
     bool breaches(double value) const;
     view::AlarmState end_period();
+    /// Updates status_.latest from one second's value of each series.
+    void record_latest(const std::map<view::Series, double>& second);
+    /// `series` with the dimensions that the alarm's selection fixes.
+    view::Series qualified(view::Series series) const;
 
     view::Alarm alarm_;
     view::AlarmStatus status_;
     std::map<view::Series, Watched> curves_;
     std::int32_t seconds_ = 0;
+    std::int32_t seconds_without_sample_ = 0;
 };
 
 } // namespace metrics

@@ -92,7 +92,9 @@ view::AnswerKind ScriptedSession::watch(const view::WatchCommand& command) {
                 {it.name == "under-min-isr" ? view::AlarmState::alarm : view::AlarmState::ok,
                  now_ms(),
                  {it.what.metric, 2},
-                 it.threshold});
+                 it.threshold,
+                 {},
+                 view::Point{{it.what.metric, 3}, it.threshold * 2}});
         return told;
     }
     if (const auto* logs = std::get_if<view::ReadLogs>(&command)) {

@@ -16,6 +16,28 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+QString alarmValueText(const view::Alarm& alarm, double value, const view::Series& series) {
+    const QString text = metricText(alarm.what.metric, value), name = seriesName(series);
+    return name.isEmpty() ? text : text + u" · "_s + name;
+}
+
+/// The latest sample. The tooltip has the statistic that the alarm compares with its threshold.
+LineCell latestSampleCell(const view::Alarm& alarm, const view::AlarmStatus& status) {
+    const QString evaluated = status.value
+                                  ? AlarmsPage::tr("Evaluated value (%1 over %2): %3")
+                                        .arg(statisticWords().value(static_cast<int>(alarm.statistic)),
+                                             format::durationMs(qint64{1000} * alarm.period_s),
+                                             alarmValueText(alarm, *status.value, status.series))
+                                  : QString();
+    if (!status.latest) return {QString(format::none), -1.0, evaluated};
+    return {alarmValueText(alarm, status.latest->value, status.latest->series), status.latest->value,
+            evaluated};
+}
+
+} // namespace
+
 AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster),
       question_(new RepeatedQuestion(cluster, *this, [] { return view::DescribeWatch{}; })),
@@ -62,9 +84,7 @@ void AlarmsPage::refresh() {
         const view::Alarm& alarm = told_.settings.alarms[i];
         const view::AlarmStatus& it = told_.alarms[i];
         const bool rings = it.state == view::AlarmState::alarm, fails = !it.action_failure.empty();
-        QStringList actions, now{it.value ? metricText(alarm.what.metric, *it.value) : QString(format::none),
-                                 seriesName(it.series)};
-        now.removeAll(QString());
+        QStringList actions;
         if (alarm.notify) actions << tr("desktop");
         if (!alarm.command.empty()) actions << tr("command");
         if (!alarm.webhook.empty()) actions << tr("webhook");
@@ -81,7 +101,7 @@ void AlarmsPage::refresh() {
                rings},
               {qt(alarm.name), {}, qt(alarm.name), rings},
               {conditionText(alarm), {}, conditionText(alarm)},
-              {now.join(u" · "_s), it.value.value_or(-1)},
+              latestSampleCell(alarm, it),
               since,
               {fails ? qt(it.action_failure) : actions.join(u", "_s), {}, qt(it.action_failure), fails}}});
     }

@@ -110,6 +110,24 @@ private slots:
         QVERIFY(judge.status().state == view::AlarmState::insufficient_data);
     }
 
+    void an_alarm_reports_the_latest_sample_beside_the_statistic_of_its_period() {
+        metrics::AlarmJudge judge(
+            {"busy", {"CpuUser"}, view::Statistic::average, view::Comparison::above, 60, 2, 1});
+        const auto second = [&](double one, double two) {
+            judge.take({{{"CpuUser", 1}, one}, {{"CpuUser", 2}, two}}, 1);
+        };
+        second(100, 1);
+        QCOMPARE(judge.status().latest.value().value, 100); // before the first period has ended
+        second(0, 5);
+        QCOMPARE(judge.status().value.value(), 50);
+        QCOMPARE(judge.status().latest.value().value, 5);
+        QCOMPARE(judge.status().latest.value().series.broker, 2);
+        judge.take({}, 2);
+        QVERIFY(judge.status().latest);
+        for (int gap = 0; gap < 2; ++gap) judge.take({}, 2);
+        QVERIFY(!judge.status().latest);
+    }
+
     void each_bad_habit_of_a_client_is_found_and_a_good_client_has_none() {
         metrics::ClientRegistry registry;
         for (int run = 0; run < 6; ++run) {
