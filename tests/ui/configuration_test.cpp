@@ -158,6 +158,24 @@ private slots:
         QVERIFY(rig.edit("retention.ms", u"2 days"_s));
         QVERIFY(rig.save()->isEnabled());
     }
+    void ctrl_enter_reviews_the_value_that_is_still_being_edited() {
+        EditorRig rig;
+        auto* table = rig.editor.findChild<ui::DataTable*>();
+        rig::bringToFront(rig.editor, table);
+        rig.select(u"retention.ms"_s);
+        const auto typeAndSubmit = [&](const QString& text) {
+            QTest::keyClick(table, Qt::Key_F2);
+            QWidget* editor = QApplication::focusWidget();
+            QTest::keyClicks(editor, text);
+            QTest::keyClick(editor, Qt::Key_Enter, Qt::ControlModifier);
+        };
+        QVERIFY(rig.edit("segment.bytes", u"2000"_s));
+        typeAndSubmit(u"soon"_s);
+        QVERIFY(!rig.editor.findChild<QDialog*>());
+        typeAndSubmit(u"1 day"_s);
+        QCOMPARE(rig.editor.model().changes().at("retention.ms"), std::optional<std::string>("86400000"));
+        QVERIFY(rig.editor.findChild<QDialog*>());
+    }
     void what_is_saved_was_shown_and_can_be_undone() {
         EditorRig rig;
         QVERIFY(rig.edit("retention.ms", u"1 day"_s));

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "support/test_program.h"
 #include "ui/configuration/config_editor.h"
+#include "ui/panes/dialogs.h"
 #include "ui/records/payload_edit.h"
 #include "ui/records/produce_dock.h"
 #include "ui/records/produce_draft.h"
@@ -368,6 +369,41 @@ private slots:
             said = said || label->text().contains(QStringLiteral("partition 3, offset"));
         QVERIFY(said);
         QCOMPARE(payloads[1]->field()->toPlainText(), QStringLiteral("{\"total\":12.50}"));
+    }
+    void ctrl_enter_sends_the_header_value_that_is_still_being_edited() {
+        Context context;
+        ui::ProduceDock dock(*context.cluster);
+        dock.setTopic(QStringLiteral("orders"));
+        auto* headers = dock.findChild<ui::PairTable*>();
+        headers->setPairs({{QStringLiteral("trace"), QString()}});
+        QTableWidget* table = headers->table();
+        bringToFront(dock, table);
+        table->setCurrentCell(0, 1);
+        table->editItem(table->item(0, 1));
+        QWidget* editor = QApplication::focusWidget();
+        QVERIFY(qobject_cast<QLineEdit*>(editor));
+        QTest::keyClicks(editor, QStringLiteral("abc"));
+        QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier);
+        const auto sent = context.sent<view::ProduceRecord>();
+        QCOMPARE(sent.size(), std::size_t{1});
+        QVERIFY(sent[0].second.headers.at(0).value == rig::bytes("abc"));
+        QVERIFY(table->hasFocus());
+    }
+    void a_dialog_submits_the_cell_that_is_still_being_edited() {
+        Context context;
+        QWidget window;
+        auto* dialog = new ui::CreateTopicDialog(*context.cluster, &window);
+        ui::openDialog(*context.cluster, dialog);
+        dialog->findChild<QLineEdit*>()->setText(QStringLiteral("fresh"));
+        auto* settings = dialog->findChild<ui::PairTable*>();
+        settings->setPairs({{QStringLiteral("segment.ms"), QStringLiteral("1")}});
+        QTableWidget* table = settings->table();
+        bringToFront(*dialog, table);
+        table->setCurrentCell(0, 1);
+        table->editItem(table->item(0, 1));
+        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("60000"));
+        button(*dialog, QStringLiteral("Create topic"))->click(); // The focus does not move.
+        QCOMPARE(context.sent<view::CreateTopic>().at(0).second.configs.at("segment.ms"), "60000");
     }
     void null_is_a_choice_and_empty_is_not_null() {
         ui::PayloadEdit edit(QStringLiteral("Value"), 3);

@@ -15,6 +15,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_state.h"
 #include "ui/widgets/filter_bar.h"
+#include "ui/widgets/open_editors.h"
 
 #include <QClipboard>
 #include <QDialog>
@@ -24,7 +25,6 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
-#include <QShortcut>
 #include <QStackedWidget>
 #include <QStyle>
 #include <QVBoxLayout>
@@ -58,9 +58,10 @@ ConfigEditor::ConfigEditor(ClusterContext& cluster, view::ConfigOwner owner, QWi
                 refresh();
             });
     connect(&cluster_.bridge(), &SessionBridge::factsArrived, this, &ConfigEditor::listen);
-    auto* key = new QShortcut(QKeySequence(u"Ctrl+Return"_s), this);
-    key->setContext(Qt::WidgetWithChildrenShortcut);
-    connect(key, &QShortcut::activated, this, &ConfigEditor::review);
+    addSubmitShortcut(*this, [this] {
+        // If the typed value was rejected, saving the other changes would silently drop it.
+        if (model_.problem().isEmpty()) review();
+    });
     reason_ = whyNotAsk();
     refresh();
 }

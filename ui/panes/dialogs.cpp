@@ -1,6 +1,7 @@
 #include "ui/panes/dialogs.h"
 
 #include "ui/style/theme.h"
+#include "ui/widgets/open_editors.h"
 
 #include <QCoreApplication>
 #include <QDialogButtonBox>
@@ -23,6 +24,7 @@ struct Dialogs {
 
 void tie(const ClusterContext& cluster, QDialog* dialog) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    commitBeforeButtons(*dialog);
     // At once: what it shows refers to the cluster.
     QObject::connect(&cluster, &ClusterContext::ending, dialog, [dialog] { delete dialog; });
 }

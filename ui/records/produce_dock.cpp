@@ -9,6 +9,7 @@
 #include "ui/style/colors.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"
+#include "ui/widgets/open_editors.h"
 #include "ui/widgets/pair_table.h"
 #include "ui/widgets/time_edit.h"
 
@@ -22,7 +23,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QShortcut>
 #include <QSpinBox>
 #include <QVBoxLayout>
 
@@ -93,11 +93,7 @@ ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent
     // Nothing is cut at the right: there is no horizontal scroll bar.
     setMinimumWidth(std::max(fontMetrics().averageCharWidth() * 36, fields->minimumSizeHint().width()));
     setFocusProxy(value_->field());
-    for (const auto& keys : {u"Ctrl+Return"_s, u"Ctrl+Enter"_s}) {
-        auto* key = new QShortcut(QKeySequence(keys), this);
-        key->setContext(Qt::WidgetWithChildrenShortcut);
-        connect(key, &QShortcut::activated, this, &ProduceDock::send);
-    }
+    addSubmitShortcut(*this, [this] { send(); });
     ProduceDraft& draft = ProduceDraft::of(cluster_);
     connect(&draft, &ProduceDraft::topicProposed, this, &ProduceDock::setTopic);
     connect(&draft, &ProduceDraft::recordProposed, this, &ProduceDock::take);
