@@ -64,6 +64,17 @@ struct Tab {
         context.drain();
     }
 
+    void reopen() {
+        tab.hide();
+        tab.show();
+    }
+    /// Whether a visible label contains `text`.
+    bool shows(const QString& text) const {
+        return std::ranges::any_of(tab.findChildren<QLabel*>(), [&](const QLabel* label) {
+            return label->isVisible() && label->text().contains(text);
+        });
+    }
+
     rig::Context context;
     ui::RecordsTab tab;
 };
@@ -201,6 +212,73 @@ private slots:
         QVERIFY(tab.line()->notice().isEmpty());
         // What came since is known to be the newest, whatever time it carries.
         QVERIFY(std::ranges::count(tab.asked().seen, view::RecordPlace{3, 40, 1'700'000'000'000}) == 1);
+    }
+
+    void an_invalid_filter_never_shows_the_previous_result_as_its_own() {
+        Tab tab;
+        QTest::keyClicks(tab.filter(), u"$.total >"_s);
+        QVERIFY(tab.shows(u"previous result"_s));
+        QTest::keyClick(tab.filter(), Qt::Key_Return);
+        QCOMPARE(tab.tab.model().rowCount(), 0);
+        QVERIFY(tab.shows(u"Nothing was read"_s) && !tab.shows(u"scanned"_s));
+        QTest::keyClicks(tab.filter(), u" 10"_s);
+        QTest::keyClick(tab.filter(), Qt::Key_Return);
+        tab.finish({});
+        QTest::keyClicks(tab.filter(), u"0"_s);
+        tab.context.session->next.topics = {rig::topic("orders", 6, 9'000'000)};
+        tab.context.drain();
+        QVERIFY(tab.shows(u"No record matches “$.total > 10”"_s));
+    }
+
+    void an_invalid_filter_ends_the_live_view_of_the_previous_one() {
+        Tab tab;
+        tab.tab.tail();
+        const view::Ticket live = tab.scans().back().first;
+        QTest::keyClicks(tab.filter(), u"$.total >"_s);
+        QTest::keyClick(tab.filter(), Qt::Key_Return);
+        QCOMPARE(tab.context.sent<view::CancelScan>().back().second.scan, live);
+        tab.context.answer(live, rig::page({rig::record(0, 5, "k", "v")}, false));
+        QCOMPARE(tab.tab.model().rowCount(), 0);
+    }
+
+    void a_reopened_topic_is_read_again_if_it_has_changed() {
+        Tab tab;
+        tab.reopen();
+        QCOMPARE(tab.scans().size(), std::size_t{1});
+        tab.grow(3, 52);
+        tab.reopen();
+        QCOMPARE(tab.scans().size(), std::size_t{2});
+        tab.finish({rig::record(0, 1, "a", "b"), rig::record(3, 51, "c", "d")});
+        QCOMPARE(tab.tab.model().record(tab.tab.findChild<ui::DataTable*>()->currentRow()).offset, 1);
+    }
+
+    void a_reopened_search_is_kept_and_marked_as_old_unless_the_topic_was_recreated() {
+        Tab tab;
+        QTest::keyClicks(tab.filter(), u"a\r"_s);
+        tab.finish({rig::record(0, 1, "a", "b")});
+        view::PartitionRow truncated{.key = {"orders", 0}, .log_start_offset = 50, .high_watermark = 100};
+        tab.context.session->next.partitions = {truncated};
+        tab.context.drain();
+        tab.reopen();
+        QCOMPARE(tab.scans().size(), std::size_t{2});
+        QVERIFY(tab.shows(u"as of "_s));
+        QCOMPARE(tab.line()->notice(), u"Records were deleted: read again"_s);
+        view::TopicRow recreated = rig::topic("orders");
+        recreated.id.bytes[0] = 1;
+        tab.context.session->next.topics = {recreated};
+        tab.context.drain();
+        QCOMPARE(tab.scans().size(), std::size_t{3});
+        QCOMPARE(tab.tab.model().rowCount(), 0);
+    }
+
+    void a_scan_is_repeated_after_the_cluster_has_restarted() {
+        Tab tab;
+        tab.context.session->next.cluster = view::ClusterRow{.state = view::ClusterState::stopped};
+        tab.context.drain();
+        QVERIFY(tab.shows(u"previous result"_s));
+        tab.context.session->next.cluster = rig::runningCluster();
+        tab.context.drain();
+        QCOMPARE(tab.scans().size(), std::size_t{2});
     }
 
     void what_was_seen_is_known_when_the_page_is_opened_again() {

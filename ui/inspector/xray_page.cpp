@@ -163,6 +163,10 @@ void XrayPage::followChoices() {
         return;
     asked_ = {topic_->text(), partition_->value(), broker_->number()};
     read(-1, {0});
+    // The files of the previous replica must not stand under the new choice until the answer arrives.
+    told_ = {};
+    showSegments();
+    showBatches();
 }
 
 void XrayPage::read(std::int64_t segment, std::vector<std::int64_t> pages, std::int64_t sought) {

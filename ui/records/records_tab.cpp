@@ -13,6 +13,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/empty_state.h"
+#include "ui/widgets/open_editors.h"
 
 #include <QHeaderView>
 #include <QPushButton>
@@ -68,13 +69,20 @@ RecordsTab::RecordsTab(ClusterContext& cluster, QString topic, QWidget* parent)
 
 void RecordsTab::follow() {
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, [this] {
-        if (!whyNotConsume(cluster_).isEmpty()) scan_.reset(), state_ = State::idle;
+        if (!whyNotConsume(cluster_).isEmpty()) {
+            scan_.reset();
+            state_ = State::idle;
+            interrupted_ = started_;
+        }
         refresh();
         if (isVisible() && !started_) read();
+        if (isVisible() && interrupted_) rereadIfOutdated();
     });
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, [this] {
         // The first records of a topic come by themselves; later ones are announced.
-        if (isVisible() && started_ && !scan_ && recordsAtRead_ == 0 && records() > 0) read();
+        const bool first = scanned_.records == 0 && records() > 0;
+        if (isVisible() && started_ && !scan_ && first && rejected_.isEmpty()) read();
+        if (isVisible() && (interrupted_ || snapshot().id != scanned_.id)) rereadIfOutdated();
         refresh();
     });
     connect(&cluster_.bridge(), &SessionBridge::partitionsChanged, this, &RecordsTab::refreshNotice);
@@ -84,6 +92,10 @@ qint64 RecordsTab::records() const {
     const auto& topics = cluster_.bridge().topics();
     const auto found = topics.find({topic_.toStdString()});
     return found == topics.end() ? 0 : found->second.records;
+}
+
+TopicSnapshot RecordsTab::snapshot() const {
+    return TopicSnapshot::of(cluster_.bridge().rows(), topic_.toStdString());
 }
 
 RecordsTab::~RecordsTab() {
@@ -142,7 +154,10 @@ void RecordsTab::addKeys() {
     const auto key = [this](const QKeySequence& keys, auto act) {
         auto* shortcut = new QShortcut(keys, this);
         shortcut->setContext(Qt::WidgetWithChildrenShortcut);
-        connect(shortcut, &QShortcut::activated, this, act);
+        connect(shortcut, &QShortcut::activated, this, [this, act] {
+            commitOpenEditor(*bar_);
+            act();
+        });
         return shortcut;
     };
     // These two mean something wherever the focus is while the records are in sight.
@@ -161,7 +176,42 @@ void RecordsTab::addKeys() {
 
 void RecordsTab::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    if (!started_) read();
+    if (!started_) return read();
+    if (!event->spontaneous()) rereadIfOutdated();
+}
+
+void RecordsTab::rereadIfOutdated() {
+    const bool wasLive = std::holds_alternative<view::LiveTail>(asked_.start);
+    if (!started_ || scan_ || wasLive || !rejected_.isEmpty() || !whyNotConsume(cluster_).isEmpty()) return;
+    if (!cluster_.bridge().topics().contains({topic_.toStdString()})) return;
+    const TopicSnapshot now = snapshot();
+    if (now == scanned_ && !interrupted_) return;
+    const bool recreated = now.id != scanned_.id;
+    // A search may have read the whole topic. Its result is kept, and the notice says that it is old.
+    if (isFiltered() && !recreated && !interrupted_) return;
+    if (recreated)
+        pages_ = {Place()};
+    else if (const view::Record* record = current())
+        wanted_ = {record->partition, record->offset};
+    strip_->ask();
+    readPage();
+}
+
+void RecordsTab::rejectRequest(const QString& problem) {
+    // A stopped cluster is no fault of the request: the table stays, marked as old.
+    if (!whyNotConsume(cluster_).isEmpty()) return refresh();
+    if (scan_) cluster_.bridge().submit(view::CancelScan{*scan_});
+    scan_.reset();
+    ++generation_;
+    state_ = State::idle;
+    started_ = true;
+    rejected_ = problem;
+    failure_.clear();
+    last_ = {};
+    pages_ = {Place()};
+    model_.start(RecordsModel::Order::newestFirst);
+    detail_->clear();
+    refresh();
 }
 
 void RecordsTab::resizeEvent(QResizeEvent* event) {
@@ -170,9 +220,9 @@ void RecordsTab::resizeEvent(QResizeEvent* event) {
 }
 
 void RecordsTab::read() {
-    if (!bar_->problem().isEmpty()) return refresh();
+    if (!bar_->problem().isEmpty()) return rejectRequest(bar_->problem());
     strip_->ask();
-    recordsAtRead_ = records();
+    scannedFilter_ = bar_->wanted();
     asked_ = bar_->command();
     pages_ = {Place()};
     readPage();
@@ -199,7 +249,8 @@ void RecordsTab::readPage() {
 }
 
 void RecordsTab::tail() {
-    if (!bar_->filterProblem().isEmpty()) return refresh();
+    if (!bar_->filterProblem().isEmpty()) return rejectRequest(bar_->filterProblem());
+    scannedFilter_ = bar_->wanted();
     asked_ = bar_->liveCommand();
     pages_ = {Place()};
     start(asked_, RecordsModel::Order::newestFirst);
@@ -209,6 +260,10 @@ void RecordsTab::start(view::ScanRecords scan, RecordsModel::Order order) {
     if (!whyNotConsume(cluster_).isEmpty()) return;
     if (scan_) cluster_.bridge().submit(view::CancelScan{*scan_});
     started_ = true;
+    interrupted_ = false;
+    scanned_ = snapshot();
+    scannedAt_ = QTime::currentTime();
+    rejected_.clear();
     failure_.clear();
     last_ = {};
     elapsedMs_ = 0;
@@ -272,9 +327,9 @@ void RecordsTab::take(const view::RecordsAnswer& page) {
             table_->selectRow(row);
             wanted_.reset();
         }
-    } else if (page.finished && !current() && model_.rowCount() > 0) {
-        table_->selectRow(0);
     }
+    if (page.finished) wanted_.reset();
+    if (page.finished && !current() && model_.rowCount() > 0) table_->selectRow(0);
     refresh();
 }
 
@@ -299,8 +354,11 @@ void RecordsTab::showPartition(int partition) {
 
 QString RecordsTab::statusText() const {
     if (!failure_.isEmpty()) return failure_;
-    if (!started_) return {};
+    if (!started_ || !rejected_.isEmpty()) return {};
     QStringList parts;
+    if (interrupted_ || isEdited()) parts << tr("previous result");
+    if (!scan_ && !std::holds_alternative<view::LiveTail>(asked_.start))
+        parts << tr("as of %1").arg(scannedAt_.toString(Qt::ISODate));
     if (state_ == State::live) parts << tr("live");
     if (state_ == State::paused) parts << tr("paused: nothing is read until you resume");
     if (last_.cancelled)
@@ -329,7 +387,6 @@ void RecordsTab::refresh() {
         bar_->setPartitions(found->second.partitions);
     bar_->setReason(whyNotConsume(cluster_));
     bar_->setState(state_);
-    line_->setText(statusText(), !failure_.isEmpty());
     const int rows = model_.rowCount();
     line_->setRows(rows);
     refreshResend();
@@ -364,17 +421,27 @@ qint64 RecordsTab::newRecords() const {
     return count;
 }
 
+bool RecordsTab::isEdited() const {
+    if (bar_->isTailing()) return !bar_->filterProblem().isEmpty() || bar_->liveCommand() != asked_;
+    if (!bar_->filterProblem().isEmpty()) return true;
+    return !std::holds_alternative<view::LiveTail>(asked_.start) && bar_->command() != asked_;
+}
+
 void RecordsTab::refreshNotice() {
+    line_->setText(statusText(), !failure_.isEmpty());
     const QString old = tr("The table still shows what was read before.");
     const bool tailing = bar_->isTailing();
     const QString problem = tailing ? bar_->filterProblem() : bar_->problem();
     if (!started_ || !whyNotConsume(cluster_).isEmpty()) return line_->setNotice({});
+    if (!rejected_.isEmpty())
+        return line_->setNotice(problem.isEmpty() ? tr("Not read yet: press Enter") : problem);
     if (!problem.isEmpty()) return line_->setNotice(problem, old);
     if (!tailing && std::holds_alternative<view::LiveTail>(asked_.start))
         return line_->setNotice(tr("Live has ended: read again"), old);
-    if ((tailing ? bar_->liveCommand() : bar_->command()) != asked_)
-        return line_->setNotice(tr("Not read yet: press Enter"), old);
+    if (isEdited()) return line_->setNotice(tr("Not read yet: press Enter"), old);
     const qint64 count = newRecords();
+    if (count == 0 && !scan_ && snapshot().startOffsets > scanned_.startOffsets)
+        return line_->setNotice(tr("Records were deleted: read again"), old);
     line_->setNotice(count == 0   ? QString()
                      : count == 1 ? tr("1 new record")
                                   : tr("%1 new records").arg(format::number(count)),
@@ -407,6 +474,8 @@ void RecordsTab::refreshEmpty() {
     if (!reason.isEmpty())
         empty_->set(u"play"_s, tr("No records to show"), reason,
                     cluster_.state() == view::ClusterState::stopped ? tr("Start the cluster") : QString());
+    else if (!rejected_.isEmpty())
+        empty_->set(u"warning"_s, tr("Nothing was read"), rejected_, {});
     else if (!failure_.isEmpty())
         empty_->set(u"warning"_s, tr("The records could not be read"), failure_, {});
     else if (state_ == State::live || state_ == State::paused)
@@ -415,7 +484,7 @@ void RecordsTab::refreshEmpty() {
     else if (state_ == State::reading)
         empty_->set(u"search"_s, tr("Reading…"), statusText(), {});
     else if (isFiltered())
-        empty_->set(u"search"_s, tr("No record matches %1").arg(bar_->wanted()),
+        empty_->set(u"search"_s, tr("No record matches %1").arg(scannedFilter_),
                     tr("0 matches in %1 of %2 records.")
                             .arg(format::number(last_.scanned), format::number(last_.total)) +
                         (asked_.contains.empty()

@@ -5,8 +5,10 @@
 #include "ui/panes/cluster_context.h"
 #include "ui/records/records_model.h"
 #include "ui/records/scan_bar.h"
+#include "ui/records/topic_snapshot.h"
 
 #include <QElapsedTimer>
+#include <QTime>
 #include <map>
 #include <optional>
 
@@ -57,6 +59,13 @@ private:
     void addKeys();
     void follow();
     void readPage();
+    /// Runs the current scan again if the topic has changed since. The selected record stays selected.
+    void rereadIfOutdated();
+    /// Ends the scan and empties the table, because the request in the bar is invalid for this reason.
+    void rejectRequest(const QString& problem);
+    /// Whether the controls describe another scan than the one in the table.
+    bool isEdited() const;
+    TopicSnapshot snapshot() const;
     void start(view::ScanRecords scan, RecordsModel::Order order);
     void answered(const view::AnswerKind& answer);
     void take(const view::RecordsAnswer& page);
@@ -87,7 +96,11 @@ private:
 
     ClusterContext& cluster_;
     QString topic_;
-    qint64 recordsAtRead_ = 0; ///< in the topic when it was last read
+    TopicSnapshot scanned_; ///< the topic when the scan in the table began
+    QTime scannedAt_;
+    QString scannedFilter_;    ///< the filter of that scan, in words
+    QString rejected_;         ///< why the last request was not run; empty if it was
+    bool interrupted_ = false; ///< the cluster has stopped since that scan
     TopicReading reading_;
     RecordsModel model_;
     ScanBar* bar_ = nullptr;

@@ -66,6 +66,14 @@ LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
     connect(question_, &RepeatedQuestion::answered, this, [this](const view::AnswerKind& answer) {
         if (const auto* told = std::get_if<view::LogsAnswer>(&answer)) take(*told);
     });
+    connect(question_, &RepeatedQuestion::failed, this, [this] {
+        if (last_ < 0) { // The lines on screen matched the previous filter.
+            lines_.clear();
+            list_->set(lines_);
+        }
+        banner_->say(Banner::Kind::bad, question_->failure());
+        failed_ = true;
+    });
     connect(&list_->table(), &DataTable::rowActivated, jump, &QPushButton::click);
     const auto offerJump = [this, jump] {
         enableUnless(jump, list_->key().isEmpty() ? tr("Select a line first.") : QString());
@@ -100,6 +108,7 @@ std::optional<view::Command> LogsPage::question() const {
 }
 
 void LogsPage::take(const view::LogsAnswer& answer) {
+    if (std::exchange(failed_, false)) banner_->hide();
     const int most = view::ReadLogs().limit;
     const bool anew = std::exchange(last_, answer.last) < 0, atEnd = list_->isAtEnd(),
                full = std::ssize(answer.events) == most;

@@ -37,6 +37,7 @@ private:
     QPushButton* levels_;
     Banner* banner_;
     LinesCard* list_;
+    bool failed_ = false; ///< the banner shows why the last search failed
 };
 
 } // namespace ui
