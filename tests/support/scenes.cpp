@@ -294,6 +294,13 @@ std::vector<Scene> topicScenes() {
              settle(f);
              f.window().findChild<ui::ScanBar*>()->setFilter(u"$.total >"_s);
          }},
+        {"topic-filter-rejected",
+         [](Fixture& f) {
+             busy(f).go(u"topic"_s, {u"orders"_s, u"records"_s});
+             settle(f);
+             f.window().findChild<ui::ScanBar*>()->setFilter(u"$.total >"_s);
+             f.window().findChild<ui::RecordsTab*>()->read();
+         }},
         {"dialog-file",
          [](Fixture& f) {
              ui::ClusterContext& cluster = busy(f);
@@ -382,6 +389,11 @@ std::vector<Scene> securityScenes() {
         {"security-users-none", [](Fixture& f) { busy(f).go(u"security"_s, {u"users"_s}); }},
         {"security-certificates", [](Fixture& f) { secured(f, u"certificates"_s); }},
         {"security-rules", [](Fixture& f) { secured(f, u"rules"_s); }},
+        {"dialog-deny-by-default",
+         [](Fixture& f) {
+             secured(f, u"rules"_s);
+             f.find<QAbstractButton>("denyByDefault")->click();
+         }},
         {"security-refusals", [](Fixture& f) { secured(f, u"refusals"_s); }},
         {"security-network", [](Fixture& f) { secured(f, u"network"_s); }},
         {"security-keys", [](Fixture& f) { secured(f, u"keys"_s); }},

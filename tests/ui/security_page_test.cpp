@@ -329,8 +329,8 @@ private slots:
     void the_matrix_says_what_the_authorizer_says() {
         ui::AccessMatrix matrix;
         matrix.setRules({{orders, "User:alice", "*", view::Operation::write, true}}, {});
-        QCOMPARE(matrix.rowCount(), 1);
-        QCOMPARE(matrix.columnCount(), 2);
+        QCOMPARE(matrix.rowCount(), 2);    // everybody and alice
+        QCOMPARE(matrix.columnCount(), 5); // with three kinds of resources without ACLs
         std::vector<view::AccessVerdict> verdicts;
         for (const view::AccessQuestion& question : matrix.questions()) {
             const bool allowed = question.operation == view::Operation::write ||
@@ -342,6 +342,47 @@ private slots:
         verdicts.pop_back();
         matrix.setVerdicts(verdicts); // of other rules
         QCOMPARE(matrix.index(0, 1).data().toString(), u"write"_s);
+    }
+    void the_matrix_shows_the_default_for_resources_without_acls_and_follows_the_switch() {
+        SecuredRig rig;
+        ui::AclsTab tab(*rig.cluster);
+        tab.setVisible(true);
+        rig.answer(rig.sent<view::DescribeAcls>().back().first,
+                   view::AclsAnswer{{{orders, "User:alice", "*", view::Operation::write, true}}});
+        const auto answerMatrix = [&](bool open) {
+            const auto [ticket, asked] = rig.sent<view::AskAccess>().back();
+            view::AccessAnswer answer;
+            for (const view::AccessQuestion& question : asked.questions)
+                answer.verdicts.push_back(question.resource == orders
+                                              ? view::AccessVerdict{false, view::AccessReason::no_match}
+                                              : view::AccessVerdict{open, view::AccessReason::no_acl});
+            rig.answer(ticket, answer);
+        };
+        answerMatrix(true);
+        const auto* matrix = tab.findChild<ui::AccessMatrix*>();
+        QCOMPARE(matrix->principal(1), "User:alice");
+        QCOMPARE(matrix->headerData(2, Qt::Horizontal, Qt::DisplayRole).toString(), u"topics without ACLs"_s);
+        QCOMPARE(matrix->index(1, 2).data().toString(), u"everything, by default"_s);
+
+        auto* deny = named<QCheckBox>(tab, u"denyByDefault"_s);
+        deny->click();
+        QVERIFY(!deny->isChecked() && rig.sent<view::AlterConfig>().empty());
+        rig::button(*tab.findChild<QDialog*>(), u"Apply and restart"_s)->click();
+        const auto [ticket, change] = rig.sent<view::AlterConfig>().at(0);
+        QCOMPARE(change.owner.kind, view::ConfigOwner::all_brokers);
+        QCOMPARE(change.changes.at("allow.everyone.if.no.acl.found").value(), "false");
+        QVERIFY(!deny->isEnabled());
+        rig.next().open_without_acl = false;
+        rig.answer(ticket, view::Done{});
+        QVERIFY(deny->isChecked() && deny->isEnabled());
+        answerMatrix(false);
+        QCOMPARE(matrix->index(1, 2).data().toString(), u"denied by default"_s);
+    }
+    void a_wildcard_acl_leaves_no_resource_of_its_kind_to_the_default() {
+        ui::AccessMatrix matrix;
+        const view::ResourcePattern everyTopic{view::ResourceKind::topic, "*", view::PatternKind::literal};
+        matrix.setRules({{everyTopic, "User:alice", "*", view::Operation::read, true}}, {});
+        QCOMPARE(matrix.headerData(2, Qt::Horizontal, Qt::DisplayRole).toString(), u"groups without ACLs"_s);
     }
     void a_question_is_answered_with_the_rule_that_decided() {
         SecuredRig rig;

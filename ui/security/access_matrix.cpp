@@ -32,6 +32,24 @@ void cut(std::vector<Value>& values, std::size_t most, bool& wasCut) {
     wasCut = true;
 }
 
+/// One pattern for each kind that has resources without an ACL. Only a wildcard ACL covers the name "*", so
+/// the authorizer's verdict on that name is its verdict on all of them.
+std::vector<view::ResourcePattern> patternsWithoutAcls(const std::vector<view::Acl>& acls) {
+    using enum view::ResourceKind;
+    std::vector<view::ResourcePattern> patterns;
+    for (const view::ResourceKind kind : {topic, group, transactional_id}) {
+        const view::ResourcePattern wildcard{kind, "*", view::PatternKind::literal};
+        if (std::ranges::count(acls, wildcard, &view::Acl::resource) == 0) patterns.push_back(wildcard);
+    }
+    return patterns;
+}
+
+QString withoutAclsTitle(view::ResourceKind kind) {
+    if (kind == view::ResourceKind::topic) return AccessMatrix::tr("topics without ACLs");
+    if (kind == view::ResourceKind::group) return AccessMatrix::tr("groups without ACLs");
+    return AccessMatrix::tr("transactional IDs without ACLs");
+}
+
 } // namespace
 
 QString verdictText(const view::AccessVerdict& verdict) {
@@ -60,13 +78,19 @@ void AccessMatrix::setRules(const std::vector<view::Acl>& acls, const QString& f
         principals.insert(acl.principal);
         resources.insert(acl.resource);
     }
+    if (!principals.empty()) principals.insert("User:*");
     std::vector<std::string> down(principals.begin(), principals.end());
     std::vector<view::ResourcePattern> across(resources.begin(), resources.end());
     bool wasCut = false;
     cut(down, max_principals, wasCut);
     cut(across, max_resources, wasCut);
-    if (down == principals_ && across == resources_ && wasCut == cut_) return;
+    auto withoutAcls = across.empty() ? std::vector<view::ResourcePattern>() : patternsWithoutAcls(acls);
+    for (const view::ResourcePattern& pattern : withoutAcls)
+        across.insert(std::ranges::upper_bound(across, pattern.kind, {}, &view::ResourcePattern::kind),
+                      pattern);
+    if (down == principals_ && across == resources_ && withoutAcls == withoutAcls_ && wasCut == cut_) return;
     beginResetModel();
+    withoutAcls_ = std::move(withoutAcls);
     principals_ = std::move(down);
     resources_ = std::move(across);
     cut_ = wasCut;
@@ -89,6 +113,11 @@ void AccessMatrix::setVerdicts(std::vector<view::AccessVerdict> verdicts) {
     if (!cells_.empty()) emit dataChanged(index(0, 1), index(rowCount() - 1, columnCount() - 1));
 }
 
+void AccessMatrix::forgetVerdicts() {
+    verdicts_.clear();
+    if (!cells_.empty()) emit dataChanged(index(0, 1), index(rowCount() - 1, columnCount() - 1));
+}
+
 int AccessMatrix::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(principals_.size());
 }
@@ -107,6 +136,10 @@ bool AccessMatrix::allows(const Cell& cell) const {
     return false;
 }
 
+bool AccessMatrix::isByDefault(const Cell& cell) const {
+    return verdicts_[cell.first].reason == view::AccessReason::no_acl;
+}
+
 bool AccessMatrix::isDenied(const Cell& cell) const {
     for (std::size_t i = cell.first; i < cell.first + cell.count; ++i)
         if (!verdicts_[i].allowed && verdicts_[i].reason == view::AccessReason::acl) return true;
@@ -115,6 +148,7 @@ bool AccessMatrix::isDenied(const Cell& cell) const {
 
 QString AccessMatrix::text(const Cell& cell) const {
     if (verdicts_.empty()) return u"…"_s;
+    if (isByDefault(cell)) return allows(cell) ? tr("everything, by default") : tr("denied by default");
     std::set<view::Operation> allowed;
     QStringList said, denied;
     for (std::size_t i = cell.first; i < cell.first + cell.count; ++i) {
@@ -156,10 +190,12 @@ QVariant AccessMatrix::data(const QModelIndex& index, int role) const {
     case Qt::ForegroundRole:
         if (verdicts_.empty()) return colors.textFaint;
         if (isDenied(it)) return colors.bad.text;
+        if (isByDefault(it) && allows(it)) return colors.warning.text;
         return allows(it) ? colors.ok.text : colors.textMuted;
     case Qt::BackgroundRole:
         if (verdicts_.empty()) return {};
         if (isDenied(it)) return colors.bad.tint;
+        if (isByDefault(it) && allows(it)) return colors.warning.tint;
         return allows(it) ? QVariant(colors.ok.tint) : QVariant();
     }
     return {};
@@ -168,8 +204,10 @@ QVariant AccessMatrix::data(const QModelIndex& index, int role) const {
 QVariant AccessMatrix::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || section >= columnCount()) return {};
     if (section == 0) return role == Qt::DisplayRole ? QVariant(tr("Who, from 127.0.0.1")) : QVariant();
-    return role == Qt::DisplayRole || role == Qt::ToolTipRole ? QVariant(resourceText(resource(section)))
-                                                              : QVariant();
+    if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
+    const view::ResourcePattern& pattern = resource(section);
+    return std::ranges::count(withoutAcls_, pattern) > 0 ? withoutAclsTitle(pattern.kind)
+                                                         : resourceText(pattern);
 }
 
 } // namespace ui

@@ -19,11 +19,13 @@ public:
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// Forgets the verdicts. Everybody has a line of its own; more than fits is left out.
+    /// Adds a row for `User:*`, and for topics, groups and transactional IDs a column for the resources that
+    /// no ACL covers. Rows and columns beyond the maximum are left out. Forgets the verdicts if they change.
     void setRules(const std::vector<view::Acl>& acls, const QString& filter);
     /// What has to be asked; setVerdicts() takes the answers in this order.
     const std::vector<view::AccessQuestion>& questions() const { return questions_; }
     void setVerdicts(std::vector<view::AccessVerdict> verdicts);
+    void forgetVerdicts();
     bool isTold() const { return verdicts_.size() == questions_.size(); }
     /// There are more principals or resources than are shown.
     bool isCut() const { return cut_; }
@@ -48,9 +50,12 @@ private:
     QString toolTip(const Cell& cell) const;
     bool isDenied(const Cell& cell) const;
     bool allows(const Cell& cell) const;
+    /// Whether allow.everyone.if.no.acl.found decided the cell, because no ACL covers its resource.
+    bool isByDefault(const Cell& cell) const;
 
     std::vector<std::string> principals_;
     std::vector<view::ResourcePattern> resources_;
+    std::vector<view::ResourcePattern> withoutAcls_; ///< the columns that stand for resources without ACLs
     std::vector<view::AccessQuestion> questions_;
     std::vector<Cell> cells_; ///< by line, then column
     std::vector<view::AccessVerdict> verdicts_;

@@ -23,10 +23,12 @@ public:
     void setPrincipals(const QStringList& principals);
     void ask(const view::AccessQuestion& question);
 
+    /// Asks the current question again after a short delay, for example because the ACLs have changed.
+    void askSoon();
+
 private:
     void fillOperations();
     std::optional<view::AccessQuestion> question() const;
-    void askSoon();
     void ask();
 
     ClusterContext& cluster_;

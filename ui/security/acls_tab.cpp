@@ -5,6 +5,7 @@
 #include "ui/security/access_matrix.h"
 #include "ui/security/access_test.h"
 #include "ui/security/allow_dialog.h"
+#include "ui/security/default_access_bar.h"
 #include "ui/security/security_list.h"
 #include "ui/style/format.h"
 #include "ui/style/theme.h"
@@ -31,15 +32,7 @@ using namespace Qt::StringLiterals;
 AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     : QWidget(parent), cluster_(cluster), matrix_(new AccessMatrix(this)) {
     list_ = new SecurityList(
-        cluster,
-        {u"acls"_s,
-         tr("Access rules"),
-         &view::SecurityAbilities::acls,
-         {tr("No access rules yet"),
-          tr("Without a rule for it, a topic or group is open to everybody who gets in. The first rule "
-             "closes it to all "
-             "who have none."),
-          tr("Allow access…")}},
+        cluster, {u"acls"_s, tr("Access rules"), &view::SecurityAbilities::acls, {}},
         {{tr("Who")}, {tr("May")}, {tr("What")}, {tr("From")}}, {150, 130, -200, 90},
         [] { return view::DescribeAcls{}; }, this);
     buildBar();
@@ -51,6 +44,7 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(list_, 1);
+    column->addWidget(new DefaultAccessBar(cluster, list_->banner(), this));
     open_ = new QLabel(tr("Whoever gets in may change these rules, and passwords, until there is a rule for "
                           "the cluster: allow somebody to administer it."),
                        this);
@@ -63,7 +57,26 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
         if (const auto* told = std::get_if<view::AclsAnswer>(&answer)) show(told->acls);
     });
     connect(list_, &SecurityList::changed, this, &AclsTab::refresh);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &AclsTab::followDefault);
+    followDefault();
     refresh();
+}
+
+void AclsTab::followDefault() {
+    const view::ClusterRow& row = cluster_.bridge().cluster();
+    // During a rolling restart the brokers disagree, and any of them may answer.
+    if (row.maintenance && openWithoutAcl_) return;
+    const bool open = row.security.open_without_acl;
+    if (std::exchange(openWithoutAcl_, open) == open) return;
+    list_->setNothing(
+        {tr("No access rules yet"),
+         open ? tr("Without a rule for it, a topic or group is open to everybody who gets in. The "
+                   "first rule closes it to all who have none.")
+              : tr("Access is denied by default. Clients can use nothing until an ACL allows it."),
+         tr("Allow access…")});
+    matrix_->forgetVerdicts();
+    showMatrix();
+    test_->askSoon();
 }
 
 void AclsTab::buildBar() {
@@ -126,6 +139,7 @@ void AclsTab::show(std::vector<view::Acl> acls) {
                       std::ranges::none_of(acls_, guards));
     list_->set(std::move(lines));
     if (!same || !matrix_->isTold()) showMatrix();
+    if (!same) test_->askSoon();
 }
 
 void AclsTab::showMatrix() {
@@ -136,7 +150,8 @@ void AclsTab::showMatrix() {
     cluster_.bridge().submit(view::AskAccess{matrix_->questions()}, this,
                              [this, number](const view::AnswerKind& answer) {
                                  const auto* told = std::get_if<view::AccessAnswer>(&answer);
-                                 if (!told || number != asked_) return;
+                                 if (number != asked_) return;
+                                 if (!told) return matrix_->forgetVerdicts(); // show() asks again
                                  matrix_->setVerdicts(told->verdicts);
                                  fitMatrix();
                              });

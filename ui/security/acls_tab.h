@@ -30,6 +30,8 @@ private:
     void buildMatrix();
     void show(std::vector<view::Acl> acls);
     void showMatrix();
+    /// Asks for all verdicts again when allow.everyone.if.no.acl.found has changed.
+    void followDefault();
     void fitMatrix();
     void refresh();
     void importList();
@@ -51,6 +53,7 @@ private:
     QPushButton* remove_ = nullptr;
     QPushButton* allow_ = nullptr;
     int asked_ = 0;
+    std::optional<bool> openWithoutAcl_; ///< the default under which the verdicts were asked for
 };
 
 } // namespace ui
