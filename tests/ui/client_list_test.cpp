@@ -11,6 +11,7 @@ view::RowStore brokers(std::initializer_list<std::pair<std::int32_t, std::vector
         view::BrokerRow broker;
         broker.id = id;
         broker.az = id < 10 ? "a" : "b";
+        broker.state = view::NodeState::online;
         broker.clients = uses;
         rows.brokers[{id}] = broker;
     }
@@ -40,6 +41,16 @@ private slots:
             brokers({{1, {client("idle"), client("reader", 0, 0, 2e6), client("a-writer", 1000, 10)}}}), "a");
         QCOMPARE(list.accessibleDescription(),
                  u"a-writer writes 10\u202frec/s, reader reads 2\u202fMB/s, idle connected"_s);
+    }
+    void a_client_of_an_unreachable_az_is_not_called_connected() {
+        ui::ClientList list;
+        view::RowStore rows = brokers({{1, {client("shop")}}});
+        rows.azs[{"a"}] = {.name = "a", .cut = true};
+        list.setRows(rows, "a");
+        QCOMPARE(list.accessibleDescription(), u"shop no response"_s);
+        rows.azs[{"a"}].cut = false;
+        list.setRows(rows, "a");
+        QCOMPARE(list.accessibleDescription(), u"shop connected"_s);
     }
     void it_takes_no_room_without_clients_and_never_more_than_for_three_and_a_sentence() {
         ui::ClientList list;

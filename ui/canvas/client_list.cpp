@@ -4,11 +4,13 @@
 #include "ui/style/format.h"
 #include "ui/style/tabular.h"
 #include "ui/style/theme.h"
+#include "view/reach.h"
 
 #include <QHelpEvent>
 #include <QPainter>
 #include <QToolTip>
 #include <algorithm>
+#include <set>
 
 namespace ui {
 
@@ -43,12 +45,16 @@ ClientList::ClientList(QWidget* parent) : QWidget(parent) {
 
 void ClientList::setRows(const view::RowStore& rows, const std::string& az) {
     std::map<std::pair<std::string, std::string>, view::ClientUse> clients;
+    // A broker that is cut off keeps its sockets open, so a connection does not show that requests arrive.
+    const view::Reach reach(rows);
+    std::set<const view::ClientUse*> reachable;
     for (const auto& [key, broker] : rows.brokers) {
         if (broker.az != az) continue;
         for (const view::ClientUse& one : broker.clients) {
             if (isThisWindow(one) && !isBusy(one)) continue; // it asks for metadata now and then
             view::ClientUse& sum = clients[{one.client_id, one.software}];
             const view::ClientUse before = sum;
+            if (reach.answers(broker.id)) reachable.insert(&sum);
             sum = one;
             sum.connections += before.connections;
             sum.bytes_in_rate += before.bytes_in_rate;
@@ -61,7 +67,8 @@ void ClientList::setRows(const view::RowStore& rows, const std::string& az) {
     // By name, so that lines stay where they are; who does nothing comes last.
     std::ranges::stable_partition(order, [](const auto* client) { return isBusy(*client); });
     std::vector<Line> lines;
-    for (const view::ClientUse* client : order) lines.push_back(describe(*client));
+    for (const view::ClientUse* client : order)
+        lines.push_back(describe(*client, reachable.contains(client)));
     if (lines == lines_) return;
     const bool other = std::min(lines.size(), max_lines + 1) != std::min(lines_.size(), max_lines + 1);
     lines_ = std::move(lines);
@@ -74,7 +81,7 @@ void ClientList::setRows(const view::RowStore& rows, const std::string& az) {
     update();
 }
 
-ClientList::Line ClientList::describe(const view::ClientUse& client) {
+ClientList::Line ClientList::describe(const view::ClientUse& client, bool reachable) {
     Line line;
     line.name = isThisWindow(client)       ? tr("Riparium itself")
                 : client.client_id.empty() ? tr("no client.id")
@@ -91,8 +98,13 @@ ClientList::Line ClientList::describe(const view::ClientUse& client) {
     if (!client.software.empty())
         detail << QString::fromStdString(client.software + ' ' + client.software_version);
     detail << tr("%n connection(s)", nullptr, client.connections);
-    if (writes) detail << in + u", "_s + format::byteRate(client.bytes_in_rate);
-    if (reads) detail << out;
+    if (!reachable) {
+        line.unreachable = true;
+        line.use = line.brief = tr("no response");
+        detail << tr("Its brokers in this AZ are unreachable, so its requests time out.");
+    }
+    if (reachable && writes) detail << in + u", "_s + format::byteRate(client.bytes_in_rate);
+    if (reachable && reads) detail << out;
     line.detail = detail.join(u'\n');
     return line;
 }
@@ -129,10 +141,10 @@ void ClientList::paintEvent(QPaintEvent*) {
         painter.setBrush(c.surface);
         painter.drawRoundedRect(line.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
         const QRectF text = line.adjusted(inset, 0, -inset, 0);
-        const auto& [name, use, brief, detail] = lines_[i];
+        const auto& [name, use, brief, detail, unreachable] = lines_[i];
         const qreal wanted = metrics.horizontalAdvance(name) + inset;
         const QString& said = wanted + style::tabularWidth(metrics, use) <= text.width() ? use : brief;
-        painter.setPen(c.textMuted);
+        painter.setPen(unreachable ? c.bad.text : c.textMuted);
         style::drawTabular(painter, text, Qt::AlignRight | Qt::AlignVCenter, said);
         const qreal left = text.width() - style::tabularWidth(metrics, said) - inset;
         painter.setPen(c.text);

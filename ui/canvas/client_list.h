@@ -31,9 +31,10 @@ private:
         QString use;   ///< "writes 1 204 rec/s"
         QString brief; ///< where that has no room: "1 204 rec/s"
         QString detail;
+        bool unreachable = false; ///< none of the brokers that it is connected to here can answer it
         bool operator==(const Line&) const = default;
     };
-    static Line describe(const view::ClientUse& client);
+    static Line describe(const view::ClientUse& client, bool reachable);
     QRectF place(std::size_t line) const;
 
     std::vector<Line> lines_; ///< all of them; the first max_lines are shown

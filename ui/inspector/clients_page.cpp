@@ -47,6 +47,20 @@ QString adviceFor(const view::ClientFinding& it) {
         .arg(subject, amount);
 }
 
+/// A connection to a broker that is cut off stays open, but its requests time out.
+LineCell connectedBrokersCell(const view::Client& client, const view::Reach& reach) {
+    if (client.brokers.empty()) return {ClientsPage::tr("gone"), {}, format::absoluteTime(client.seen_ms)};
+    std::vector<std::int32_t> reachable, unreachable;
+    for (const std::int32_t id : client.brokers) (reach.answers(id) ? reachable : unreachable).push_back(id);
+    if (unreachable.empty())
+        return {brokerList(reachable), {}, ClientsPage::tr("Connections: %1").arg(client.connections)};
+    return {
+        reachable.empty() ? ClientsPage::tr("none") : brokerList(reachable),
+        {},
+        ClientsPage::tr("Unreachable brokers: %1. Requests to them time out.").arg(brokerList(unreachable)),
+        true};
+}
+
 QString idOf(const view::Client& client) {
     return client.name.id.empty() ? ClientsPage::tr("(no client.id)") : qt(client.name.id);
 }
@@ -110,10 +124,7 @@ void ClientsPage::refresh() {
     std::vector<Line> lines;
     for (const auto& [key, it] : clients_) {
         const auto findings = static_cast<int>(it.findings.size());
-        const LineCell where =
-            it.brokers.empty()
-                ? LineCell{tr("gone"), {}, format::absoluteTime(it.seen_ms)}
-                : LineCell{brokerList(it.brokers), {}, tr("Connections: %1").arg(it.connections)};
+        const LineCell where = connectedBrokersCell(it, cluster_.bridge().reach());
         lines.push_back({key,
                          {{idOf(it)},
                           {findings > 0 ? QString::number(findings) : none, findings, {}, findings > 0},
