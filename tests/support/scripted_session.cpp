@@ -271,6 +271,7 @@ void ScriptedSession::tick() {
                 broker.clients.back().throttled_by = "producer_byte_rate";
             }
         }
+        if (cut_azs_[broker.az]) broker.clients = {{"orders-producer", "librdkafka", "2.0.2", 1}};
         broker.bytes_in_total += static_cast<std::int64_t>(broker.bytes_in_rate);
         broker.bytes_out_total += static_cast<std::int64_t>(broker.bytes_out_rate);
         feed_.put(broker);
@@ -321,6 +322,7 @@ void ScriptedSession::add_topic(const std::string& name, std::int32_t partitions
         const bool is_held_back = name == "orders" && p % 2 == 0 && records > 0;
         partition.last_stable_offset = partition.high_watermark - (is_held_back ? 40 * p + 86 : 0);
         partition.size = row.size / partitions;
+        partition.bytes_in_rate = row.bytes_in_rate / partitions;
         for (std::size_t i = 1; i < partition.replicas.size(); ++i)
             partition.progress.push_back({partition.replicas[i], partition.log_end_offset, 0, 0});
         partitions_[partition.key] = partition;

@@ -1,10 +1,15 @@
 // Dashboards, alarms, logs, clients, the wire inspector and the X-ray, over a scripted session.
+#include "context.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/dashboards/boards.h"
 #include "ui/dashboards/dashboards_page.h"
+#include "ui/home/stat_strip.h"
+#include "ui/inspector/xray_page.h"
+#include "ui/models/metric_text.h"
 #include "ui/records/hex_view.h"
+#include "ui/timeline/logs_page.h"
 #include "ui/timeline/timeline_page.h"
 #include "ui/widgets/lines_card.h"
 #include "ui/windows/background.h"
@@ -14,9 +19,8 @@
 #include <QDialog>
 #include <QLineEdit>
 #include <QSignalSpy>
+#include <QSpinBox>
 #include <QTreeWidget>
-
-#include <cmath>
 
 using namespace Qt::StringLiterals;
 
@@ -97,11 +101,74 @@ private slots:
         QCOMPARE(f.charts().size(), 13U);
     }
 
-    void the_disk_forecast_is_that_of_the_broker_that_is_full_first() {
-        QCOMPARE(
-            ui::timeToFull({0, 10, {{{}, 0, {10, 11, 12}}, {{}, 0, {std::nan(""), 48, 50}}}}).value_or(-1),
-            250);
-        QVERIFY(!ui::timeToFull({0, 10, {{{}, 0, {12, 13, 12}}}}));
+    void the_disk_forecast_on_home_follows_the_produce_rate_and_retention() {
+        Watching f(u"home"_s);
+        const auto homeSays = [&](const QString& text) {
+            return f.window().findChild<ui::StatStrip*>()->accessibleName().contains(text);
+        };
+        view::TopicRow topic = f.cluster.bridge().topics().at({"orders"});
+        const auto produceAt = [&](double rate) {
+            for (auto [key, partition] : f.cluster.bridge().partitions()) {
+                partition.bytes_in_rate = rate;
+                f.session().feed().put(partition);
+            }
+            f.session().feed().put(topic);
+            support::settle(f);
+        };
+        produceAt(1e6);
+        QTRY_VERIFY(homeSays(u"full in"_s));
+        topic.retention_bytes = 1000;
+        produceAt(1e6);
+        QTRY_VERIFY(!homeSays(u"full in"_s));
+        topic.retention_bytes = -1;
+        produceAt(1e6);
+        QTRY_VERIFY(homeSays(u"full in"_s));
+        produceAt(0);
+        QTRY_VERIFY(!homeSays(u"full in"_s));
+    }
+
+    void an_alarm_shows_the_latest_sample_as_now() {
+        Watching f(u"alarms"_s);
+        // The scripted alarm on disk use has an average of 85 on broker 2 and a latest sample of 170 on
+        // broker 3.
+        const QString table = QString::fromUtf8(f.find<ui::LinesCard>("alarms")->table().csv());
+        QVERIFY2(table.contains(ui::metricText("KafkaDataLogsDiskUsed", 170) + u" · Broker 3"_s),
+                 qPrintable(table));
+    }
+
+    void the_clients_page_does_not_list_a_cut_off_broker_as_connected() {
+        Watching f(u"clients"_s);
+        const auto namesUnreachableBroker = [&] {
+            const QAbstractItemModel* model = f.find<ui::LinesCard>("clients")->table().model();
+            return !model->match(model->index(0, 7), Qt::ToolTipRole, u"Unreachable brokers: 2"_s).isEmpty();
+        };
+        QVERIFY(!namesUnreachableBroker());
+        f.cluster.bridge().submit(view::CutAz{"b"});
+        support::settle(f);
+        QTRY_VERIFY(namesUnreachableBroker());
+    }
+
+    void the_xray_drops_the_files_of_the_previous_partition_at_once() {
+        Watching f(u"xray"_s);
+        const QAbstractItemModel* batches = f.find<ui::LinesCard>("batches")->table().model();
+        QVERIFY(batches->rowCount() > 0);
+        f.window().findChild<ui::XrayPage*>()->findChild<QSpinBox*>()->setValue(1);
+        QCOMPARE(batches->rowCount(), 0);
+        QTRY_VERIFY(batches->rowCount() > 0);
+    }
+
+    void a_failed_log_search_does_not_show_the_lines_of_the_previous_one() {
+        rig::Context context;
+        ui::LogsPage page(*context.cluster);
+        page.show();
+        const QAbstractItemModel* lines = page.findChild<ui::LinesCard*>()->table().model();
+        const auto lastTicket = [&] { return context.session->submitted.back().first; };
+        context.answer(lastTicket(), view::LogsAnswer{{{1, {.text = "started"}}}, 1});
+        QCOMPARE(lines->rowCount(), 1);
+        page.findChild<QLineEdit*>()->setText(u"fenced"_s);
+        context.answer(lastTicket(),
+                       view::Failed{kafka::ErrorCode::kafka_storage_error, "The store is locked."});
+        QCOMPARE(lines->rowCount(), 0);
     }
 
     void an_alarm_that_rings_stands_first_is_told_and_comes_back_with_undo() {

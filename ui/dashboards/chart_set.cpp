@@ -231,22 +231,4 @@ void ChartSet::recallMarks() {
             });
 }
 
-std::optional<double> timeToFull(const TimeChart::Content& used) {
-    std::optional<double> soonest;
-    for (const TimeChart::Curve& curve : used.curves) {
-        if (curve.values.empty() || std::isnan(curve.values.back())) continue;
-        const double now = curve.values.back();
-        if (now >= 100) return 0;
-        // Over the last minute, or since there are values again.
-        auto first = curve.values.end() - 1;
-        while (first != curve.values.begin() && first[-1] < 100 &&
-               (curve.values.end() - first) * used.step <= 60)
-            --first;
-        const auto seconds = static_cast<double>((curve.values.end() - 1 - first) * used.step);
-        if (seconds >= 10 && now > *first)
-            soonest = std::min(soonest.value_or(HUGE_VAL), (100 - now) * seconds / (now - *first));
-    }
-    return soonest;
-}
-
 } // namespace ui

@@ -62,8 +62,4 @@ private:
     QTimer again_, next_;
 };
 
-/// Seconds until the first of these curves of percentages is at 100, if it goes on as it does. None: none
-/// rises.
-std::optional<double> timeToFull(const TimeChart::Content& used);
-
 } // namespace ui

@@ -18,6 +18,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/empty_state.h"
+#include "view/disk_forecast.h"
 
 #include <QDateTime>
 #include <QGridLayout>
@@ -113,6 +114,27 @@ style::Tone toneOf(view::Verdict verdict) {
 QString roughly(double seconds) {
     const double unit = seconds >= 86'400 ? 86'400 : seconds >= 3600 ? 3600 : seconds >= 60 ? 60 : 1;
     return format::durationMs(qRound64(seconds / unit) * qRound64(unit) * 1000);
+}
+
+/// Whether the forecast is near enough to be shown in place of the disk size.
+bool isDiskWarning(const view::DiskForecast& forecast) {
+    constexpr double year = 365 * 86'400;
+    return forecast.outcome >= view::DiskForecast::Outcome::fills && forecast.seconds < year;
+}
+
+QString forecastText(const view::DiskForecast& forecast) {
+    switch (forecast.outcome) {
+    case view::DiskForecast::Outcome::idle:
+        break;
+    case view::DiskForecast::Outcome::limited_by_retention:
+        return HomePage::tr("limited by retention");
+    case view::DiskForecast::Outcome::fills:
+        return isDiskWarning(forecast) ? HomePage::tr("full in %1").arg(roughly(forecast.seconds))
+                                       : HomePage::tr("not full within a year");
+    case view::DiskForecast::Outcome::full:
+        return HomePage::tr("a disk is full");
+    }
+    return HomePage::tr("not filling up");
 }
 
 QString capitalised(QString word) {
@@ -248,22 +270,10 @@ QWidget* HomePage::buildTraffic() {
     grid->addWidget(next_, 0, 2);
     grid->addWidget(chart(tr("Produce time, p99"), "ProduceTotalTimeMsP99"), 1, 0);
     grid->addWidget(chart(tr("Consumer lag"), "SumOffsetLag", view::Dimension::group), 1, 1);
-    TimeChart* disk = chart(tr("Disk used"), "KafkaDataLogsDiskUsed");
-    grid->addWidget(disk, 1, 2);
+    diskChart_ = chart(tr("Disk used"), "KafkaDataLogsDiskUsed");
+    grid->addWidget(diskChart_, 1, 2);
     for (int column = 0; column < 3; ++column) grid->setColumnStretch(column, 1);
     connect(charts, &ChartSet::spanChosen, this, [this] { cluster_.go(u"dashboards"_s, {u"cluster"_s}); });
-    connect(charts, &ChartSet::shown, this, [this, disk](const TimeChart* shown) {
-        if (shown != disk) return;
-        constexpr double year = 365 * 86'400;
-        const double left = timeToFull(disk->content()).value_or(year);
-        const QString forecast = left >= year ? QString()
-                                 : left == 0  ? tr("a disk is full")
-                                              : tr("full in %1").arg(roughly(left));
-        disk->setNote(forecast.isEmpty() && !disk->content().curves.empty() ? tr("not filling up")
-                      : left > 0 && left < year ? tr("%1, without retention").arg(forecast)
-                                                : forecast);
-        if (std::exchange(forecast_, forecast) != forecast) refreshTotals();
-    });
     return row;
 }
 
@@ -343,12 +353,15 @@ void HomePage::refreshTotals() {
     strip_->set(produce, in.number, in.unit);
     strip_->set(consume, out.number, out.unit);
     showHeld(*strip_, t);
+    const bool running = now == view::ClusterState::running;
+    const view::DiskForecast forecast = running ? view::forecast_disks(bridge.rows()) : view::DiskForecast();
+    diskChart_->setNote(running ? forecastText(forecast) : QString());
     strip_->set(storage, t.known ? format::percent(full) : QString(format::none),
-                forecast_.isEmpty() ? tr("of %1").arg(format::bytes(t.size)) : forecast_,
+                isDiskWarning(forecast) ? forecastText(forecast) : tr("of %1").arg(format::bytes(t.size)),
                 full > 0.95   ? style::Tone::bad
                 : full > 0.85 ? style::Tone::warning
                               : style::Tone::normal,
-                tr("%1 of %2 used. The forecast uses the growth of the last minute, and ignores retention.")
+                tr("%1 of %2 used. The forecast uses the current produce rate and each topic's retention.")
                     .arg(format::bytes(t.used), format::bytes(t.size)));
 }
 

@@ -15,6 +15,7 @@ namespace ui {
 class AzCanvas;
 class EmptyState;
 class StatStrip;
+class TimeChart;
 class TopTopics;
 
 class HomePage : public Page {
@@ -48,9 +49,9 @@ private:
     EmptyState* stopped_ = nullptr;
     EmptyState* noTopics_ = nullptr;
     TopTopics* topTopics_ = nullptr;
+    TimeChart* diskChart_ = nullptr;
     QTimer second_;
     QTimer soon_;
-    QString forecast_; ///< "full in 3 d"; empty: no disk is filling
 };
 
 } // namespace ui
