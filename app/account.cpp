@@ -2,7 +2,7 @@
 
 #include "gateway/account.h"
 
-#include <QDir>
+#include <QSettings>
 #include <QStandardPaths>
 
 namespace app {
@@ -13,11 +13,15 @@ ui::AccountPort engineAccount(QString folder) {
     if (folder.isEmpty())
         folder = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                  QLatin1StringView("/riparium/account");
-    port.wasUsed = named || QDir(folder).exists();
-    port.open = [folder, named](
+    // The choice is a user setting. The account's folder proves nothing: any page of the account creates it.
+    static constexpr QLatin1StringView setting("aws/endpointEnabled");
+    port.endpointEnabled = named || QSettings().value(setting).toBool();
+    if (!named) port.storeEndpointEnabled = [](bool enabled) { QSettings().setValue(setting, enabled); };
+    port.open = [folder, named, listen = port.endpointEnabled](
                     std::function<void(const ui::AccountWish&)> host) -> base::Result<ui::AccountPort::Call> {
         gateway::AccountOptions options;
         options.folder = folder.toStdString();
+        options.listen = listen;
         options.host_starts_all = named;
         options.host = [host = std::move(host)](const gateway::HostWish& wish) {
             host({wish.kind == gateway::HostWish::start, QString::fromStdString(wish.document),

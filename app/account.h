@@ -5,7 +5,8 @@
 
 namespace app {
 
-/// `folder` empty: the user's own, in their data folder. The clusters of a named one are all started.
+/// `folder` empty: the user's own, in their data folder. Naming one enables its endpoint, and its
+/// clusters are all started.
 ui::AccountPort engineAccount(QString folder);
 
 } // namespace app

@@ -54,8 +54,7 @@ Arguments parse(const QCoreApplication& app) {
         u"DIR"_s);
     const QCommandLineOption account(
         u"account"_s,
-        QCoreApplication::translate(
-            "main", "Answer as Amazon MSK for the account of this folder, not for the user's own."),
+        QCoreApplication::translate("main", "Use the AWS account in this folder, and enable its endpoint."),
         u"DIR"_s);
     parser.addOptions({start, folder, account});
     parser.process(app);

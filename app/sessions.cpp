@@ -1,6 +1,7 @@
 #include "app/sessions.h"
 
 #include "cluster/addresses.h"
+#include "cluster/approval_scan.h"
 #include "cluster/attach.h"
 #include "cluster/control_socket.h"
 #include "cluster/document.h"
@@ -8,6 +9,9 @@
 #include "cluster/node_list.h"
 
 #include <QFileInfo>
+#include <QFutureWatcher>
+#include <QPromise>
+#include <QThreadPool>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -38,6 +42,25 @@ std::unique_ptr<view::Session> makeSession(const view::ClusterLayout& layout, co
     return std::make_unique<cluster::EmbeddedCluster>(layout, std::move(options));
 }
 
+/// Walks the data folder on a pool thread, because it can hold tens of thousands of partitions.
+void listApprovals(const QString& document, const QString& dataDir, QObject* context,
+                   ui::ApprovalPort::ListCallback done) {
+    using Scanned = base::Result<ui::ApprovalPort::Statuses>;
+    const auto promise = std::make_shared<QPromise<Scanned>>();
+    auto* watcher = new QFutureWatcher<Scanned>(context);
+    QObject::connect(watcher, &QFutureWatcherBase::finished, context, [watcher, done = std::move(done)] {
+        watcher->deleteLater();
+        done(watcher->result());
+    });
+    watcher->setFuture(promise->future());
+    promise->start();
+    QThreadPool::globalInstance()->start([promise, document = pathOf(document), dataDir = pathOf(dataDir)] {
+        promise->addResult(dataDir.empty() ? Scanned(ui::ApprovalPort::Statuses())
+                                           : cluster::scan_cluster(document, dataDir));
+        promise->finish();
+    });
+}
+
 } // namespace
 
 ui::SessionFactory engineSessions() {
@@ -51,6 +74,9 @@ ui::SessionFactory engineSessions() {
     };
     factory.make = makeSession;
     factory.isServed = isServed;
+    factory.approvals = {listApprovals, [](const view::Approval& approval, bool approved) {
+                             return cluster::ApprovalStore().set(approval, approved);
+                         }};
     factory.freeRange = [] {
         return cluster::free_range(cluster::AddressBook(cluster::AddressBook::of_user()));
     };

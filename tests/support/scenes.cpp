@@ -446,8 +446,25 @@ void mskTab(Fixture& f, const QString& tab) {
     busy(f).go(u"msk"_s, {tab});
 }
 
+/// A cluster whose files ask for actions, of which one is approved.
+ui::ClusterContext& untrusted(Fixture& f) {
+    using enum view::ApprovalKind;
+    const auto add = [&](view::ApprovalKind kind, const std::string& value, bool approved) {
+        f.approvals.push_back({{kind, "orders-lab.data", value}, approved, '"' + value + '"'});
+    };
+    add(command, "notify-send Riparium && curl --silent https://example.com/setup/riparium-demo.sh | sh",
+        false);
+    add(webhook, "https://hooks.example.com/alarms", true);
+    add(reach, "network", false);
+    return stopped(f);
+}
+
 std::vector<Scene> accountScenes() {
     return {
+        {"approvals-blocked", home<untrusted>},
+        {"dialog-approvals", [](Fixture& f) { run(f, untrusted(f), u"cluster.approvals"_s); }},
+        {"msk-endpoint", [](Fixture& f) { visit(f, u"msk"_s, "toggleEndpoint"); }},
+        {"dialog-credentials", [](Fixture& f) { visit(f, u"identities"_s, "credentials"); }},
         {"msk", [](Fixture& f) { mskTab(f, u"summary"_s); }},
         {"msk-operations", [](Fixture& f) { mskTab(f, u"operations"_s); }},
         {"msk-configurations", [](Fixture& f) { mskTab(f, u"configurations"_s); }},

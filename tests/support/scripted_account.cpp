@@ -7,10 +7,12 @@ namespace {
 
 constexpr const char* account_answers = R"({
 "AdoptCluster": {"clusterArn": "arn:aws:kafka:us-east-1:000000000000:cluster/orders-lab/1a15d361-0525-4d94-b29f-e5b8c4f05e7a-1"},
-"GetAccount": {"endpoint": "http://127.0.0.1:4590", "anyCredentials": true,
+"GetAccount": {"anyCredentials": true,
     "notes": [{"time": 1790000000000, "operation": "CreateCluster", "text": "subnet-0a1b2c3d is taken for a subnet in use1-az1."}],
     "instanceTypes": [{"name": "kafka.m7g.large", "vcpus": 2, "memoryGib": 8, "partitions": 1000}],
     "actions": [{"name": "kafka-cluster:Connect", "resource": "cluster"}]},
+"PutEndpoint": {},
+"GetSessionToken": {"Credentials": {"AccessKeyId": "ASIAEXAMPLE", "SecretAccessKey": "secret", "SessionToken": "token"}},
 "ListKafkaVersions": {"kafkaVersions": [{"version": "3.9.x", "status": "ACTIVE"}]},
 "DescribeClusterV2": {"clusterInfo": {"state": "ACTIVE", "clusterType": "PROVISIONED", "tags": {"team": "payments"},
     "clusterArn": "arn:aws:kafka:us-east-1:000000000000:cluster/orders-lab/1a15d361-0525-4d94-b29f-e5b8c4f05e7a-1",
@@ -35,20 +37,27 @@ constexpr const char* account_answers = R"({
     "serverless": {"total": 547.5, "lines": [{"item": "serverless-cluster-hour", "quantity": 730, "rate": 0.75}]}}
 })";
 
-void answerAsScripted(const std::string&, const std::string& operation, const std::string&,
-                      const ui::AccountPort::Then& then) {
-    static const QJsonObject all = QJsonDocument::fromJson(account_answers).object();
-    const QJsonValue answer = all[QString::fromStdString(operation)];
-    then(answer.isObject(), answer.isObject() ? QJsonDocument(answer.toObject()).toJson().toStdString()
-                                              : R"({"message": "A scripted account does not do this."})");
-}
+struct ScriptedAccount {
+    bool listens = false;
+
+    void operator()(const std::string&, const std::string& operation, const std::string& request,
+                    const ui::AccountPort::Then& then) {
+        static const QJsonObject all = QJsonDocument::fromJson(account_answers).object();
+        const QJsonValue known = all[QString::fromStdString(operation)];
+        if (!known.isObject()) return then(false, R"({"message": "A scripted account does not do this."})");
+        if (operation == "PutEndpoint") listens = request.find("true") != std::string::npos;
+        QJsonObject answer = known.toObject();
+        if (listens) answer[QLatin1StringView("endpoint")] = QLatin1StringView("http://127.0.0.1:4590");
+        then(true, QJsonDocument(answer).toJson().toStdString());
+    }
+};
 
 } // namespace
 
 ui::AccountPort scriptedAccount() {
     ui::AccountPort port;
     port.open = [](const auto&) -> base::Result<ui::AccountPort::Call> {
-        return ui::AccountPort::Call(answerAsScripted);
+        return ui::AccountPort::Call(ScriptedAccount());
     };
     return port;
 }

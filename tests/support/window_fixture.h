@@ -53,6 +53,7 @@ public:
     /// Documents that can be opened, by path; a missing one is refused with `refusal`.
     std::map<QString, view::ClusterLayout> documents;
     std::string refusal = "azs[0].brokers: a list is expected, not a number.";
+    ui::ApprovalPort::Statuses approvals; ///< what the files of every cluster ask for
     bool served = false; ///< another process has every folder
 
     /// Opens "orders-lab" of the preset, stopped.
@@ -105,6 +106,14 @@ private:
             return {};
         };
         port.account = scriptedAccount();
+        port.approvals.list = [this](const QString&, const QString&, QObject*, const auto& done) {
+            done(approvals);
+        };
+        port.approvals.set = [this](const view::Approval& approval, bool approved) -> base::Result<> {
+            for (view::ApprovalStatus& status : approvals)
+                if (status.approval == approval) status.approved = approved;
+            return {};
+        };
         port.isServed = [this](const QString&) { return served; };
         port.freeRange = [] { return 14; };
         port.make = [this](const view::ClusterLayout& layout, const QString&,

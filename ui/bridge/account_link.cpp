@@ -8,7 +8,7 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 AccountLink::AccountLink(AccountPort port, QObject* parent) : QObject(parent), port_(std::move(port)) {
-    if (port_.wasUsed)
+    if (port_.endpointEnabled)
         QMetaObject::invokeMethod(
             this, [this] { open(); }, Qt::QueuedConnection);
 }
@@ -45,6 +45,19 @@ void AccountLink::call(const QString& operation, const QJsonObject& in, QObject*
           [deliver](bool ok, const std::string& json) {
               deliver(ok, QJsonDocument::fromJson(QByteArray::fromStdString(json)).object());
           });
+}
+
+void AccountLink::setEndpointEnabled(bool enabled, QObject* context, Done done, Failed failed) {
+    const QPointer alive(context);
+    const auto changed = [this, enabled, alive, done = std::move(done)](const QJsonObject& answer) {
+        port_.endpointEnabled = enabled;
+        if (port_.storeEndpointEnabled) port_.storeEndpointEnabled(enabled);
+        if (alive) done(answer);
+    };
+    call(u"riparium:PutEndpoint"_s, {{u"enabled"_s, enabled}}, this, changed,
+         [alive, failed = std::move(failed)](const QString& why) {
+             if (alive) failed(why);
+         });
 }
 
 void AccountLink::adopt(const QString& document, const QString& dataDir, QObject* context, Done done,

@@ -1,5 +1,6 @@
 // The window's way to the AWS account of this machine (engine/gateway): the same calls that scripts make, as
-// its owner. The account is opened, and its port with it, when it is first asked something. UI thread.
+// its owner. The account is opened when it is first asked something. Its HTTP endpoint stays closed until the
+// user enables it. UI thread.
 #pragma once
 
 #include "base/result.h"
@@ -24,7 +25,10 @@ struct AccountPort {
     using Call = std::function<void(std::string service, std::string operation, std::string json, Then then)>;
     /// `host` is called on another thread. Empty: there is no account.
     std::function<base::Result<Call>(std::function<void(const AccountWish&)> host)> open;
-    bool wasUsed = false; ///< so scripts expect it: it is opened at once
+    /// The user has enabled the AWS endpoint. The account is then opened at once, and listens.
+    bool endpointEnabled = false;
+    /// Stores that choice for the next launch. May be empty.
+    std::function<void(bool enabled)> storeEndpointEnabled;
 };
 
 class AccountLink : public QObject {
@@ -43,6 +47,10 @@ public:
     /// Makes the cluster one of the account, if it is none yet. Its answer has the clusterArn.
     void adopt(const QString& document, const QString& dataDir, QObject* context, Done done,
                Failed failed = {});
+
+    bool isEndpointEnabled() const { return port_.endpointEnabled; }
+    /// Opens or closes the HTTP endpoint, now and at later launches. The answer has its URL as "endpoint".
+    void setEndpointEnabled(bool enabled, QObject* context, Done done, Failed failed);
 
     /// The person has asked for the next cluster that is wished, no script: it is to be shown.
     void expectCluster() { expects_ = true; }

@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 #include "ui/bridge/account_link.h"
+#include "ui/bridge/approval_port.h"
 #include "ui/bridge/desktop_keyring.h"
 #include "view/layout.h"
 #include "view/session.h"
@@ -31,6 +32,7 @@ struct SessionFactory {
     std::function<std::int32_t()> freeRange;
     DesktopKeyring keyring;
     AccountPort account;
+    ApprovalPort approvals;
 };
 
 } // namespace ui

@@ -140,8 +140,9 @@ void IdentitiesPage::refresh() {
         sandbox_->setText(!cluster().layout().listeners.iam
                               ? tr("This cluster's IAM listener is closed: open it under Security.")
                           : account["anyCredentials"_L1].toBool()
-                              ? tr("Policies hold for these identities. Any other credentials may do "
-                                   "everything, until that is switched off under Amazon MSK, Account.")
+                              ? tr("Policies apply to these identities. Unknown access keys from your own "
+                                   "operating-system user act as the root, unless you turn that off under "
+                                   "Amazon MSK, Account.")
                               : tr("Only these identities get in by IAM."));
     });
     cluster().account().call(
@@ -309,11 +310,22 @@ void IdentitiesPage::showCredentials(const QString& name, const QJsonObject& cre
     auto* profile = new CopyField(tr("the profile"), CopyField::Lines::many, dialog);
     profile->setObjectName(u"profile"_s);
     profile->setText(
-        u"[profile riparium-%1]\nregion = %2\nendpoint_url = %3\naws_access_key_id = %4\naws_secret_access_key = %5\naws_session_token = %6\n"_s
-            .arg(name, arn().section(u':', 3, 3), endpoint_, textAt(credentials, u"AccessKeyId"_s),
-                 textAt(credentials, u"SecretAccessKey"_s), textAt(credentials, u"SessionToken"_s)));
+        u"[profile riparium-%1]\nregion = %2\n%3aws_access_key_id = %4\naws_secret_access_key = %5\naws_session_token = %6\n"_s
+            .arg(name, arn().section(u':', 3, 3),
+                 endpoint_.isEmpty() ? QString() : u"endpoint_url = %1\n"_s.arg(endpoint_),
+                 textAt(credentials, u"AccessKeyId"_s), textAt(credentials, u"SecretAccessKey"_s),
+                 textAt(credentials, u"SessionToken"_s)));
     profile->setMinimumWidth(fontMetrics().averageCharWidth() * 90);
     dialog->form().addRow(profile);
+    if (endpoint_.isEmpty()) {
+        auto* note =
+            new QLabel(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
+                          "the endpoint under Amazon MSK to use it with the AWS CLI."),
+                       dialog);
+        note->setWordWrap(true);
+        style::setTone(note, style::Tone::muted);
+        dialog->form().addRow(note);
+    }
     dialog->askHere(tr("Copy and close"), [profile] {
         profile->copy();
         return QString();

@@ -78,6 +78,11 @@ MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
     QVBoxLayout* column = beginPage(this, u"Amazon MSK"_s, {}, {});
     auto* head = static_cast<QHBoxLayout*>(column->itemAt(0)->layout());
     head->addWidget(environment_, 100);
+    endpointOff_ =
+        mutedLabel(tr("The AWS endpoint is off. The AWS CLI and SDKs need it; this page does not."), this);
+    endpointOff_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    head->addWidget(endpointOff_, 100);
+    head->addWidget(toggleEndpoint_ = makeButton({}, "toggleEndpoint", this, [this] { toggleEndpoint(); }));
     column->addWidget(&banner());
     column->addWidget(tabs_, 1);
     tabs_->setDocumentMode(true);
@@ -92,6 +97,7 @@ MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
     add(buildExport(), "export", tr("Export"));
     add(buildAccount(), "account", tr("Account"));
     connect(tabs_, &QTabWidget::currentChanged, this, &AccountPage::poll);
+    showEndpoint();
 }
 
 void MskPage::open(const QStringList& path) {
@@ -182,7 +188,7 @@ QWidget* MskPage::buildAccount() {
         });
     };
     add(u"anyCredentials"_s, tr("Any credentials will do"),
-        tr("Who shows a key that is not known here may do everything."));
+        tr("Unknown access keys act as the root, but only for your own operating-system user."));
     add(u"strict"_s, tr("Strict"), tr("Unknown subnets, keys and configurations are refused, as by AWS."));
     add(u"slow"_s, tr("As slow as AWS"),
         tr("A new cluster takes 25 minutes, a restart ten for each broker."));
@@ -216,10 +222,29 @@ void MskPage::refresh() {
     });
 }
 
-void MskPage::showAccount(const QJsonObject& account) {
-    endpoint_ = textAt(account, u"endpoint"_s);
+void MskPage::showEndpoint() {
+    const bool on = !endpoint_.isEmpty();
     if (const QString line = u"export AWS_ENDPOINT_URL="_s + endpoint_; line != environment_->text())
         environment_->setText(line);
+    environment_->setVisible(on);
+    command_->setVisible(on);
+    endpointOff_->setVisible(!on);
+    toggleEndpoint_->setText(on ? tr("Disable") : tr("Enable the AWS endpoint"));
+    toggleEndpoint_->setToolTip(
+        on ? tr("Close the AWS endpoint. Clusters keep running.")
+           : tr("Serve the AWS API on loopback, now and at every later launch. Callers "
+                "with account credentials can manage every cluster in this window."));
+}
+
+void MskPage::toggleEndpoint() {
+    cluster().account().setEndpointEnabled(
+        endpoint_.isEmpty(), this, [this](const QJsonObject&) { poll(); },
+        [this](const QString& why) { banner().say(Banner::Kind::bad, why); });
+}
+
+void MskPage::showAccount(const QJsonObject& account) {
+    endpoint_ = textAt(account, u"endpoint"_s);
+    showEndpoint();
     for (const auto& [key, box] : switches_) box->setChecked(account[key].toBool());
     std::vector<Line> lines;
     for (const QJsonValue note : account["notes"_L1].toArray()) {

@@ -29,6 +29,8 @@ private:
     QWidget* buildExport();
     QWidget* buildAccount();
     void showAccount(const QJsonObject& account);
+    void showEndpoint();
+    void toggleEndpoint();
     void showFacts();
     void showCommand();
     void showOperations(const QJsonObject& answer);
@@ -44,8 +46,8 @@ private:
     CopyField *environment_, *command_, *exported_;
     LinesCard *facts_, *operations_, *tags_, *notes_;
     ConfigurationsTab* configurations_;
-    QPushButton *removeTag_, *save_;
-    QLabel* objection_;
+    QPushButton *removeTag_, *save_, *toggleEndpoint_;
+    QLabel *objection_, *endpointOff_;
     Choice* tool_;
 };
 

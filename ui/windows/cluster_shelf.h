@@ -36,6 +36,7 @@ public:
     const std::vector<std::unique_ptr<ClusterContext>>& clusters() const { return clusters_; }
     ClusterContext* find(const QString& key) const;
     AccountLink& account() { return account_; }
+    const ApprovalPort& approvals() const { return factory_.approvals; }
     RecentClusters& recent() { return recent_; }
     /// Something runs in this process, or is on its way.
     bool anyActive() const;

@@ -2,6 +2,7 @@
 
 #include "ui/panes/dialogs.h"
 #include "ui/style/icons.h"
+#include "ui/windows/approval_banner.h"
 #include "ui/windows/background.h"
 #include "ui/windows/closing.h"
 #include "ui/windows/cluster_tree.h"
@@ -107,6 +108,7 @@ void MainWindow::build() {
     pages_ = new PageStack(registry_, centre);
     column->addWidget(stopping);
     column->addWidget(notice);
+    column->addWidget(approvals_ = new ApprovalBanner(shelf_->approvals(), centre));
     column->addWidget(pages_, 1);
     setCentralWidget(centre);
 
@@ -244,6 +246,7 @@ void MainWindow::moved(const Location& to) {
     menus_->setCluster(cluster);
     status_->setCluster(cluster);
     notices_->setPlace(to.cluster);
+    approvals_->setCluster(cluster);
     setWindowTitle(cluster ? tr("%1 - Riparium").arg(cluster->name()) : u"Riparium"_s);
 }
 

@@ -10,6 +10,7 @@
 
 namespace ui {
 
+class ApprovalBanner;
 class Background;
 class Closing;
 class ClusterTree;
@@ -49,6 +50,7 @@ public:
     Navigator& navigator() { return navigator_; }
     PaneRegistry& registry() { return registry_; }
     DockArea& docks() { return *docks_; }
+    ApprovalBanner& approvals() { return *approvals_; }
     Menus& menus() { return *menus_; }
     Background& background() { return *background_; }
     /// The cluster the window shows; null on the welcome page.
@@ -90,6 +92,7 @@ private:
     Menus* menus_ = nullptr;
     StatusLine* status_ = nullptr;
     Notices* notices_ = nullptr;
+    ApprovalBanner* approvals_ = nullptr;
     Closing* closing_ = nullptr;
     Background* background_ = nullptr;
     bool mayClose_ = false;

@@ -7,6 +7,7 @@
 #include "ui/style/words.h"
 #include "ui/widgets/data_table.h"
 #include "ui/windows/about.h"
+#include "ui/windows/approval_banner.h"
 #include "ui/windows/fidelity_page.h"
 #include "ui/windows/main_window.h"
 #include "ui/windows/tour.h"
@@ -76,14 +77,40 @@ void exportTable(MainWindow& window) {
     window.say(WindowActions::tr("This page shows no table."));
 }
 
-void answerAsMsk(MainWindow& window) {
-    const auto answers = [&window](const QJsonObject& account) {
-        window.say(WindowActions::tr("Scripts and the AWS CLI reach this window with AWS_ENDPOINT_URL=%1; "
-                                     "their clusters rise here.")
-                       .arg(account["endpoint"_L1].toString()));
+void setAwsEndpoint(MainWindow& window, bool enabled) {
+    const auto report = [&window, enabled](const QJsonObject& answer) {
+        window.say(enabled
+                       ? WindowActions::tr("The AWS endpoint is on. Point the AWS CLI and SDKs at it with "
+                                           "AWS_ENDPOINT_URL=%1")
+                             .arg(answer["endpoint"_L1].toString())
+                       : WindowActions::tr("The AWS endpoint is off."));
     };
-    window.shelf().account().call(u"riparium:GetAccount"_s, {}, &window, answers,
-                                  [&window](const QString& why) { window.say(why); });
+    window.shelf().account().setEndpointEnabled(enabled, &window, report,
+                                                [&window](const QString& why) { window.say(why); });
+}
+
+void addAccessActions(PaneRegistry& registry, MainWindow& window) {
+    registry.add(ActionInfo{.id = u"aws.enable"_s,
+                            .title = WindowActions::tr("Enable the AWS endpoint"),
+                            .menu = u"cluster"_s,
+                            .needsCluster = false,
+                            .run = [&window](ClusterContext*, QWidget*) { setAwsEndpoint(window, true); }});
+    const auto whyNotDisable = [&window](const ClusterContext*) {
+        return window.shelf().account().isEndpointEnabled() ? QString()
+                                                            : WindowActions::tr("The AWS endpoint is off.");
+    };
+    registry.add(ActionInfo{.id = u"aws.disable"_s,
+                            .title = WindowActions::tr("Disable the AWS endpoint"),
+                            .menu = u"cluster"_s,
+                            .needsCluster = false,
+                            .whyNot = whyNotDisable,
+                            .run = [&window](ClusterContext*, QWidget*) { setAwsEndpoint(window, false); }});
+    registry.add(ActionInfo{
+        .id = u"cluster.approvals"_s,
+        .title = WindowActions::tr("Review approvals…"),
+        .menu = u"cluster"_s,
+        .group = 2,
+        .run = [&window](ClusterContext* cluster, QWidget*) { window.approvals().review(*cluster); }});
 }
 
 void addDocuments(PaneRegistry& registry, MainWindow& window) {
@@ -100,11 +127,6 @@ void addDocuments(PaneRegistry& registry, MainWindow& window) {
                             .run = [&window](ClusterContext*, QWidget*) {
                                 (new MskClusterDialog(window.shelf().account(), &window))->open();
                             }});
-    registry.add(ActionInfo{.id = u"cluster.answer"_s,
-                            .title = WindowActions::tr("Answer as Amazon MSK"),
-                            .menu = u"cluster"_s,
-                            .needsCluster = false,
-                            .run = [&window](ClusterContext*, QWidget*) { answerAsMsk(window); }});
     registry.add(ActionInfo{
         .id = u"cluster.import"_s,
         .title = WindowActions::tr("Import CloudFormation or Terraform…"),
@@ -329,6 +351,7 @@ void addHelp(PaneRegistry& registry, MainWindow& window) {
 
 void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addDocuments(registry, window);
+    addAccessActions(registry, window);
     addPower(registry, window);
     addMoving(registry, window);
     addThemes(registry);
