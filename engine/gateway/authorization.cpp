@@ -101,7 +101,7 @@ std::optional<std::vector<AclOperation>> topic_operations_of(const Call& call) {
 } // namespace
 
 void authorize(const Call& call) {
-    if (call.service->name == "sts") return; // everybody may ask who they are, and a role says whom it trusts
+    if (call.service->name == "sts") return; // STS needs no permission; AssumeRole checks the trust policy
     // As on AWS without MFA. Otherwise a session could outlive its expiry by creating an access key.
     if (call.service->name == "iam" && call.has_session_token &&
         iam::principal_arn(call.caller) == call.caller)
