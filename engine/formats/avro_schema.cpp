@@ -104,6 +104,9 @@ private:
             space = name.substr(0, dot);
         else if (json_.member(node, "namespace"))
             space = text(node, "namespace");
+        // The namespace is copied for every type that is declared or named inside it.
+        constexpr std::size_t max_namespace = 400;
+        if (space.size() > max_namespace) return fail("a namespace is longer than 400 bytes");
         const std::uint32_t own = add(kind == "enum"    ? Kind::enumeration
                                       : kind == "fixed" ? Kind::fixed
                                                         : Kind::record);

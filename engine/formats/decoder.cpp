@@ -90,7 +90,10 @@ Decoded as_number(Format format, Bytes bytes, std::endian order) {
 template <class Read>
 Decoded as_structure(Format format, Bytes bytes, std::size_t limit, Read read) {
     ByteReader in(bytes);
-    JsonWriter out(limit);
+    // Five bytes of Avro can announce billions of nulls, so the text is also limited by the size of the
+    // input.
+    constexpr std::size_t least_limit = 1 << 20, max_expansion = 1024;
+    JsonWriter out(std::min(limit, least_limit + max_expansion * bytes.size()));
     read(in, out);
     const bool cut = out.full();
     if (!cut && in.left() > 0) in.fail(Why::trailing);
@@ -166,7 +169,7 @@ Decoded Decoder::decode_as(Format format, Bytes bytes, std::size_t limit) const 
     case Format::json:
         return as_text(format, bytes, limit);
     case Format::hex: {
-        const Bytes head = bytes.first(std::min(bytes.size(), limit));
+        const Bytes head = bytes.first(std::min({bytes.size(), limit, everything / 2}));
         return plain(format, hex_of(head), head.size() < bytes.size());
     }
     case Format::uuid:

@@ -14,6 +14,21 @@ void JsonWriter::begin_value() {
     first_ = false;
 }
 
+void JsonWriter::append_string(std::string_view text) {
+    constexpr std::size_t escape_size = 6; // of a control character
+    if (text.size() > room() / escape_size) {
+        std::string_view rest = text;
+        for (std::size_t size = 0; !rest.empty() && size < room();) {
+            const std::size_t before = rest.size();
+            const char32_t c = base::take_utf8(rest);
+            size += c < 0x20 ? escape_size : c == base::replacement_character ? 3 : before - rest.size();
+        }
+        cut_ = cut_ || !rest.empty();
+        text.remove_suffix(rest.size());
+    }
+    wire::append_json_text(out_, text);
+}
+
 void JsonWriter::open(char bracket) {
     begin_value();
     out_ += bracket;
@@ -27,7 +42,7 @@ void JsonWriter::close(char bracket) {
 
 void JsonWriter::name(std::string_view name) {
     begin_value();
-    wire::append_json_text(out_, name);
+    append_string(name);
     out_ += ':';
     named_ = true;
 }
@@ -47,13 +62,17 @@ void JsonWriter::number(float value) {
 
 void JsonWriter::text(std::string_view text) {
     begin_value();
-    wire::append_json_text(out_, text.substr(0, limit_));
+    append_string(text);
 }
 
 void JsonWriter::bytes(base::Bytes bytes) {
     if (is_readable(bytes)) return text(base::as_text(bytes));
     begin_value();
-    out_ += '"' + hex_of(bytes.first(std::min(bytes.size(), limit_))) + '"';
+    const std::size_t size = std::min(bytes.size(), room() / 2 + 1);
+    cut_ = cut_ || size < bytes.size();
+    out_ += '"';
+    out_ += hex_of(bytes.first(size));
+    out_ += '"';
 }
 
 void JsonWriter::time(std::int64_t seconds, std::int64_t nanoseconds) {

@@ -4,6 +4,7 @@
 
 #include "base/bytes.h"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 
@@ -31,15 +32,18 @@ public:
     void time(std::int64_t seconds, std::int64_t nanoseconds);
 
     /// The limit is reached: what follows is of no use.
-    bool full() const { return out_.size() >= limit_; }
+    bool full() const { return cut_ || out_.size() >= limit_; }
     std::string take() { return std::move(out_); }
 
 private:
     void begin_value();
+    /// Appends a string, or as much of it as reaches the limit.
+    void append_string(std::string_view text);
+    std::size_t room() const { return limit_ - std::min(limit_, out_.size()); }
 
     std::string out_;
     std::size_t limit_;
-    bool first_ = true, named_ = false;
+    bool first_ = true, named_ = false, cut_ = false;
 };
 
 /// UTF-8 without control characters but tab and line ends.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <filesystem>
 #include <set>
 
 namespace formats {
@@ -108,10 +109,21 @@ private:
     int line_ = 1;
 };
 
+/// The files of one schema.
+struct ImportedFiles {
+    static constexpr std::size_t max_files = 1000;
+    static constexpr std::size_t max_bytes = std::size_t{16} << 20U;
+    static constexpr int max_depth = 100;
+
+    std::set<std::string> paths; ///< normalised, so that a file is read once however it is spelled
+    std::size_t bytes = 0;
+    int depth = 0;
+};
+
 class ProtoParser {
 public:
-    ProtoParser(ProtobufBuilder& builder, const ProtobufSchema::Import& import, std::set<std::string>& seen)
-        : builder_(builder), import_(import), seen_(seen) {}
+    ProtoParser(ProtobufBuilder& builder, const ProtobufSchema::Import& import, ImportedFiles& files)
+        : builder_(builder), import_(import), files_(files) {}
 
     /// What is wrong; empty: nothing.
     std::string run(const std::string& text, const std::string& file) {
@@ -123,7 +135,7 @@ public:
             if (imports.take() == "import") take_import();
         if (problem_.empty()) tokens_ = &rest;
         builder_.begin_file();
-        while (problem_.empty() && !rest.now().empty()) take_statement();
+        while (problem_.empty() && !builder_.too_large() && !rest.now().empty()) take_statement();
         return problem_;
     }
 
@@ -136,14 +148,21 @@ private:
     void want(std::string_view sign) {
         if (!tokens_->take(sign)) fail(quoted(sign) + " is missing before " + quoted(tokens_->now()));
     }
-    bool goes_on() const { return problem_.empty() && !tokens_->now().empty() && tokens_->now() != "}"; }
+    bool goes_on() const {
+        return problem_.empty() && !builder_.too_large() && !tokens_->now().empty() && tokens_->now() != "}";
+    }
 
     void take_import() {
         if (tokens_->now() == "public" || tokens_->now() == "weak") tokens_->take();
         const std::string_view word = tokens_->now();
         if (word.size() < 2 || (word[0] != '"' && word[0] != '\'')) return; // a field of that name
-        const std::string path(word.substr(1, word.size() - 2));
-        if (!seen_.insert(path).second) return;
+        constexpr std::size_t max_path = 4096;
+        if (word.size() > max_path) return fail("the path of an import is too long");
+        const std::string path =
+            std::filesystem::path(word.substr(1, word.size() - 2)).lexically_normal().string();
+        if (!files_.paths.insert(path).second) return;
+        if (files_.paths.size() > ImportedFiles::max_files || files_.depth >= ImportedFiles::max_depth)
+            return fail("import " + path + ": the schema has too many imports, or nests them too deeply");
         std::string text;
         using File = std::pair<std::string_view, std::string_view>;
         const auto known = std::ranges::find(well_known, path, &File::first);
@@ -154,7 +173,12 @@ private:
             if (!read) return fail("import " + path + ": " + read.error().detail);
             text = std::move(*read);
         }
-        problem_ = ProtoParser(builder_, import_, seen_).run(text, path);
+        files_.bytes += text.size();
+        if (files_.bytes > ImportedFiles::max_bytes)
+            return fail("import " + path + ": the imported files exceed 16 MiB in total");
+        ++files_.depth;
+        problem_ = ProtoParser(builder_, import_, files_).run(text, path);
+        --files_.depth;
     }
 
     void take_statement() {
@@ -265,7 +289,7 @@ private:
         } else {
             want(";");
         }
-        builder_.message(own).fields.push_back(std::move(field));
+        if (builder_.count_member()) builder_.message(own).fields.push_back(std::move(field));
     }
 
     /// A map is a list of messages with key and value; protoc makes the same of it.
@@ -310,7 +334,7 @@ private:
             want("=");
             const bool negative = tokens_->take("-");
             const auto number = static_cast<std::int32_t>(take_number());
-            values.emplace_back(negative ? -number : number, word);
+            if (builder_.count_member()) values.emplace_back(negative ? -number : number, word);
             skip_statement(); // its options and the ";"
         }
         want("}");
@@ -318,7 +342,7 @@ private:
 
     ProtobufBuilder& builder_;
     const ProtobufSchema::Import& import_;
-    std::set<std::string>& seen_;
+    ImportedFiles& files_;
     Tokens* tokens_ = nullptr;
     std::string file_, package_, problem_;
     bool proto3_ = false;
@@ -329,9 +353,10 @@ private:
 ProtobufSchema::Made ProtobufSchema::parse(const std::string& text, const std::string& file,
                                            const Import& import) {
     ProtobufBuilder builder;
-    std::set<std::string> seen{file};
-    const std::string problem = ProtoParser(builder, import, seen).run(text, file);
-    if (!problem.empty()) return base::Error(kafka::ErrorCode::invalid_request, problem);
+    ImportedFiles files{{file}};
+    const std::string problem = ProtoParser(builder, import, files).run(text, file);
+    if (!problem.empty() && !builder.too_large())
+        return base::Error(kafka::ErrorCode::invalid_request, problem);
     return builder.build();
 }
 

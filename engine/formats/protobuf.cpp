@@ -16,15 +16,34 @@ struct Part {
     std::size_t at = 0;      ///< of those bytes in the whole
 };
 
-Part read_part(ByteReader& in, int depth);
+/// Limits the time and memory for one record. The fields of a message are sorted before any is written, so
+/// the limit of the JsonWriter comes too late.
+class StepBudget {
+public:
+    /// A field on the wire, in steps. A step is one comparison with the schema.
+    static constexpr std::size_t part_cost = 32;
+
+    /// Fails `in` when the budget is used up.
+    void spend(std::size_t steps, ByteReader& in) {
+        spent_ += steps;
+        if (spent_ > max_parts * part_cost) in.fail(Why::too_much);
+    }
+
+private:
+    static constexpr std::size_t max_parts = 1'000'000;
+
+    std::size_t spent_ = 0;
+};
+
+Part read_part(ByteReader& in, StepBudget& budget, int depth);
 
 /// A group has no length: it ends where its end stands.
-void read_group(ByteReader& in, Part& part, int depth) {
+void read_group(ByteReader& in, StepBudget& budget, Part& part, int depth) {
     if (depth > deepest) return in.fail(Why::too_deep);
     const ByteReader begin = in;
     while (in.ok()) {
         const std::size_t end = in.at();
-        const Part inner = read_part(in, depth + 1);
+        const Part inner = read_part(in, budget, depth + 1);
         if (!in.ok() || inner.wire != group_end) continue;
         if (inner.number != part.number) return in.fail(Why::unexpected);
         part.bytes = ByteReader(begin).take(end - begin.at());
@@ -32,7 +51,8 @@ void read_group(ByteReader& in, Part& part, int depth) {
     }
 }
 
-Part read_part(ByteReader& in, int depth) {
+Part read_part(ByteReader& in, StepBudget& budget, int depth) {
+    budget.spend(StepBudget::part_cost, in);
     Part part;
     const std::size_t begin = in.at();
     const std::uint64_t tag = in.varint();
@@ -43,7 +63,7 @@ Part read_part(ByteReader& in, int depth) {
     if (part.wire == varint) part.value = in.varint();
     if (part.wire == fixed64) part.value = in.little_endian<std::uint64_t>();
     if (part.wire == fixed32) part.value = in.little_endian<std::uint32_t>();
-    if (part.wire == group_begin) read_group(in, part, depth);
+    if (part.wire == group_begin) read_group(in, budget, part, depth);
     if (part.wire == sized) {
         const std::uint64_t size = in.varint();
         part.at = in.at();
@@ -75,30 +95,35 @@ WireType wire_of(ProtoKind kind) {
 
 class MessageReader {
 public:
-    MessageReader(const ProtobufSchema& schema, ByteReader& in, JsonWriter& out, int depth)
-        : schema_(schema), in_(in), out_(out), depth_(depth) {}
+    MessageReader(const ProtobufSchema& schema, ByteReader& in, JsonWriter& out, StepBudget& budget,
+                  int depth)
+        : schema_(schema), in_(in), out_(out), budget_(budget), depth_(depth) {}
 
     void read(std::uint32_t index) {
         const ProtobufSchema::Message& message = schema_.message(index);
         std::vector<Part> parts;
         while (in_.left() > 0) {
-            parts.push_back(read_part(in_, depth_));
+            parts.push_back(read_part(in_, budget_, depth_));
             if (parts.back().wire == group_end) in_.fail_at(Why::unexpected, parts.back().at);
         }
+        budget_.spend(message.fields.size(), in_);
         if (!in_.ok()) return;
         // By number, each number's in the order in which they came.
         std::ranges::stable_sort(parts, {}, &Part::number);
         if (message.name == "google.protobuf.Timestamp") return write_time(parts);
         out_.open('{');
+        std::vector<bool> declared(parts.size());
         for (const ProtoField& field : message.fields) {
             // Not equal_range: clang 14, which builds the fuzzers, cannot make a subrange.
             const auto first = std::ranges::lower_bound(parts, field.number, {}, &Part::number);
             const auto last = std::ranges::upper_bound(parts, field.number, {}, &Part::number);
-            if (in_.ok() && !out_.full()) write_field(field, {first, last});
+            if (!in_.ok() || out_.full()) break;
+            std::fill(declared.begin() + (first - parts.begin()), declared.begin() + (last - parts.begin()),
+                      true);
+            write_field(field, {first, last});
         }
-        for (const Part& part : parts)
-            if (std::ranges::find(message.fields, part.number, &ProtoField::number) == message.fields.end())
-                write_unknown(part);
+        for (std::size_t i = 0; i < parts.size() && in_.ok(); ++i)
+            if (!declared[i]) write_unknown(parts[i]);
         out_.close('}');
     }
 
@@ -141,7 +166,7 @@ private:
     /// Numbers one behind the other, without their tags.
     void write_packed(const ProtoField& field, const Part& part) {
         ByteReader in(part.bytes);
-        while (in.left() > 0 && !out_.full()) {
+        while (in.left() > 0 && in_.ok() && !out_.full()) {
             Part one;
             one.wire = wire_of(field.kind);
             one.value = one.wire == varint    ? in.varint()
@@ -160,7 +185,7 @@ private:
         key.wire = wire_of(entry.fields[0].kind);
         value.wire = wire_of(entry.fields[1].kind);
         while (in.left() > 0) {
-            const Part one = read_part(in, depth_);
+            const Part one = read_part(in, budget_, depth_);
             (one.number == 1 ? key : value) = one;
         }
         if (!in.ok()) return in_.fail_at(in.problem()->why, part.at + in.problem()->at);
@@ -168,7 +193,7 @@ private:
             out_.name(base::as_text(key.bytes));
         } else {
             JsonWriter alone(64);
-            MessageReader(schema_, in_, alone, depth_).write_value(entry.fields[0], key);
+            MessageReader(schema_, in_, alone, budget_, depth_).write_value(entry.fields[0], key);
             out_.name(alone.take());
         }
         write_value(entry.fields[1], value);
@@ -214,6 +239,7 @@ private:
     void write_symbol(const ProtobufSchema::Enumeration& type, std::int32_t value) {
         const auto found =
             std::ranges::find(type.values, value, &std::pair<std::int32_t, std::string>::first);
+        budget_.spend(static_cast<std::size_t>(found - type.values.begin()) / 8, in_);
         if (found == type.values.end()) return out_.integer(value);
         out_.text(found->second);
     }
@@ -221,7 +247,7 @@ private:
     void write_message(std::uint32_t type, const Part& part) {
         if (depth_ >= deepest) return in_.fail_at(Why::too_deep, part.at);
         ByteReader in(part.bytes);
-        MessageReader(schema_, in, out_, depth_ + 1).read(type);
+        MessageReader(schema_, in, out_, budget_, depth_ + 1).read(type);
         if (!in.ok()) in_.fail_at(in.problem()->why, part.at + in.problem()->at);
     }
 
@@ -237,6 +263,7 @@ private:
     const ProtobufSchema& schema_;
     ByteReader& in_;
     JsonWriter& out_;
+    StepBudget& budget_;
     int depth_;
 };
 
@@ -244,7 +271,8 @@ private:
 
 void read_protobuf(const ProtobufSchema& schema, std::uint32_t message, ByteReader& in, JsonWriter& out,
                    int depth) {
-    MessageReader(schema, in, out, depth).read(message);
+    StepBudget budget;
+    MessageReader(schema, in, out, budget, depth).read(message);
 }
 
 } // namespace formats

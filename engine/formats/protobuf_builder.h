@@ -20,10 +20,16 @@ public:
     std::uint32_t add_map_entry(std::uint32_t owner);
     Message& message(std::uint32_t index) { return messages_[index]; }
     Enumeration& add_enumeration(std::string name);
-    /// Error: a type that nobody has declared.
+    /// Counts a field or an enum value. False: the schema is too large, and the parser must not add it.
+    bool count_member();
+    /// The schema has too many declarations or too long a name. Parsers stop, and build() fails.
+    bool too_large() const { return too_large_; }
+    /// Error: a type that nobody has declared, or too_large().
     ProtobufSchema::Made build();
 
 private:
+    /// Counts a type, and cuts its name so that the names of nested types stay short.
+    void count_type(std::string& name);
     bool resolve(const Message& in, ProtobufSchema::Field& field) const;
 
     std::vector<Message> messages_;
@@ -34,6 +40,8 @@ private:
         std::uint32_t index = 0;
     };
     std::map<std::string, Place> places_;
+    std::size_t declarations_ = 0;
+    bool too_large_ = false;
 };
 
 } // namespace formats

@@ -83,7 +83,7 @@ private:
 
     bool read_message(base::Bytes type, const std::string& scope, std::optional<std::uint32_t> parent,
                       int depth) {
-        if (depth > deepest_type) return false;
+        if (depth > deepest_type || builder_.too_large()) return false;
         const std::string name = scope + name_in(type);
         const std::uint32_t own = builder_.add_message(name, parent);
         if (is_map_entry(type)) {
@@ -101,6 +101,7 @@ private:
     }
 
     bool read_field(base::Bytes descriptor, std::uint32_t own) {
+        if (!builder_.count_member()) return false;
         ProtoField field;
         bool in_choice = false;
         std::uint64_t kind = 0;
@@ -120,9 +121,10 @@ private:
     }
 
     bool read_enumeration(base::Bytes type, const std::string& scope) {
+        if (builder_.too_large()) return false;
         auto& values = builder_.add_enumeration(scope + name_in(type)).values;
         return each_field(type, [&](std::uint64_t number, std::uint64_t, base::Bytes entry) {
-            if (number != 2) return;
+            if (number != 2 || !builder_.count_member()) return;
             auto& one = values.emplace_back();
             each_field(entry, [&](std::uint64_t part, std::uint64_t value, base::Bytes bytes) {
                 if (part == 1) one.second = text_of(bytes);
@@ -145,7 +147,8 @@ ProtobufSchema::Made ProtobufSchema::from_descriptors(base::Bytes bytes) {
         each_field(bytes, [&](std::uint64_t number, std::uint64_t,
                               base::Bytes file) { good = number == 1 && reader.read_file(file) && good; }) &&
         good;
-    if (!good) return base::Error(kafka::ErrorCode::invalid_request, "it is no FileDescriptorSet");
+    if (!good && !builder.too_large())
+        return base::Error(kafka::ErrorCode::invalid_request, "it is no FileDescriptorSet");
     return builder.build();
 }
 

@@ -4,7 +4,27 @@
 
 namespace formats {
 
+namespace {
+
+constexpr std::size_t max_declarations = 100'000;
+constexpr std::size_t max_type_name = 400; ///< bytes, with the package and the enclosing messages
+
+} // namespace
+
+bool ProtobufBuilder::count_member() {
+    too_large_ = too_large_ || ++declarations_ > max_declarations;
+    return !too_large_;
+}
+
+void ProtobufBuilder::count_type(std::string& name) {
+    count_member();
+    if (name.size() <= max_type_name) return;
+    too_large_ = true;
+    name.resize(max_type_name);
+}
+
 std::uint32_t ProtobufBuilder::add_message(std::string name, std::optional<std::uint32_t> parent) {
+    count_type(name);
     const auto index = static_cast<std::uint32_t>(messages_.size());
     places_[name] = {true, index};
     messages_.emplace_back().name = std::move(name);
@@ -23,6 +43,7 @@ std::uint32_t ProtobufBuilder::add_map_entry(std::uint32_t owner) {
 }
 
 ProtobufSchema::Enumeration& ProtobufBuilder::add_enumeration(std::string name) {
+    count_type(name);
     places_[name] = {false, static_cast<std::uint32_t>(enumerations_.size())};
     enumerations_.emplace_back().name = std::move(name);
     return enumerations_.back();
@@ -31,6 +52,7 @@ ProtobufSchema::Enumeration& ProtobufBuilder::add_enumeration(std::string name) 
 /// From the innermost scope outwards; a leading dot says that the name is whole.
 bool ProtobufBuilder::resolve(const Message& in, ProtobufSchema::Field& field) const {
     using Kind = ProtobufSchema::Kind;
+    if (field.type_name.size() > 2 * max_type_name) return false;
     std::string scope = in.name;
     auto found = places_.end();
     if (field.type_name.starts_with('.')) {
@@ -54,6 +76,11 @@ bool ProtobufBuilder::resolve(const Message& in, ProtobufSchema::Field& field) c
 
 ProtobufSchema::Made ProtobufBuilder::build() {
     using Kind = ProtobufSchema::Kind;
+    if (too_large_)
+        return base::Error(kafka::ErrorCode::invalid_request,
+                           "it is too large: the limits are " + std::to_string(max_declarations) +
+                               " declarations, and " + std::to_string(max_type_name) +
+                               " bytes for the full name of a type");
     for (Message& message : messages_) {
         message.map_entry = message.map_entry && message.fields.size() == 2;
         for (ProtobufSchema::Field& field : message.fields) {

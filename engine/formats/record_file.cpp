@@ -73,7 +73,7 @@ base::Result<std::optional<RecordDraft>> RecordFile::next() {
     RecordDraft record;
     if (kind_ == Kind::csv) {
         auto row = read_row(std::move(line));
-        if (!row) return wrong("a quote is not closed");
+        if (!row) return row.error();
         if (names_.empty()) {
             names_ = std::move(*row);
             return next();
@@ -99,14 +99,19 @@ base::Result<std::optional<RecordDraft>> RecordFile::next() {
     return std::optional<RecordDraft>(std::move(record));
 }
 
-std::optional<std::vector<std::string>> RecordFile::read_row(std::string line) {
+base::Result<std::vector<std::string>> RecordFile::read_row(std::string line) {
+    // A row becomes JSON, in which a byte may take six.
+    constexpr std::size_t max_row_bytes = std::size_t{12} << 20U, max_columns = 10'000;
+    std::size_t bytes = 0;
     std::vector<std::string> row(1);
     bool quoted = false;
     for (std::size_t i = 0; i < line.size() || quoted; ++i) {
+        if (++bytes > max_row_bytes) return wrong("the row is longer than 12 MiB, or a quote is not closed");
+        if (row.size() > max_columns) return wrong("the row has more than 10,000 fields");
         if (i == line.size()) { // a field that goes on in the next line
             row.back() += carriage_return_ ? "\r\n" : "\n";
             std::string more;
-            if (!read_line(more) || row.back().size() > longest_line) return {};
+            if (!read_line(more)) return wrong("a quote is not closed");
             line = std::move(more);
             i = static_cast<std::size_t>(-1);
             continue;

@@ -36,8 +36,8 @@ private:
 
     base::Error wrong(const std::string& what) const;
     bool read_line(std::string& line);
-    /// A row of CSV (RFC 4180), which may go over several lines; none: a quote that does not end.
-    std::optional<std::vector<std::string>> read_row(std::string line);
+    /// A row of CSV (RFC 4180), which may go over several lines. Error: an open quote, or too large a row.
+    base::Result<std::vector<std::string>> read_row(std::string line);
     base::Result<RecordDraft> record_of_row(const std::vector<std::string>& row);
     void find_key(RecordDraft& record) const;
 

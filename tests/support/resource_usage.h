@@ -49,4 +49,24 @@ private:
     std::int64_t start_kb_ = 0;
 };
 
+/// Runs `parse` and returns what is wrong with its cost; empty when it kept the limits of decision 0052.
+template <class Parse>
+std::string parser_violation(Parse parse) {
+    constexpr double max_cpu_ms = 5000; // quadratic work on the tests' inputs takes minutes
+    const PeakMemory memory;
+    const double start = thread_cpu_ms();
+    parse();
+    const double cpu_ms = thread_cpu_ms() - start;
+    if (!resource_usage_is_meaningful || (cpu_ms < max_cpu_ms && memory.growth_mb() <= 256)) return {};
+    return "it took " + std::to_string(cpu_ms) + " ms and " + std::to_string(memory.growth_mb()) + " MB";
+}
+
+/// `piece`, `count` times.
+inline std::string repeated_text(std::string_view piece, std::size_t count) {
+    std::string text;
+    text.reserve(piece.size() * count);
+    while (count-- > 0) text += piece;
+    return text;
+}
+
 } // namespace test_support
