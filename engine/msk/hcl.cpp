@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 #include "msk/spelling.h"
+#include "msk/yaml.h"
 
 #include <algorithm>
 #include <boost/json/parse.hpp>
@@ -64,7 +65,7 @@ private:
         const auto is_letter = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '-'; };
         const std::size_t end =
             quoted ? end_of_text(0) : std::size_t(std::ranges::find_if_not(rest_, is_letter) - rest_.begin());
-        failed_ = failed_ || end < (quoted ? 2U : 1U);
+        failed_ = failed_ || end < (quoted ? 2U : 1U) || end > max_template_key;
         std::string word(quoted && !failed_ ? rest_.substr(1, end - 2) : rest_.substr(0, end));
         skip(end);
         return word;
@@ -122,8 +123,12 @@ private:
     Json value(int depth) {
         skip_blanks();
         if (rest_.starts_with("<<")) return here_document();
-        const std::string_view code = base::trimmed(rest_.substr(0, extent()));
-        failed_ = failed_ || code.empty() || depth > deepest;
+        const std::size_t length = extent();
+        const std::string_view code = base::trimmed(rest_.substr(0, length));
+        // Valid text is scanned once for each level of nesting. "a={}b={}..." would be scanned for each
+        // member.
+        scanned_ += length;
+        failed_ = failed_ || code.empty() || depth > deepest || scanned_ > (deepest + 2) * whole_.size();
         if (failed_) return {};
         const bool computed = base::trimmed(code.substr(1)).starts_with("for ");
         if (code.starts_with('{') && code.ends_with('}') && !computed) {
@@ -144,6 +149,7 @@ private:
     }
 
     std::string_view whole_, rest_;
+    std::size_t scanned_ = 0; ///< bytes, by extent()
     bool failed_ = false;
 };
 

@@ -5,12 +5,11 @@
 #include "msk/hcl.h"
 #include "msk/resolver.h"
 #include "msk/spelling.h"
+#include "msk/yaml.h"
 #include "view/acl_text.h"
 
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 #include <set>
-#include <yaml-cpp/yaml.h>
 
 namespace msk {
 namespace {
@@ -22,28 +21,6 @@ using base::text_at;
 
 base::Error unreadable(std::string sentence) {
     return {kafka::ErrorCode::invalid_request, std::move(sentence)};
-}
-
-/// `room`: aliases can make a short text endless.
-Json json_of(const YAML::Node& node, int& room, int depth = 0) {
-    if (--room < 0 || depth > 64) throw YAML::Exception(node.Mark(), "too much is nested here");
-    Json value;
-    if (node.IsMap()) {
-        JsonObject& object = value.emplace_object();
-        for (const auto& member : node)
-            object[member.first.Scalar()] = json_of(member.second, room, depth + 1);
-    } else if (node.IsSequence()) {
-        base::JsonArray& array = value.emplace_array();
-        for (const YAML::Node& one : node) array.push_back(json_of(one, room, depth + 1));
-    } else if (node.IsScalar()) {
-        boost::json::error_code error;
-        if (node.Tag() == "?") value = boost::json::parse(node.Scalar(), error);
-        if (!value.is_bool() && !value.is_int64()) value = node.Scalar();
-    }
-    if (node.Tag().size() < 2 || node.Tag()[0] != '!') return value;
-    JsonObject call;
-    call[node.Tag() == "!Ref" ? "Ref" : "Fn::" + node.Tag().substr(1)] = std::move(value);
-    return call;
 }
 
 /// Of parameters or variables, under their names behind `prefix`.
@@ -297,6 +274,8 @@ void complete(Imported& imported) {
 } // namespace
 
 base::Result<Imported> import_text(std::string_view text) {
+    constexpr std::size_t max_template_bytes = 1 << 20; // CloudFormation's limit
+    if (text.size() > max_template_bytes) return unreadable("The template is larger than 1 MiB.");
     Imported imported;
     std::string properties;
     if (text.find("resource \"") != text.npos && !base::parse_object(text)) {
@@ -304,14 +283,9 @@ base::Result<Imported> import_text(std::string_view text) {
         if (!root) return root.error();
         properties = take_terraform(imported, *root);
     } else {
-        Json root;
-        try {
-            int room = 200'000;
-            root = json_of(YAML::Load(std::string(text)), room);
-        } catch (const YAML::Exception& error) {
-            return unreadable(
-                fmt::format("Line {} is neither JSON nor YAML: {}.", error.mark.line + 1, error.msg));
-        }
+        const auto parsed = parse_yaml(text);
+        if (!parsed) return parsed.error();
+        const Json& root = *parsed;
         if (root.is_object()) {
             properties = take_template(imported, root.get_object());
             JsonObject info = object_at(camel_case(root).get_object(), "clusterInfo");

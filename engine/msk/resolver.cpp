@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <fmt/format.h>
 
 namespace msk {
@@ -40,7 +41,7 @@ Json Resolver::substituted(std::string_view text, int depth) {
         text.remove_prefix(end + 1);
     }
     whole += text;
-    for (std::size_t at = 0; terraform_ && (at = whole.find("%%{", at)) != whole.npos;) whole.erase(at++, 1);
+    if (terraform_) boost::algorithm::replace_all(whole, "%%{", "%{");
     return Json(whole);
 }
 
@@ -71,10 +72,12 @@ Json Resolver::resolved(const Json& value, std::string_view key, int depth) {
             if (const Json one = resolved(member.value(), member.key(), depth); !one.is_null())
                 object[member.key()] = one;
     }
+    constexpr std::size_t max_guesses = 1000;
+    if (!known.is_null() || depth > 0 || guesses_.size() >= max_guesses) return known;
     // What is of AWS's own has no meaning here anyway.
-    if (const std::string what = base::lower_case(key);
-        known.is_null() && depth == 0 && what.find("subnet") == what.npos &&
-        what.find("group") == what.npos && what.find("arn") == what.npos && what != "revision")
+    if (const std::string what = base::lower_case(key); what.find("subnet") == what.npos &&
+                                                        what.find("group") == what.npos &&
+                                                        what.find("arn") == what.npos && what != "revision")
         guesses_.push_back(
             fmt::format("{}: {} = {} is computed or has no default, and was left out.", label_, key,
                         value.is_string() ? std::string(value.get_string()) : base::json_text(value)));
