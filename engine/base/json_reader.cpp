@@ -62,6 +62,11 @@ const json::value* JsonReader::member(const json::object& object, const std::str
 }
 
 json::value JsonReader::parse(std::string_view text) {
+    constexpr std::size_t max_bytes = std::size_t{4} << 20U; // two bytes of text can take 50 as a value
+    if (text.size() > max_bytes) {
+        fail("document", "it is larger than 4 MiB.");
+        return {};
+    }
     json::parser parser;
     json::error_code failed;
     const std::size_t read = parser.write(text, failed);

@@ -163,6 +163,8 @@ Error in_file(const std::filesystem::path& path, const Error& error) {
 } // namespace
 
 Result<view::ClusterLayout> parse_document(std::string_view text) {
+    if (text.size() > largest_document)
+        return Error(ErrorCode::invalid_request, "the document is larger than 1 MiB.");
     json::error_code failed;
     const json::value parsed = json::parse(text, failed);
     if (failed)

@@ -6,6 +6,7 @@
 #include "metrics/catalogue.h"
 
 #include <boost/json/serialize.hpp>
+#include <set>
 
 namespace metrics {
 
@@ -110,6 +111,7 @@ base::Result<Board> parse_board(std::string_view text) {
     Board board{reader.text(root, "name", "name")};
     if (board.name.empty()) reader.fail("name", "a board needs one.");
     for (const json::value& one : reader.array(root, "charts", "charts")) {
+        if (reader.error()) break;
         const std::string path = fmt::format("charts[{}]", board.charts.size());
         if (board.charts.size() == Board::most_charts)
             reader.fail(path, fmt::format("a board has at most {} charts.", Board::most_charts));
@@ -152,10 +154,12 @@ base::Result<view::WatchSettings> parse_settings(std::string_view text) {
             levels.read(std::string(one.key()), settings.log_levels[std::string(one.key())],
                         base::log::level_words);
     }
+    std::set<std::string> alarm_names;
     for (const json::value& one : reader.array(root.object, "alarms", "alarms")) {
+        if (reader.error()) break;
         const std::string path = fmt::format("alarms[{}]", settings.alarms.size());
         settings.alarms.push_back(read_alarm(reader, one, path));
-        if (std::ranges::count(settings.alarms, settings.alarms.back().name, &view::Alarm::name) > 1)
+        if (!alarm_names.insert(settings.alarms.back().name).second)
             reader.fail(path + ".name", "another alarm has it.");
     }
     if (reader.error()) return *reader.error();
