@@ -6,7 +6,14 @@ add_library(riparium_fuzz STATIC decoder_fuzz.cpp decoder_fuzz.h formats_fuzz.cp
 target_include_directories(riparium_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_fuzz PUBLIC riparium_wire riparium_formats riparium_security)
 
-riparium_tests(LABEL unit LINKS riparium_fuzz riparium_test_support)
+# The two pure sources of the gateway are compiled here: linking the gateway would build the whole engine with clang.
+add_library(riparium_aws_fuzz STATIC aws_fuzz.cpp aws_fuzz.h "${CMAKE_SOURCE_DIR}/engine/gateway/encodings.cpp"
+                                     "${CMAKE_SOURCE_DIR}/engine/gateway/shape.cpp")
+target_include_directories(riparium_aws_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
+target_link_libraries(riparium_aws_fuzz PUBLIC riparium_iam riparium_msk)
+riparium_cold(riparium_aws_fuzz -Og)
+
+riparium_tests(LABEL unit LINKS riparium_fuzz riparium_aws_fuzz riparium_test_support)
 
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
     function(riparium_fuzzer name entry)
@@ -14,12 +21,15 @@ if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
         target_compile_definitions(${name} PRIVATE RIPARIUM_FUZZ=${entry})
         target_compile_options(${name} PRIVATE -fsanitize=fuzzer)
         target_link_options(${name} PRIVATE -fsanitize=fuzzer)
-        target_link_libraries(${name} PRIVATE riparium_fuzz)
+        target_link_libraries(${name} PRIVATE riparium_fuzz ${ARGN})
     endfunction()
     riparium_fuzzer(decoder_fuzz decode_anything)
     riparium_fuzzer(formats_fuzz read_anything)
     riparium_fuzzer(login_fuzz log_in_with_anything)
     riparium_fuzzer(secrets_fuzz read_secrets_in_anything)
+    riparium_fuzzer(request_fuzz read_aws_request riparium_aws_fuzz)
+    riparium_fuzzer(policy_fuzz read_policy riparium_aws_fuzz)
+    riparium_fuzzer(import_fuzz import_template riparium_aws_fuzz)
 endif()
 
 # A short run of libFuzzer under sanitizers, built on its own with clang.

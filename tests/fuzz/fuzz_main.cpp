@@ -1,6 +1,7 @@
 // A libFuzzer program around the entry that RIPARIUM_FUZZ names, clang only: decoder_fuzz [CORPUS]
 // [-max_total_time=60], formats_fuzz the same.
 
+#include "fuzz/aws_fuzz.h"
 #include "fuzz/decoder_fuzz.h"
 #include "fuzz/formats_fuzz.h"
 #include "fuzz/login_fuzz.h"

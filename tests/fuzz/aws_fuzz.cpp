@@ -1,0 +1,82 @@
+#include "fuzz/aws_fuzz.h"
+
+#include "base/assert.h"
+#include "base/bytes.h"
+#include "gateway/call.h"
+#include "gateway/encodings.h"
+#include "gateway/shape.h"
+#include "iam/advice.h"
+#include "iam/signature.h"
+#include "iam/times.h"
+#include "msk/import.h"
+
+namespace fuzz {
+namespace {
+
+/// Has every type of gateway/shape.h.
+constexpr std::string_view every_type = "Name:s(1..64) Size:i(1..100) On:b Ratio:n At:t Tags:m "
+                                        "Mode:LOCAL|TIERED Ids:[s] Keys:[{Arn* Revision:i}]";
+
+void validate_parameters(const base::JsonObject& given) {
+    try {
+        const base::JsonObject input = gateway::conformed(given, every_type, "ValidationError");
+        RIPARIUM_ASSERT(base::parse_object(base::json_text(input)), "validated input is not JSON");
+        const std::string xml = gateway::xml_of(base::Json(base::text_at(input, "Name")), "member");
+        RIPARIUM_ASSERT(xml.find('<') == std::string::npos, "a value is not escaped in XML");
+        (void)gateway::xml_of(input, "member");
+    } catch (const gateway::ApiError& error) {
+        RIPARIUM_ASSERT(error.status == 400 && !error.parameter.empty(),
+                        "a validation error names no parameter");
+    }
+}
+
+} // namespace
+
+void read_aws_request(const std::uint8_t* data, std::size_t size) {
+    const std::string_view text = base::as_text({data, size});
+    for (const char* route :
+         {"GET /v1/clusters/{clusterArn}", "PUT /v1/clusters/{clusterArn}/topics/{topicName}"}) {
+        base::JsonObject labels;
+        if (gateway::follows_route(route, text, labels))
+            RIPARIUM_ASSERT(base::parse_object(base::json_text(labels)),
+                            "the labels of a route are not JSON");
+    }
+    validate_parameters(gateway::parse_form(text));
+    if (const auto body = base::parse_object(text)) validate_parameters(*body);
+
+    RIPARIUM_ASSERT(iam::percent_decoded(iam::percent_encoded(text)) == text, "percent-encoding loses bytes");
+    (void)iam::time_of(text);
+    iam::SignedRequest request;
+    request.path = text;
+    request.query = request.headers = iam::pairs_of(text);
+    request.scope = iam::scope_of(text).value_or(iam::Scope());
+    (void)iam::canonical_request(request);
+}
+
+void read_policy(const std::uint8_t* data, std::size_t size) {
+    using Kind = iam::Policy::Kind;
+    const base::JsonObject tags{{"team", "billing"}};
+    const iam::Question request{.caller = "arn:aws:iam::000000000000:user/alice",
+                                .action = "kafka-cluster:WriteData",
+                                .resource = "arn:aws:kafka:us-east-1:000000000000:topic/demo/1/orders",
+                                .source_ip = "127.0.0.1",
+                                .now = 1'700'000'000'000,
+                                .tags = &tags};
+    for (const Kind kind : {Kind::identity, Kind::resource, Kind::trust}) {
+        const auto policy = iam::Policy::parse(base::as_text({data, size}), kind);
+        if (!policy) continue;
+        (void)iam::advice_on(*policy);
+        const iam::Statement* deciding = policy->rule(request).statement;
+        RIPARIUM_ASSERT(!deciding || deciding->covers_action(request.action),
+                        "an unrelated statement decided");
+    }
+}
+
+void import_template(const std::uint8_t* data, std::size_t size) {
+    const auto imported = msk::import_text(base::as_text({data, size}));
+    if (!imported) return;
+    RIPARIUM_ASSERT(!base::text_at(imported->request, "clusterName").empty(),
+                    "an imported cluster has no name");
+}
+
+} // namespace fuzz

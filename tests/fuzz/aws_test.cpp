@@ -1,0 +1,39 @@
+// Runs the entries of aws_fuzz.h over mutations of their seed files, with any compiler.
+
+#include "base/rng.h"
+#include "fuzz/aws_fuzz.h"
+#include "support/test_program.h"
+
+#include <QDir>
+#include <QFile>
+
+class AwsFuzzTest : public QObject {
+    Q_OBJECT
+
+    static void mutate_seeds(const char* folder, void (*entry)(const std::uint8_t*, std::size_t)) {
+        const QFileInfoList seeds =
+            QDir(QStringLiteral(RIPARIUM_TEST_DATA "/fuzz/") + folder).entryInfoList(QDir::Files);
+        QVERIFY(!seeds.empty());
+        base::Rng rng(5);
+        for (const QFileInfo& seed : seeds) {
+            QFile file(seed.filePath());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const std::string original = file.readAll().toStdString();
+            for (int round = 0; round < 1000; ++round) {
+                std::string text = original;
+                for (std::uint64_t i = rng.below(4); i > 0; --i)
+                    text.replace(rng.below(text.size()), rng.below(3), original, rng.below(original.size()),
+                                 rng.below(4));
+                entry(reinterpret_cast<const std::uint8_t*>(text.data()), text.size());
+            }
+        }
+    }
+
+private slots:
+    void mutated_requests_keep_the_invariants() { mutate_seeds("request_fuzz", fuzz::read_aws_request); }
+    void mutated_policies_keep_the_invariants() { mutate_seeds("policy_fuzz", fuzz::read_policy); }
+    void mutated_templates_keep_the_invariants() { mutate_seeds("import_fuzz", fuzz::import_template); }
+};
+
+RIPARIUM_TEST(AwsFuzzTest)
+#include "aws_test.moc"
