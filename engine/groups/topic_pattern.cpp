@@ -8,22 +8,32 @@
 namespace groups {
 namespace {
 
-/// The memory of one compiled pattern, including its cache of DFA states.
-constexpr std::int64_t max_pattern_memory = 2 << 20;
-/// In the worst case every character of a name is compared with every instruction.
-constexpr int max_pattern_instructions = 20'000;
-/// RE2 expands classes and counted repetitions while it parses, before its memory limit applies.
-constexpr std::size_t max_pattern_expansions = 256;
+/// Limits a pattern to about 5,000 instructions. The time to compile grows with their square in the worst
+/// case.
+constexpr std::int64_t max_program_memory = 64 << 10;
+/// A program above this number of instructions is compiled again, with room for its cache of DFA states.
+constexpr int small_program = 100;
+constexpr std::int64_t large_program_memory = 2 << 20;
 
-/// An upper bound for the number of character classes, Unicode classes and counted repetitions.
-std::size_t count_expansions(std::string_view pattern) {
-    std::size_t count = 0;
+/// RE2 expands counted repetitions and classes while it parses, before its memory limit applies.
+bool expands_too_much(std::string_view pattern) {
+    constexpr std::size_t max_costly = 64, max_classes = 512;
+    std::size_t costly = 0, classes = 0;
     char previous = 0;
     for (const char c : pattern) {
-        if (c == '[' || c == '{' || (previous == '\\' && (c == 'p' || c == 'P'))) ++count;
+        if (c == '{' || (previous == '\\' && (c == 'p' || c == 'P'))) ++costly;
+        if (c == '[') ++classes;
         previous = c;
     }
-    return count;
+    return costly > max_costly || classes > max_classes;
+}
+
+std::shared_ptr<const re2::RE2> compile_pattern(std::string_view pattern, std::int64_t max_memory) {
+    re2::RE2::Options options;
+    options.set_log_errors(false);
+    options.set_never_capture(true);
+    options.set_max_mem(max_memory);
+    return std::make_shared<const re2::RE2>(std::string(pattern), options);
 }
 
 } // namespace
@@ -34,16 +44,10 @@ base::Result<TopicPattern> TopicPattern::parse(std::string_view pattern) {
             kafka::ErrorCode::invalid_regular_expression,
             fmt::format("SubscribedTopicRegex `{}` is not a valid regular expression: {}.", pattern, why));
     };
-    if (count_expansions(pattern) > max_pattern_expansions) return invalid("expression too large");
-    re2::RE2::Options options;
-    options.set_log_errors(false);
-    options.set_never_capture(true);
-    options.set_max_mem(max_pattern_memory);
-    auto compiled = std::make_shared<const re2::RE2>(std::string(pattern), options);
-    if (compiled->error_code() == re2::RE2::ErrorPatternTooLarge ||
-        compiled->ProgramSize() > max_pattern_instructions)
-        return invalid("expression too large");
+    if (expands_too_much(pattern)) return invalid("expression too large");
+    auto compiled = compile_pattern(pattern, max_program_memory);
     if (!compiled->ok()) return invalid(compiled->error());
+    if (compiled->ProgramSize() > small_program) compiled = compile_pattern(pattern, large_program_memory);
     return TopicPattern(std::move(compiled));
 }
 

@@ -78,11 +78,11 @@ private slots:
         QVERIFY(!TopicPattern::parse("((a{1000}){1000}){1000}").has_value());
         QVERIFY(!TopicPattern::parse(std::string(100'000, '(')).has_value());
         QVERIFY(!TopicPattern::parse("((((){1000}){1000}){1000}){1000}").has_value());
-        for (const char* piece : {"\\pL", "a{0,1000}", "(?i)[a-🐟]"})
+        for (const char* piece : {"\\pL", "a{0,1000}", "a?b?", "(?i)[a-🐟]"})
             QVERIFY2(!TopicPattern::parse(QByteArray(piece).repeated(2000).toStdString()).has_value(), piece);
         std::string many_topics = "orders";
-        for (int i = 0; i < 500; ++i) many_topics += "|" + std::to_string(i) + "-payments-europe-west";
-        QVERIFY(TopicPattern::parse(many_topics)->matches("499-payments-europe-west"));
+        for (int i = 0; i < 150; ++i) many_topics += "|" + std::to_string(i) + "-payments-europe-west";
+        QVERIFY(TopicPattern::parse(many_topics)->matches("149-payments-europe-west"));
         auto hard = *TopicPattern::parse("(a|aa|aaa)*(a?){100}a{100}b");
         const std::string name(249, 'a');
         for (int i = 0; i < 1000; ++i) QVERIFY(!hard.matches(name));
