@@ -5,6 +5,7 @@
 #include "wire/limits.h"
 #include "wire/messages/configs.h"
 #include "wire/messages/group_offsets.h"
+#include "wire/messages/groups.h"
 #include "wire/messages/list_offsets.h"
 #include "wire/messages/produce.h"
 #include "wire/messages/topics.h"
@@ -129,6 +130,34 @@ private slots:
             const auto response = decoded_response<wire::ListOffsetsResponse>(cost.responses.at(0), version);
             QCOMPARE(response.topics.at(0).partitions.at(0).offset, offset);
         }
+    }
+
+    void a_record_with_too_many_headers_is_rejected() {
+        records::BatchBuilder builder;
+        builder.add(1, std::nullopt, std::nullopt,
+                    std::vector<records::HeaderView>(records::max_record_headers + 1));
+        const RequestCost cost = rig_->measure(produce_frame({std::move(builder).build()}));
+        QCOMPARE(static_cast<ErrorCode>(produced_in(cost.responses.at(0)).at(0).error_code),
+                 ErrorCode::invalid_record);
+    }
+
+    void the_protocols_of_two_members_are_compared_in_linear_time() {
+        constexpr std::int16_t version = 3;
+        const auto join = [&](const std::string& prefix) {
+            wire::JoinGroupRequest request;
+            request.group_id = "billing";
+            request.session_timeout_ms = 60'000;
+            request.protocol_type = "connect";
+            for (int i = 0; i < 100'000; ++i)
+                request.protocols.emplace_back().name = prefix + std::to_string(i);
+            const RequestCost cost = rig_->measure(frame_of(request, version));
+            if (!cost.violation().empty()) QTest::qFail(cost.violation().c_str(), __FILE__, __LINE__);
+            return static_cast<ErrorCode>(
+                decoded_response<wire::JoinGroupResponse>(cost.responses.at(0), version).error_code);
+        };
+        bool joined = false; // QTRY_VERIFY evaluates its condition again after it has held
+        QTRY_VERIFY(joined = joined || join("a") == ErrorCode::none);
+        QCOMPARE(join("b"), ErrorCode::inconsistent_group_protocol);
     }
 
     void a_long_name_is_not_copied_for_thousands_of_partitions() {

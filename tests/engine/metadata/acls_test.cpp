@@ -128,6 +128,26 @@ private slots:
         QCOMPARE(cluster.delta.changed_acls.size(), std::size_t{2});
     }
 
+    void the_work_for_the_filters_of_one_request_is_limited() {
+        Cluster cluster;
+        wire::CreateAclsRequest creations;
+        wire::DeleteAclsRequest by_name;
+        for (int i = 0; i < 3000; ++i) {
+            creations.creations.push_back(acl_on("topic-" + std::to_string(i)));
+            auto& filter = by_name.filters.emplace_back();
+            filter.resource_type_filter = filter.pattern_type_filter = filter.operation =
+                filter.permission_type = 1; // ANY
+            filter.resource_name_filter = creations.creations.back().resource_name;
+        }
+        cluster.commit(cluster.core.create_acls(creations));
+        wire::DeleteAclsRequest everything = by_name;
+        for (auto& filter : everything.filters) filter.resource_name_filter.reset();
+        const auto rejected = cluster.core.delete_acls(everything);
+        QCOMPARE(rejected.response.filter_results.at(0).error_code, code(kafka::ErrorCode::invalid_request));
+        QVERIFY(rejected.records.empty());
+        QCOMPARE(cluster.core.delete_acls(by_name).records.size(), std::size_t{3000});
+    }
+
     void a_snapshot_has_every_acl() {
         Cluster cluster;
         create_acls_on(cluster, {acl_on("orders"), acl_on("ord", prefixed_pattern)});

@@ -29,6 +29,19 @@ std::int16_t set_quota(Cluster& cluster, const QuotaNames& entity, std::string_v
 class ClientQuotasTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_key_may_be_altered_once_for_an_entity() {
+        Cluster cluster;
+        wire::AlterClientQuotasRequest request;
+        auto& entry = request.entries.emplace_back();
+        entry.entity.emplace_back().entity_type = "user";
+        entry.ops.emplace_back().key = producer_byte_rate;
+        entry.ops[0].value = 1000;
+        entry.ops.push_back(entry.ops[0]);
+        const auto decision = cluster.core.alter_client_quotas(request);
+        QCOMPARE(decision.response.entries.at(0).error_code, code(kafka::ErrorCode::invalid_request));
+        QVERIFY(decision.records.empty());
+    }
+
     void the_most_particular_quota_applies() {
         Cluster cluster;
         const auto limit = [&](const char* user, const char* client) {

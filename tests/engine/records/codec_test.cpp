@@ -32,6 +32,19 @@ std::vector<base::Byte> text(std::size_t size) {
 class CodecTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_zstd_frame_with_a_large_window_is_read_up_to_the_limit() {
+        // RFC 8878: a window of 128 MiB and no content size, then RLE blocks of 128 KiB each.
+        std::vector<base::Byte> frame{0x28, 0xb5, 0x2f, 0xfd, 0x00, 0x88};
+        for (int i = 0; i < 24; ++i)
+            frame.insert(frame.end(), {base::Byte(i < 23 ? 0x02 : 0x03), 0x00, 0x10, 'x'});
+        constexpr std::size_t size = 3 << 20;
+        const auto plain = records::decompress(Codec::zstd, frame, size);
+        QVERIFY(plain.has_value());
+        QVERIFY(base::as_text(plain->bytes()) == std::string(size, 'x'));
+        QCOMPARE(error_of(records::decompress(Codec::zstd, frame, size - 1)), ErrorCode::message_too_large);
+        frame.pop_back();
+        QCOMPARE(error_of(records::decompress(Codec::zstd, frame)), ErrorCode::invalid_record);
+    }
     void every_codec_gives_back_what_it_took() {
         for (const Codec codec : samples::codecs) {
             for (const std::size_t size : {0U, 1U, 100U, 4096U, 32768U, 32769U, 70000U, 1500000U}) {
