@@ -162,6 +162,7 @@ void Broker::close(std::function<void()> stopped) {
         closing->push_back({partition->release_log(), high_watermark});
     }
     partitions_.clear();
+    leaderless_.clear();
     services_.disk_pool.run([this, closing, stopped = std::move(stopped)] {
         // Nothing vouches for logs that were not even opened.
         if (log_dir_ && opened_) close_logs(*closing);

@@ -42,6 +42,7 @@
 
 #include <functional>
 #include <unordered_map>
+#include <unordered_set>
 
 namespace broker {
 
@@ -194,6 +195,7 @@ private:
     base::Result<Partition*> leader_in(const metadata::TopicInfo& topic, std::int32_t index);
     void metadata_changed(const metadata::ImageDelta& delta) override;
     void state_changed(view::NodeState state) override;
+    std::vector<metadata::ReplicaLogInfo> leaderless_logs() override;
     /// Valid until the metadata changes again.
     const metadata::EffectiveTopicConfig& config_of(const std::string& topic);
     void apply_config(const metadata::ConfigResource& resource);
@@ -267,6 +269,7 @@ private:
     std::vector<replica::TopicPartitionId>
         truncated_; ///< wait for a checkpoint before they are fetched again
     Partitions partitions_;
+    std::unordered_set<replica::TopicPartitionId, replica::TopicPartitionIdHash> leaderless_;
     view::NodeState state_ = view::NodeState::starting;
     std::int32_t leader_count_ = 0;
     std::function<void()> stopped_; ///< while leaderships are being moved

@@ -149,6 +149,25 @@ void Broker::apply_partition(const metadata::TopicInfo& topic, std::int32_t inde
     else
         follow(partition, assignment_of(info));
     reporter_->assigned(partition, info);
+    if (metadata::needs_log_info(info)) {
+        leaderless_.insert(key);
+        channel_->beat_now();
+    } else {
+        leaderless_.erase(key);
+    }
+}
+
+std::vector<metadata::ReplicaLogInfo> Broker::leaderless_logs() {
+    static const std::vector<storage::EpochCache::Entry> no_epochs;
+    std::vector<metadata::ReplicaLogInfo> logs;
+    for (const replica::TopicPartitionId& key : leaderless_) {
+        const Partition& replica = *partitions_.at(key);
+        logs.push_back(metadata::make_log_info(key.topic, base::PartitionIndex(key.partition),
+                                               replica.leader_epoch(),
+                                               replica.log() ? replica.log()->epochs() : no_epochs,
+                                               replica.log_end()));
+    }
+    return logs;
 }
 
 Partition& Broker::replica_of(const metadata::TopicInfo& topic, std::int32_t index) {
@@ -220,6 +239,7 @@ void Broker::drop_topic(const metadata::ImageDelta::RemovedTopic& topic) {
 void Broker::drop_partition(Partitions::iterator at) {
     Partition& partition = *at->second;
     if (partition.leads()) --leader_count_;
+    leaderless_.erase(at->first);
     throttle_.forget(at->first);
     capacity_.forget(at->first);
     coordinators_->dropped(at->first);

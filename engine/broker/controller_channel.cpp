@@ -58,6 +58,7 @@ void ControllerChannel::shut_down(std::function<void()> may_stop) {
 }
 
 void ControllerChannel::beat_now() {
+    heartbeat_due_ = true;
     timers_->control.cancel();
 }
 
@@ -160,7 +161,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::serve(base::BrokerId c
         }
         show_state();
         // The log may have come before the answer: then the first heartbeat waits for nothing.
-        if (done && !registered && caught_up()) continue;
+        if (done && (!registered || heartbeat_due_) && caught_up()) continue;
         co_await pause_until(timers_->control, again);
     }
     co_return Result<>();
@@ -201,6 +202,8 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::heartbeat(ConnectionPt
     request.want_shut_down = wants_shut_down_;
     request.cordoned_log_dirs.emplace();
     if (listener_ && listener_->cordoned()) request.cordoned_log_dirs->push_back(dir_.directory_id());
+    if (listener_) request.leaderless_logs = listener_->leaderless_logs();
+    heartbeat_due_ = false;
     wire::BrokerHeartbeatResponse response;
     // A controller that is silent for half a session has failed: there is time to find the next one.
     const milliseconds limit = setting_ms("broker.session.timeout.ms") / 2;

@@ -11,6 +11,7 @@
 
 #include "broker/producer_ids.h"
 #include "metadata/image.h"
+#include "metadata/unclean_recovery.h"
 #include "node/metadata_log.h"
 #include "node/metadata_snapshots.h"
 #include "node/node.h"
@@ -39,6 +40,8 @@ public:
     virtual bool can_write() { return true; }
     /// Told with each heartbeat; true keeps new partitions away.
     virtual bool cordoned() { return false; }
+    /// Sent with each heartbeat: the logs of the replicas whose partitions have no leader.
+    virtual std::vector<metadata::ReplicaLogInfo> leaderless_logs() { return {}; }
     /// The own disk did not take what was fetched of the metadata log.
     virtual void metadata_refused(const base::Error&) {}
 
@@ -190,6 +193,7 @@ private:
     base::Instant last_contact_{}; ///< the active controller's last answer to a heartbeat
     std::function<void()> may_stop_;
     bool wants_shut_down_ = false;
+    bool heartbeat_due_ = false; ///< beat_now() was called after the last heartbeat was built.
 
     ConnectionPtr control_; ///< to the active controller
     base::BrokerId control_to_ = base::no_broker;

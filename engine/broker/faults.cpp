@@ -32,6 +32,7 @@ void Broker::kill(std::function<void()> stopped) {
     drop_parts();
     found_logs_.clear();
     partitions_.clear();
+    leaderless_.clear();
 }
 
 } // namespace broker

@@ -330,7 +330,12 @@ void EmbeddedCluster::Host::await_online() {
     };
     constexpr auto never = std::chrono::hours(24 * 365);
     waits_.until(all_online, never, [this](bool online) {
-        if (online) running();
+        if (!online) return;
+        // After an unclean shutdown, leaders are elected one round of heartbeats later (decision 0047).
+        waits_.until([this] { return !overview_.has_offline_partitions(); }, std::chrono::seconds(2),
+                     [this](bool) {
+                         if (!waits_.closed()) running();
+                     });
     });
 }
 

@@ -210,6 +210,13 @@ bool Overview::online(view::NodeRef node) const {
     return found != controllers_.end() && found->second.state == view::NodeState::online;
 }
 
+bool Overview::has_offline_partitions() const {
+    const std::lock_guard lock(mutex_);
+    return std::ranges::any_of(topics_, [](const auto& topic) {
+        return std::ranges::any_of(topic.second.partitions, [](const auto& row) { return row.leader < 0; });
+    });
+}
+
 std::size_t Overview::out_of_sync() const {
     const std::lock_guard lock(mutex_);
     std::size_t count = 0;

@@ -46,6 +46,7 @@ public:
     bool online(view::NodeRef node) const;
     /// Partitions with a replica that is not in sync, or without a leader.
     std::size_t out_of_sync() const;
+    bool has_offline_partitions() const;
     /// Whether a rolling operation may restart its next node; see view::ready_for_restart().
     bool ready_for_restart() const;
     /// The last stable offsets of partitions in which a transaction is open.

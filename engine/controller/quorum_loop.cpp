@@ -71,6 +71,7 @@ raft::Settings QuorumLoop::settings() const {
     settings.fetch_timeout = time("controller.quorum.fetch.timeout.ms");
     settings.request_timeout =
         std::min<base::Duration>(time("controller.quorum.request.timeout.ms"), settings.fetch_timeout);
+    settings.restart_grace = 3 * settings.fetch_timeout;
     return settings;
 }
 

@@ -3,6 +3,8 @@
 
 #include "metadata/record_versions.h"
 
+#include <algorithm>
+
 namespace metadata {
 
 ControllerCore::ControllerCore(ControllerSettings settings, base::Rng rng)
@@ -31,7 +33,9 @@ Decision<Nothing> ControllerCore::activate(base::Instant now) {
         session.deadline = now + session_timeout_;
         session.contacted = session.lost = false;
         session.shutdown_offset.reset();
+        session.logs.clear();
     }
+    activated_at_ = now;
     next_balance_ = now + balance_interval();
     Decision<Nothing> decision;
     if (image_.in_transaction()) {
@@ -40,6 +44,11 @@ Decision<Nothing> ControllerCore::activate(base::Instant now) {
         decision.records.push_back(versioned(std::move(abort)));
     }
     for (RecordToWrite& record : tidied_lists()) decision.records.push_back(std::move(record));
+    // The previous controller may have committed only the first batches of a large decision that unfenced a
+    // broker. One pass elects all the leaders that were left out, whichever active broker is named.
+    const auto& brokers = image_.brokers();
+    const auto any = std::ranges::find_if(brokers, [](const auto& entry) { return entry.second.active(); });
+    if (any != brokers.end()) change_partitions({.arriving = any->first}, decision.records);
     return decision;
 }
 

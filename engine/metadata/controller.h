@@ -11,6 +11,7 @@
 #include "metadata/image.h"
 #include "metadata/leadership.h"
 #include "metadata/scram_credentials.h"
+#include "metadata/unclean_recovery.h"
 #include "wire/messages/acls.h"
 #include "wire/messages/alter_partition.h"
 #include "wire/messages/cluster.h"
@@ -90,7 +91,7 @@ public:
     // ---- nodes
     Decision<wire::ControllerRegistrationResponse>
     register_controller(const wire::ControllerRegistrationRequest&);
-    /// `next_offset`: where the first record of the decision will stand; it becomes the broker's epoch.
+    /// `next_offset`: the offset of the decision's first record. The broker epoch is that of its last one.
     Decision<wire::BrokerRegistrationResponse> register_broker(const wire::BrokerRegistrationRequest&,
                                                                Offset next_offset, base::Instant now);
     Decision<wire::BrokerHeartbeatResponse> heartbeat(const wire::BrokerHeartbeatRequest&, base::Instant now);
@@ -172,6 +173,7 @@ private:
         std::int64_t metadata_offset = -1;
         std::int64_t registration_offset = -1; ///< of the record that registered it
         std::optional<std::int64_t> shutdown_offset;
+        std::map<std::pair<TopicId, std::int32_t>, ReplicaLogInfo> logs; ///< From its last heartbeat.
     };
     using Records = std::vector<RecordToWrite>;
     using CreatableTopic = wire::CreateTopicsRequest::CreatableTopic;
@@ -209,8 +211,11 @@ private:
     BrokerRules broker_rules() const;
 
     // controller_elections.cpp
-    base::Result<> elect(const TopicInfo& topic, PartitionIndex index, Election election,
-                         Records& records) const;
+    base::Result<> elect(const TopicInfo& topic, PartitionIndex index, bool preferred, Records& records) const;
+    std::vector<RecoveryCandidate> recovery_candidates(TopicId topic, PartitionIndex index,
+                                                       const BrokerChange& change) const;
+    void recover_partitions(const Session& reporter, const BrokerChange& change, base::Instant now,
+                            Records& records) const;
     base::Duration balance_interval() const;
     Decision<Elapsed> balance_leaders(base::Instant now);
     void after_config_change(const ConfigResource& resource, const ClusterImage::Configs& wanted,
@@ -267,6 +272,7 @@ private:
     base::Rng rng_;
     ClusterImage image_;
     std::map<BrokerId, Session> sessions_;
+    base::Instant activated_at_{};
     std::optional<base::Instant> next_balance_; ///< none before this controller is active
 };
 

@@ -176,7 +176,8 @@ ControllerCore::register_broker(const wire::BrokerRegistrationRequest& request, 
             change_partitions({.unclean_stop = id}, decision.records);
         else if (existing != nullptr)
             change_partitions({.leaving = id}, decision.records);
-        record.broker_epoch = next_offset.value;
+        // The decision may span several batches, and a broker that has applied its epoch must have seen all.
+        record.broker_epoch = next_offset.value + std::ssize(decision.records);
         session = Session{};
     }
     touch(session, now);
@@ -286,6 +287,11 @@ Decision<wire::BrokerHeartbeatResponse> ControllerCore::heartbeat(const wire::Br
         change_partitions({.leaving = broker.id}, decision.records);
         decision.reason = "it asked to shut down";
     }
+    session.logs.clear();
+    for (const ReplicaLogInfo& log : request.leaderless_logs)
+        session.logs.try_emplace({log.topic_id, log.partition_index}, log);
+    if (next == BrokerState::unfenced)
+        recover_partitions(session, {.arriving = broker.id}, now, decision.records);
     if (request.cordoned_log_dirs) append_cordoned(broker, *request.cordoned_log_dirs, decision.records);
     decision.response.is_caught_up = request.current_metadata_offset >= session.registration_offset;
     decision.response.is_fenced = next == BrokerState::fenced || next == BrokerState::shutdown_now;

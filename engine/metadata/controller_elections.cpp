@@ -1,5 +1,5 @@
-// Leaders chosen on purpose: ElectLeaders, the balance of preferred leaders, and partitions that a changed
-// configuration can bring back (reference 3.11, 5).
+// Leaders chosen on purpose: ElectLeaders, unclean recovery (KIP-966), the balance of preferred leaders, and
+// what a changed min.insync.replicas does to the ELR.
 #include "metadata/controller.h"
 #include "metadata/record_versions.h"
 
@@ -15,6 +15,10 @@ using ElectResponse = wire::ElectLeadersResponse;
 /// Partitions that one balance moves, as in Kafka: the rest follows in the next.
 constexpr std::size_t max_moves_per_balance = 1000;
 
+/// How long after its activation a controller assumes that the brokers it has not heard from are starting.
+/// KIP-966 waits as long for the reports of an aggressive recovery.
+constexpr base::Duration broker_startup_grace = std::chrono::seconds(5);
+
 void answer(ElectResponse::ReplicaElectionResult& topic, PartitionIndex index,
             const base::Result<>& outcome) {
     auto& result = topic.partition_result.emplace_back();
@@ -26,14 +30,17 @@ void answer(ElectResponse::ReplicaElectionResult& topic, PartitionIndex index,
 
 } // namespace
 
-base::Result<> ControllerCore::elect(const TopicInfo& topic, PartitionIndex index, Election election,
+base::Result<> ControllerCore::elect(const TopicInfo& topic, PartitionIndex index, bool preferred,
                                      Records& records) const {
     const PartitionInfo& p = topic.partitions[static_cast<std::size_t>(index.value)];
-    const bool preferred = election == Election::preferred;
     if (preferred ? p.leader == p.replicas.front() : p.leader != base::no_broker)
         return base::Error(ErrorCode::election_not_needed);
     PartitionTarget target(p);
-    target.election = election;
+    if (preferred)
+        target.election = Election::preferred;
+    else
+        target.recovery_leader =
+            choose_recovery_leader(p, recovery_candidates(topic.id, index, {}), RecoveryStrategy::immediate);
     auto record = change_partition(topic.id, index, p, std::move(target), rules_of(topic), broker_rules());
     if (!record)
         return base::Error(preferred ? ErrorCode::preferred_leader_not_available
@@ -42,22 +49,76 @@ base::Result<> ControllerCore::elect(const TopicInfo& topic, PartitionIndex inde
     return {};
 }
 
+std::vector<RecoveryCandidate> ControllerCore::recovery_candidates(TopicId topic, PartitionIndex index,
+                                                                   const BrokerChange& change) const {
+    const PartitionInfo& partition = *image_.partition(topic, index);
+    std::vector<RecoveryCandidate> candidates;
+    for (const BrokerId id : partition.replicas) {
+        candidates.push_back({.id = id, .active = may_lead_after(image_, change, id)});
+        const auto session = sessions_.find(id);
+        if (session == sessions_.end()) continue;
+        // A log cannot change while its partition has no leader, so a report holds for its whole epoch.
+        const auto report = session->second.logs.find({topic, index.value});
+        if (report != session->second.logs.end() &&
+            report->second.current_leader_epoch == partition.leader_epoch.value)
+            candidates.back().log = &report->second;
+    }
+    return candidates;
+}
+
+/// Runs unclean recovery for the partitions that a broker has just reported. Heartbeats repeat the reports,
+/// so a recovery that has to wait needs no timer.
+void ControllerCore::recover_partitions(const Session& reporter, const BrokerChange& change, base::Instant now,
+                                        Records& records) const {
+    const auto may_lead = [&](BrokerId id) { return may_lead_after(image_, change, id); };
+    const auto expected = [&](BrokerId id) {
+        const BrokerRegistration* broker = image_.broker(id);
+        const auto session = sessions_.find(id);
+        if (broker == nullptr || session == sessions_.end() || session->second.lost) return false;
+        if (!session->second.contacted) return now < activated_at_ + broker_startup_grace;
+        return session_valid(id, now) && !broker->in_controlled_shutdown;
+    };
+    const BrokerRules brokers{may_lead, broker_rules().directory};
+    const TopicInfo* topic = nullptr;
+    TopicRules rules;
+    for (const auto& [key, report] : reporter.logs) {
+        const PartitionIndex index(key.second);
+        const PartitionInfo* p = image_.partition(key.first, index);
+        if (p == nullptr || !needs_log_info(*p)) continue;
+        const Replicas& clean = p->isr.empty() ? p->elr : p->isr;
+        if (std::ranges::any_of(p->replicas, [&](BrokerId id) { return contains(clean, id) && may_lead(id); }))
+            continue;
+        if (topic == nullptr || topic->id != key.first) {
+            topic = image_.topic(key.first);
+            rules = rules_of(*topic);
+        }
+        auto candidates = recovery_candidates(topic->id, index, change);
+        for (RecoveryCandidate& candidate : candidates) candidate.expected = expected(candidate.id);
+        PartitionTarget target(*p);
+        target.recovery_leader = choose_recovery_leader(
+            *p, candidates, rules.unclean_allowed ? RecoveryStrategy::aggressive : RecoveryStrategy::balanced);
+        if (target.recovery_leader == base::no_broker) continue;
+        if (auto record = change_partition(topic->id, index, *p, std::move(target), rules, brokers))
+            records.push_back(versioned(std::move(*record)));
+    }
+}
+
 Decision<ElectResponse> ControllerCore::elect_leaders(const wire::ElectLeadersRequest& request) {
     Decision<ElectResponse> decision;
     if (request.election_type != 0 && request.election_type != 1) {
         decision.response.error_code = static_cast<std::int16_t>(ErrorCode::invalid_request);
         return decision;
     }
-    const Election election = request.election_type == 0 ? Election::preferred : Election::unclean;
+    const bool preferred = request.election_type == 0;
     auto& results = decision.response.replica_election_results;
     if (!request.topic_partitions) {
         // Of all partitions only those are named that have not what is asked for.
-        const PartitionSet& candidates = election == Election::preferred ? image_.lookup()->not_preferred()
+        const PartitionSet& candidates = preferred ? image_.lookup()->not_preferred()
                                                                          : image_.lookup()->leaderless();
         for (const auto& [topic, index] : candidates.sorted()) {
             if (results.empty() || results.back().topic != topic->name)
                 results.emplace_back().topic = topic->name;
-            answer(results.back(), index, elect(*topic, index, election, decision.records));
+            answer(results.back(), index, elect(*topic, index, preferred, decision.records));
         }
         return decision;
     }
@@ -78,7 +139,7 @@ Decision<ElectResponse> ControllerCore::elect_leaders(const wire::ElectLeadersRe
             else if (!seen.emplace(asked.topic, number).second)
                 outcome = base::Error(ErrorCode::election_not_needed);
             else
-                outcome = elect(*topic, index, election, decision.records);
+                outcome = elect(*topic, index, preferred, decision.records);
             answer(result, index, outcome);
         }
     }
@@ -105,7 +166,7 @@ Decision<Elapsed> ControllerCore::balance_leaders(base::Instant now) {
         const PartitionInfo& p = topic->partitions[static_cast<std::size_t>(index.value)];
         if (!brokers.contains(p.replicas.front()) || p.leader == base::no_broker) continue;
         if (!contains(p.isr, p.replicas.front())) continue;
-        (void)elect(*topic, index, Election::preferred, decision.records); // cannot be refused now
+        (void)elect(*topic, index, true, decision.records); // cannot be refused now
         if (decision.records.size() < max_moves_per_balance) continue;
         next_balance_ = now;
         break;
@@ -126,50 +187,26 @@ void ControllerCore::after_config_change(const ConfigResource& resource, const C
     if (!of_topic && !resource.name.empty())
         return; // one broker's own: the cluster's partitions do not ask it
     const ClusterImage::Configs& present = image_.configs_of(resource.type, resource.name);
-    const auto changed = [&](std::string_view key) {
-        const auto before = present.find(key), after = wanted.find(key);
-        if (before == present.end() || after == wanted.end())
-            return (before == present.end()) != (after == wanted.end());
-        return before->second != after->second;
-    };
-    const auto touched = [&](const TopicInfo& topic, std::string_view key) {
-        if (of_topic) return topic.name == resource.name;
-        return !image_.configs_of(ConfigResourceType::topic, topic.name).contains(key);
-    };
-    constexpr std::string_view unclean = "unclean.leader.election.enable", minimum = "min.insync.replicas";
-    const auto set_to = wanted.find(unclean);
-    const bool now_unclean =
-        changed(unclean) && set_to != wanted.end() && parse_boolean(set_to->second) == true;
-    const bool clears = changed(minimum) && image_.feature_level(elr_feature) > 0;
-    if (clears) {
-        // Who is eligible was counted against the old minimum.
-        ClearElrRecord clear;
-        if (of_topic) clear.topic_name = resource.name;
-        records.push_back(versioned(std::move(clear)));
-    }
-    if (!now_unclean && !clears) return;
-    const BrokerRules brokers = broker_rules();
+    constexpr std::string_view minimum = "min.insync.replicas";
+    const auto before = present.find(minimum), after = wanted.find(minimum);
+    const bool unchanged = before == present.end() || after == wanted.end()
+                               ? before == present.end() && after == wanted.end()
+                               : before->second == after->second;
+    if (unchanged || image_.feature_level(elr_feature) == 0) return;
+    // The ELR was computed against the old minimum.
+    ClearElrRecord clear;
+    if (of_topic) clear.topic_name = resource.name;
+    records.push_back(versioned(std::move(clear)));
+    // Unclean recovery still needs to know which replicas of an offline partition had every committed record.
     for (const auto& [topic, index] : image_.lookup()->leaderless().sorted()) {
-        PartitionInfo p = topic->partitions[static_cast<std::size_t>(index.value)];
-        if (clears && (!of_topic || topic->name == resource.name) && p.isr.empty()) {
-            // It would have nobody to come back to: whoever was eligible, or led last, is who is known.
-            PartitionChangeRecord known;
-            known.topic_id = topic->id;
-            known.partition_id = index.value;
-            known.last_known_elr = to_numbers(p.last_known_elr.empty() ? p.elr : p.last_known_elr);
-            if (known.last_known_elr->size() > 1) known.last_known_elr->resize(1);
-            p.elr.clear();
-            p.last_known_elr.clear();
-            if (!known.last_known_elr->empty()) {
-                apply_change(p, known);
-                records.push_back(versioned(std::move(known)));
-            }
-        }
-        if (!now_unclean || !touched(*topic, unclean)) continue;
-        PartitionTarget target(p);
-        target.election = Election::unclean;
-        if (auto record = change_partition(topic->id, index, p, std::move(target), rules_of(*topic), brokers))
-            records.push_back(versioned(std::move(*record)));
+        const PartitionInfo& p = topic->partitions[static_cast<std::size_t>(index.value)];
+        if ((of_topic && topic->name != resource.name) || !p.isr.empty()) continue;
+        PartitionChangeRecord known;
+        known.topic_id = topic->id;
+        known.partition_id = index.value;
+        known.last_known_elr = to_numbers(p.last_known_elr);
+        for (const BrokerId id : without(p.elr, p.last_known_elr)) known.last_known_elr->push_back(id.value);
+        if (!known.last_known_elr->empty()) records.push_back(versioned(std::move(known)));
     }
 }
 

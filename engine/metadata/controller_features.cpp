@@ -3,6 +3,7 @@
 #include "metadata/features.h"
 #include "metadata/record_versions.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace metadata {
@@ -81,6 +82,9 @@ void ControllerCore::switch_eligible_replicas(bool on, Records& records) const {
         change.isr = on ? std::vector<std::int32_t>() : to_numbers(known.empty() ? p.replicas : known);
         change.eligible_leader_replicas = on ? to_numbers(p.isr) : std::vector<std::int32_t>();
         change.last_known_elr.emplace();
+        // A partition that was waiting for unclean recovery may have an active replica in its new ISR.
+        const auto leader = std::ranges::find_if(*change.isr, [&](auto id) { return active(BrokerId(id)); });
+        if (leader != change.isr->end()) change.leader = *leader;
         records.push_back(versioned(std::move(change)));
     }
     if (!on) return records.push_back(versioned(ClearElrRecord{}));

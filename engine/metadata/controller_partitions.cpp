@@ -118,7 +118,6 @@ Decision<AlterResponse> ControllerCore::alter_partition(const Request& request, 
             PartitionTarget target(*now);
             target.isr = ids_of(states);
             target.recovering = asked.leader_recovery_state == 1;
-            target.election = rules.election();
             PartitionInfo after = *now;
             if (auto record = change_partition(topic->id, index, *now, std::move(target), rules, brokers)) {
                 apply_change(after, *record);

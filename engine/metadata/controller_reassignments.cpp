@@ -51,7 +51,6 @@ ControllerCore::Change ControllerCore::cancel_reassignment(const TopicInfo& topi
     target.isr = without(p.isr, p.adding);
     target.adding.clear();
     target.removing.clear();
-    target.election = rules.election();
     // Also while nobody is in sync: among those who would go may be the only ones that can still bring back
     // what is committed, and then nobody ever leads again.
     if (target.isr.empty() && !rules.unclean_allowed)
@@ -73,7 +72,6 @@ ControllerCore::Change ControllerCore::change_reassignment(const TopicInfo& topi
             fmt::format("The replication factor is changed from {} to {}", settled_size(p), wanted.size()));
     const TopicRules rules = rules_of(topic);
     PartitionTarget target = towards(p, to_replicas(wanted));
-    target.election = rules.election();
     return change_partition(topic.id, index, p, std::move(target), rules, broker_rules());
 }
 

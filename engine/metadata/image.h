@@ -81,7 +81,8 @@ struct PartitionInfo {
     std::vector<base::Uuid> directories; ///< one for each replica, or none
     Replicas adding, removing;
     Replicas elr; ///< eligible leader replicas: out of the ISR, but with all below the high watermark
-    Replicas last_known_elr; ///< who led last, while nobody does and nobody is eligible
+    /// Former members of the ISR or ELR that shut down uncleanly; first the last leader, while there is none.
+    Replicas last_known_elr;
     bool operator==(const PartitionInfo&) const = default;
 };
 

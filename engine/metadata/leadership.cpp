@@ -45,7 +45,7 @@ std::optional<std::string_view> broken(const ClusterImage& image, const Partitio
     if (!active(p.leader)) return "its leader is not active";
     if (eligible_replicas && !std::ranges::all_of(p.isr, active))
         return "its ISR has a member that is not active";
-    if (!p.last_known_elr.empty()) return "it has a leader and a last known one";
+    if (without(p.last_known_elr, p.isr) != p.last_known_elr) return "its last known ELR overlaps its ISR";
     return std::nullopt;
 }
 
@@ -80,7 +80,6 @@ void append_partition_changes(const ClusterImage& image, const BrokerChange& cha
             PartitionTarget target(p);
             std::erase(target.isr, change.leaving);
             std::erase(target.isr, change.unclean_stop);
-            target.election = rules.election();
             target.unclean_stop = change.unclean_stop;
             // An eligible replica that is merely fenced stays one.
             if (change.leaving != base::no_broker && target.isr == p.isr) continue;

@@ -21,7 +21,7 @@ public:
         elect();
         write_leader();
         write_isr();
-        write_last_known_leader();
+        write_last_known_elr();
         write_assignment();
         write_recovery();
         return std::move(record_);
@@ -65,20 +65,16 @@ private:
         return has_all && brokers_.may_lead(id);
     }
 
-    /// Everybody lost something: whoever led last lost least.
-    bool may_lead_as_last_known() const {
-        return rules_.eligible_replicas && want_.isr.empty() && elr_.empty() &&
-               now_.last_known_elr.size() == 1 && contains(want_.replicas, now_.last_known_elr[0]) &&
-               brokers_.may_lead(now_.last_known_elr[0]);
+    /// The only replica of a partition needs no comparison of logs before it leads again.
+    BrokerId recovery_leader() const {
+        const bool alone = want_.replicas.size() == 1 && brokers_.may_lead(want_.replicas.front());
+        return alone ? want_.replicas.front() : want_.recovery_leader;
     }
 
     void elect() {
         leader_ = clean_leader();
-        if (leader_ == base::no_broker && may_lead_as_last_known()) take_uncleanly(now_.last_known_elr[0]);
-        if (leader_ == base::no_broker && want_.election == Election::unclean) {
-            const auto alive = std::ranges::find_if(want_.replicas, brokers_.may_lead);
-            if (alive != want_.replicas.end()) take_uncleanly(*alive);
-        }
+        if (leader_ == base::no_broker && recovery_leader() != base::no_broker)
+            take_uncleanly(recovery_leader());
         if (leader_ == now_.leader || !contains(elr_, leader_)) return;
         want_.isr = {leader_};
         std::erase(elr_, leader_);
@@ -99,6 +95,7 @@ private:
         want_.isr = {id};
         elr_.clear();
         want_.recovering = true;
+        elected_uncleanly_ = true;
     }
 
     void write_leader() {
@@ -116,14 +113,28 @@ private:
         if (want_.isr != now_.isr) record_.isr = to_numbers(want_.isr);
     }
 
-    void write_last_known_leader() {
-        const bool had_leader = now_.leader != base::no_broker;
-        const Replicas last{now_.leader};
-        if (leader_ != base::no_broker || !rules_.eligible_replicas) {
-            if (!now_.last_known_elr.empty()) record_.last_known_elr.emplace();
-        } else if (record_.isr && record_.isr->empty() && had_leader && now_.last_known_elr != last) {
-            record_.last_known_elr = to_numbers(last);
-        }
+    void write_last_known_elr() {
+        const Replicas known = last_known_elr();
+        if (known != now_.last_known_elr) record_.last_known_elr = to_numbers(known);
+    }
+
+    /// Keeps the replicas that had every committed record when they shut down uncleanly, until the ISR is at
+    /// its minimum again (KIP-966). As in Apache Kafka, an offline partition lists its last leader first.
+    Replicas last_known_elr() const {
+        if (!rules_.eligible_replicas || elected_uncleanly_ ||
+            want_.isr.size() >= static_cast<std::size_t>(rules_.min_isr))
+            return {};
+        Replicas known;
+        const auto add = [&](BrokerId id) {
+            if (contains(want_.replicas, id) && !contains(want_.isr, id) && !contains(known, id))
+                known.push_back(id);
+        };
+        if (leader_ == base::no_broker) add(now_.leader);
+        for (const BrokerId id : now_.last_known_elr)
+            if (leader_ == base::no_broker || !contains(elr_, id)) add(id);
+        if (contains(now_.isr, want_.unclean_stop) || contains(now_.elr, want_.unclean_stop))
+            add(want_.unclean_stop);
+        return known;
     }
 
     void write_assignment() {
@@ -153,6 +164,7 @@ private:
     const BrokerRules& brokers_;
     Replicas elr_;
     BrokerId leader_ = base::no_broker;
+    bool elected_uncleanly_ = false;
     PartitionChangeRecord record_;
 };
 

@@ -1,7 +1,8 @@
 #pragma once
 // One partition, one change: from what is wanted to the record that makes it so. It completes reassignments,
 // elects, and keeps the eligible leader replicas. Pure. Source: reference 5 (ISR, Elections, Reassignment),
-// KIP-841, KIP-903, KIP-966; the same records as Apache Kafka 4.3.1 with last known leader recovery.
+// KIP-841, KIP-903, KIP-966. The records are Apache Kafka 4.3.1's, except that the last known ELR also keeps
+// the replicas that shut down uncleanly (decision 0047).
 
 #include "metadata/image.h"
 
@@ -12,7 +13,6 @@ namespace metadata {
 enum class Election {
     online,    ///< a leader from the ISR (or, ISR empty, from the eligible ones); the present one stays
     preferred, ///< as online, but the first replica goes before the present leader
-    unclean,   ///< as online, and when there is none any replica that is alive: records may be lost
 };
 
 /// What holds for the topic.
@@ -20,8 +20,6 @@ struct TopicRules {
     std::int32_t min_isr = 1;       ///< effective: at most the number of replicas
     bool eligible_replicas = false; ///< KIP-966 is on
     bool unclean_allowed = false;   ///< unclean.leader.election.enable
-
-    Election election() const { return unclean_allowed ? Election::unclean : Election::online; }
 };
 
 /// What holds for brokers at the moment of the change. Called during the change only.
@@ -39,6 +37,8 @@ struct PartitionTarget {
     bool recovering;
     Election election = Election::online;
     BrokerId unclean_stop = base::no_broker; ///< lost what it had not synced: no eligible leader any more
+    /// The result of unclean recovery (unclean_recovery.h). It leads if no replica of the ISR or ELR can.
+    BrokerId recovery_leader = base::no_broker;
 };
 
 /// The change, or none when everything is as wanted.

@@ -44,6 +44,7 @@ Quorum::Quorum(Settings settings, Recovered recovered, base::Rng rng, Instant no
     // for.
     const bool fresh = epoch_ == LeaderEpoch(0) && voted_ == base::no_broker && log_.end() == Offset(0);
     const bool first = settings_.self == *std::ranges::min_element(settings_.voters);
+    if (!fresh) unanimous_until_ = now + settings_.restart_grace;
     if (peers_.empty() || (fresh && first)) election_deadline_ = now;
     poll(now);
 }
@@ -158,8 +159,10 @@ void Quorum::poll_election(Instant now) {
     std::size_t rejected = 0;
     for (const auto& [id, peer] : peers_)
         if (peer.vote) ++(*peer.vote ? granted : rejected);
-    const Tally result = tally(settings_.voters.size(), granted, rejected);
     const bool pre = role_ == Role::prospective;
+    Tally result = tally(settings_.voters.size(), granted, rejected);
+    if (pre && now < unanimous_until_ && granted < settings_.voters.size())
+        result = rejected > 0 ? Tally::lost : Tally::pending;
     if (result == Tally::won) return pre ? become_candidate(now) : become_leader(now);
     if (result == Tally::lost && !pre && !backing_off_) {
         // Not again at once: whoever split this vote would do the same.
@@ -261,6 +264,7 @@ void Quorum::become_leader(Instant now) {
     for (const auto& [id, peer] : peers_)
         if (peer.vote == true) granting.push_back(id);
     change_role(Role::leader, epoch_, settings_.self);
+    unanimous_until_ = {};
     epoch_start_ = log_.end();
     out_.leader_change = LeaderChange{epoch_, epoch_start_, settings_.voters, std::move(granting)};
     out_.must_sync = true;

@@ -187,6 +187,7 @@ private:
     Instant fetch_deadline_ = Instant::max();
     Duration fetch_jitter_{};
     Instant next_fetch_{};
+    Instant unanimous_until_{}; ///< The end of Settings::restart_grace.
     Instant check_quorum_deadline_ = Instant::max();
     bool leader_alive_ = false; ///< as follower: it has answered a fetch and is not known to have gone
     int gone_in_a_row_ = 0;

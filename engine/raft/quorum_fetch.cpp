@@ -162,6 +162,7 @@ void Quorum::on_fetched(Instant now, const FetchResponse& response) {
     if (response.error != ErrorCode::none || response.leader != leader_ || response.epoch != epoch_) return;
     fetch_deadline_ = now + settings_.fetch_timeout + fetch_jitter_;
     leader_alive_ = true;
+    unanimous_until_ = {};
     listened_ = false;
     gone_in_a_row_ = 0;
     if (accept_fetched(response)) next_fetch_ = now;

@@ -65,6 +65,12 @@ Response Quorum::answer(Instant now, const VoteRequest& request) {
         election_deadline_ = now + settings_.election_timeout + random(settings_.election_timeout);
         fact(Kind::voted, request.candidate);
     }
+    if (!granted && request.pre_vote && now < unanimous_until_) {
+        // This voter's log is more complete and the others cannot win without it, so it stands at once.
+        if (role_ == Role::resigned) become_unattached(now, epoch_);
+        if (role_ == Role::unattached) election_deadline_ = now;
+        if (role_ == Role::follower) fetch_deadline_ = now;
+    }
     return VoteResponse{ErrorCode::none, leader_, epoch_, granted};
 }
 

@@ -26,6 +26,9 @@ struct Settings {
     /// How much later a fetch that waited in vain may be answered; the core uses at most a sixth of the fetch
     /// timeout.
     Duration fetch_slack = std::chrono::milliseconds(150);
+    /// For this long after a restart, or until there is a leader, a pre-vote needs every voter instead of a
+    /// majority. Otherwise a voter that lost its log could elect one that is behind the third (decision 0047).
+    Duration restart_grace{};
 };
 
 /// What must survive a restart: quorum-state.

@@ -190,7 +190,6 @@ void handle_broker_registration(Controller& controller, node::Request request) {
     const auto connection = request.connection().id();
     decide_and_reply<wire::BrokerRegistrationRequest>(controller, std::move(request), [&](const auto& body) {
         controller.heard_of(base::BrokerId(body.broker_id), connection);
-        // The broker epoch is the offset of the registration record, the first of the decision.
         return controller.core().register_broker(body, controller.next_offset(), controller.clock().now());
     });
 }

@@ -38,6 +38,20 @@ void BrokerRegistrationResponse::fields(Visitor& v) {
     v.field("broker_epoch", broker_epoch, {.or_else = -1, .about = "Broker epoch, given at registration."});
 }
 
+void BrokerHeartbeatRequest::EpochStart::fields(Visitor& v) {
+    v.field("epoch", epoch, {.or_else = -1, .about = "Leader epoch."});
+    v.field("start_offset", start_offset, {.about = "Offset of the first record of the epoch."});
+}
+
+void BrokerHeartbeatRequest::ReplicaLogInfo::fields(Visitor& v) {
+    v.field("topic_id", topic_id, {.about = "Id of the topic."});
+    v.field("partition_index", partition_index, {.about = "Index of the partition."});
+    v.field("current_leader_epoch", current_leader_epoch,
+            {.or_else = -1, .about = "Leader epoch in which the broker saw the partition without a leader."});
+    v.field("log_end_offset", log_end_offset, {.about = "End offset of the replica's log."});
+    v.field("epochs", epochs, {.about = "The newest leader epochs that hold records, oldest first."});
+}
+
 void BrokerHeartbeatRequest::fields(Visitor& v) {
     v.field("broker_id", broker_id, {.about = "Id of the broker."});
     v.field("broker_epoch", broker_epoch, {.or_else = -1, .about = "Broker epoch, given at registration."});
@@ -49,6 +63,8 @@ void BrokerHeartbeatRequest::fields(Visitor& v) {
             {.since = 2, .tag = 1, .about = "Directories that take no new partitions."});
     v.field("offline_log_dirs", offline_log_dirs,
             {.since = 1, .tag = 0, .about = "Directories that failed."});
+    v.field("leaderless_logs", leaderless_logs,
+            {.since = 2, .tag = 10'000, .about = "Logs of the broker's replicas that have no leader."});
 }
 
 void BrokerHeartbeatResponse::fields(Visitor& v) {

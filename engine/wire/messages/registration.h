@@ -48,6 +48,19 @@ struct BrokerRegistrationResponse final : MessageOf<BrokerRegistrationResponse> 
 
 struct BrokerHeartbeatRequest final : MessageOf<BrokerHeartbeatRequest> {
     static constexpr Api api{.key = 63, .versions = {0, 2}, .flexible_since = 0};
+    struct EpochStart final : Struct {
+        std::int32_t epoch = -1;
+        std::int64_t start_offset = 0;
+        void fields(Visitor& v) override;
+    };
+    struct ReplicaLogInfo final : Struct {
+        base::Uuid topic_id;
+        std::int32_t partition_index = 0;
+        std::int32_t current_leader_epoch = -1;
+        std::int64_t log_end_offset = 0;
+        std::vector<EpochStart> epochs;
+        void fields(Visitor& v) override;
+    };
     std::int32_t broker_id = 0;
     std::int64_t broker_epoch = -1;
     std::int64_t current_metadata_offset = 0;
@@ -55,6 +68,8 @@ struct BrokerHeartbeatRequest final : MessageOf<BrokerHeartbeatRequest> {
     bool want_shut_down = false;
     std::optional<std::vector<base::Uuid>> cordoned_log_dirs;
     std::vector<base::Uuid> offline_log_dirs;
+    /// Riparium's own tagged field, for unclean recovery (decision 0047). Apache Kafka skips it.
+    std::vector<ReplicaLogInfo> leaderless_logs;
     void fields(Visitor& v) override;
 };
 
