@@ -238,7 +238,8 @@ void Controller::heard_of(base::BrokerId broker, std::uint64_t connection) {
     if (active_) heard_on_[broker] = connection;
 }
 
-void Controller::commit(const std::vector<metadata::RecordToWrite>& records, OnCommitted done) {
+void Controller::commit(const std::vector<metadata::RecordToWrite>& records, OnCommitted done,
+                        node::Batching batching) {
     if (failure_) return done(*failure_);
     if (!active_ || !quorum_->leads()) return done(not_controller());
     if (records.empty()) {
@@ -247,7 +248,9 @@ void Controller::commit(const std::vector<metadata::RecordToWrite>& records, OnC
         waiting_.push_back({waiting_.back().needed, std::move(done)});
         return;
     }
-    Offset offset = quorum_->propose(records);
+    const Result<Offset> first = quorum_->propose(records, batching);
+    if (!first) return done(first.error());
+    Offset offset = *first;
     // Decisions see each other before they are durable.
     const base::LeaderEpoch epoch = quorum_->core().epoch();
     for (const auto& record : records) {

@@ -68,9 +68,10 @@ public:
     const node::SnapshotStore& snapshots() const { return snapshots_; }
     /// Appends what the core decided and calls `done` when it is committed; at once when nothing is to be
     /// written and nothing is pending. Errors: NOT_CONTROLLER (not active, or no longer; what was decided may
-    /// or may not survive), KAFKA_STORAGE_ERROR.
+    /// or may not survive), KAFKA_STORAGE_ERROR, and those of MetadataLog::encode (nothing changes).
     using OnCommitted = std::function<void(const base::Result<>&)>;
-    void commit(const std::vector<metadata::RecordToWrite>& records, OnCommitted done);
+    void commit(const std::vector<metadata::RecordToWrite>& records, OnCommitted done,
+                node::Batching batching = node::Batching::split);
     /// A broker registered or beat over this connection: when that breaks, the broker has 50 ms to come back.
     void heard_of(base::BrokerId broker, std::uint64_t connection);
 

@@ -270,10 +270,13 @@ Result<> QuorumLoop::write_log(raft::Ready& ready) {
     return log_.write_staged();
 }
 
-Offset QuorumLoop::propose(const std::vector<metadata::RecordToWrite>& records) {
+Result<Offset> QuorumLoop::propose(const std::vector<metadata::RecordToWrite>& records,
+                                   node::Batching batching) {
     RIPARIUM_ASSERT(leads(), "only the leader proposes");
     const Offset first = next_offset();
-    proposals_.push_back({log_.encode(records), core_->epoch()});
+    auto batches = log_.encode(records, batching);
+    if (!batches) return batches.error();
+    for (base::Buffer& batch : *batches) proposals_.push_back({std::move(batch), core_->epoch()});
     proposed_ += static_cast<std::int64_t>(records.size());
     if (!writing_) {
         writing_ = true;

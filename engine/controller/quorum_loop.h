@@ -69,8 +69,10 @@ public:
     bool leads() const { return core_ && !dead_ && core_->role() == raft::Role::leader; }
     /// Where the next record that is proposed will stand.
     base::Offset next_offset() const { return log_.end() + proposed_; }
-    /// Writes records at the end of this turn. Returns the offset of the first. REQUIRES: leads(), not empty.
-    base::Offset propose(const std::vector<metadata::RecordToWrite>& records);
+    /// Writes the records at the end of this turn and returns the offset of the first. Errors: those of
+    /// MetadataLog::encode. REQUIRES: leads(), not empty.
+    base::Result<base::Offset> propose(const std::vector<metadata::RecordToWrite>& records,
+                                       node::Batching batching);
     /// The whole batches of a fetch answer.
     base::Result<base::Buffers> read(const raft::FetchResponse& answer, std::int32_t max_bytes);
 

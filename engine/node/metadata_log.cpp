@@ -4,7 +4,9 @@
 #include "records/control.h"
 #include "records/reader.h"
 
+#include <fmt/format.h>
 #include <limits>
+#include <utility>
 
 namespace node {
 
@@ -56,14 +58,35 @@ Result<> MetadataLog::append(base::Buffer batch, LeaderEpoch epoch) {
     return {};
 }
 
-base::Buffer MetadataLog::encode(const std::vector<metadata::RecordToWrite>& records) const {
+Result<base::Buffers> MetadataLog::encode(const std::vector<metadata::RecordToWrite>& records,
+                                          Batching batching) const {
+    constexpr std::size_t max_record_overhead = 21; // Lengths, attributes and deltas, as varints.
+    if (batching == Batching::user_operation && records.size() > max_records_per_user_operation)
+        return Error(
+            ErrorCode::policy_violation,
+            fmt::format("The request makes {} metadata changes, and at most {} are allowed. Split it "
+                        "into smaller requests.",
+                        records.size(), max_records_per_user_operation));
     const base::TimestampMs now = clock_.wall_ms();
+    base::Buffers batches;
     records::BatchBuilder builder;
     for (const auto& record : records) {
         const auto value = metadata::encode_record(record);
+        const auto fits = [&] {
+            return builder.plain_size() + value.size() + max_record_overhead <= max_metadata_batch_bytes;
+        };
+        if (!fits() && batching == Batching::split && builder.count() > 0)
+            batches.push_back(std::exchange(builder, records::BatchBuilder()).build());
+        if (!fits())
+            return Error(
+                ErrorCode::record_list_too_large,
+                fmt::format("The metadata changes of the request exceed the batch limit of {} bytes. "
+                            "Split it into smaller requests.",
+                            max_metadata_batch_bytes));
         builder.add(now, std::nullopt, base::Bytes(value));
     }
-    return std::move(builder).build();
+    if (builder.count() > 0) batches.push_back(std::move(builder).build());
+    return batches;
 }
 
 Result<> MetadataLog::append_leader_change(base::BrokerId leader, LeaderEpoch epoch,

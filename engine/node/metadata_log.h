@@ -14,6 +14,18 @@ namespace node {
 /// `__cluster_metadata-0`.
 const storage::TopicPartition& metadata_partition();
 
+/// The largest batch that brokers and controllers fetch (MAX_BATCH_SIZE_BYTES of Kafka's KafkaRaftClient).
+inline constexpr std::size_t max_metadata_batch_bytes = 8U << 20U;
+/// MAX_RECORDS_PER_USER_OP of Kafka's QuorumController.
+inline constexpr std::size_t max_records_per_user_operation = 10'000;
+
+/// How the records of one controller decision are divided into batches. A batch is committed atomically.
+enum class Batching {
+    user_operation, ///< One batch of at most max_records_per_user_operation records.
+    atomic,         ///< One batch.
+    split,          ///< As many batches as needed. After a failover, only the first ones may be committed.
+};
+
 class MetadataLog {
 public:
     explicit MetadataLog(const base::Clock& clock) : clock_(clock) {}
@@ -42,8 +54,10 @@ public:
     /// Bytes of all segments.
     std::uint64_t size() const { return log_->size(); }
 
-    /// One batch of metadata records, written now. REQUIRES: not empty.
-    base::Buffer encode(const std::vector<metadata::RecordToWrite>& records) const;
+    /// Encodes the records as batches of at most max_metadata_batch_bytes, with the current time. Errors, as
+    /// in Kafka: POLICY_VIOLATION for too many records, RECORD_LIST_TOO_LARGE for too many bytes.
+    base::Result<base::Buffers> encode(const std::vector<metadata::RecordToWrite>& records,
+                                       Batching batching) const;
     /// Stages a batch at the end of the log as leader in `epoch`.
     base::Result<> append(base::Buffer batch, base::LeaderEpoch epoch);
     /// Stages the control record with which every leader begins its epoch; `granting` voted for it.

@@ -27,16 +27,39 @@ using Operation = wire::AclOperation;
 
 namespace {
 
+/// A decision that grows with the number of partitions, and not with the request, is split into batches.
+/// Creating partitions has a limit of its own (metadata::max_partitions_per_request).
+template <class Response>
+constexpr node::Batching batching_of() {
+    switch (Response::api.key) {
+    case wire::AlterPartitionResponse::api.key:
+    case wire::AlterPartitionReassignmentsResponse::api.key:
+    case wire::BrokerHeartbeatResponse::api.key:
+    case wire::BrokerRegistrationResponse::api.key:
+    case wire::ElectLeadersResponse::api.key:
+    case wire::UnregisterBrokerResponse::api.key:
+        return node::Batching::split;
+    case wire::CreatePartitionsResponse::api.key:
+    case wire::CreateTopicsResponse::api.key:
+        return node::Batching::atomic;
+    default:
+        return node::Batching::user_operation;
+    }
+}
+
 template <class Response>
 void commit_and_reply(Controller& controller, node::Request request, metadata::Decision<Response> decision) {
     auto waiting = std::make_shared<std::pair<node::Request, Response>>(std::move(request),
                                                                         std::move(decision.response));
-    controller.commit(decision.records, [waiting](const base::Result<>& committed) {
-        if (committed)
-            waiting->first.reply(waiting->second);
-        else
-            refuse<Response>(waiting->first, committed.error());
-    });
+    controller.commit(
+        decision.records,
+        [waiting](const base::Result<>& committed) {
+            if (committed)
+                waiting->first.reply(waiting->second);
+            else
+                refuse<Response>(waiting->first, committed.error());
+        },
+        batching_of<Response>());
 }
 
 /// Decodes, lets `decide` answer with a metadata::Decision, commits, replies. `decide` may want to know who

@@ -41,13 +41,15 @@ void decide_on_token(Controller& controller, node::Request request,
                                      node::token_secrets(controller.config().settings)};
     auto decision = (controller.core().*decide)(body, asker);
     const auto waiting = std::make_shared<node::Request>(std::move(request));
-    controller.commit(decision.records, [waiting, refuse_with, response = std::move(decision.response)](
-                                            const base::Result<>& committed) {
-        if (committed)
-            waiting->reply(response);
-        else
-            refuse_with(*waiting, committed.error().code);
-    });
+    controller.commit(
+        decision.records,
+        [waiting, refuse_with, response = std::move(decision.response)](const base::Result<>& committed) {
+            if (committed)
+                waiting->reply(response);
+            else
+                refuse_with(*waiting, committed.error().code);
+        },
+        node::Batching::atomic);
 }
 
 } // namespace

@@ -45,13 +45,15 @@ void handle_alter_user_scram_credentials(Controller& controller, node::Request r
     if (right != kafka::ErrorCode::none) return request.reply(refused_users(body, right));
     auto decision = controller.core().alter_scram_credentials(body, kept_of);
     auto waiting = std::make_shared<node::Request>(std::move(request));
-    controller.commit(decision.records,
-                      [waiting, response = std::move(decision.response)](const base::Result<>& committed) {
-                          if (committed)
-                              waiting->reply(response);
-                          else
-                              waiting->close_connection(committed.error().detail);
-                      });
+    controller.commit(
+        decision.records,
+        [waiting, response = std::move(decision.response)](const base::Result<>& committed) {
+            if (committed)
+                waiting->reply(response);
+            else
+                waiting->reply_error(committed.error());
+        },
+        node::Batching::user_operation);
 }
 
 } // namespace controller
