@@ -97,6 +97,7 @@ public:
     ControllerChannel& channel() { return *channel_; }
     storage::LogDir& log_dir() { return *log_dir_; }
     BackgroundWork& background() { return *background_; }
+    LogKeeper& log_keeper() { return *keeper_; }
     ProduceHandler& produce() { return *produce_; }
     FetchHandler& fetch() { return *fetch_; }
     ShareFetchHandler& share_fetch() { return *share_fetch_; }

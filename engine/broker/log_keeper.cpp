@@ -66,6 +66,27 @@ void LogKeeper::forget(Partition& partition) {
     flushing_.erase(&partition);
     retention_due_.erase(&partition);
     expiry_due_.erase(&partition);
+    for (FlushWaiter& waiter : flush_waiters_)
+        if (waiter.partition == &partition) waiter.partition = nullptr;
+    serve_flush_waiters();
+}
+
+void LogKeeper::flush_now(Partition& partition, std::function<void()> done) {
+    flush_waiters_.push_back({&partition, partition.log_end(), std::move(done)});
+    serve_flush_waiters();
+}
+
+void LogKeeper::serve_flush_waiters() {
+    for (FlushWaiter& waiter : std::exchange(flush_waiters_, {})) {
+        Partition* partition = waiter.partition;
+        const bool pending = partition && partition->log() && !dir_.offline() &&
+                             partition->log()->recovery_point() < waiter.end;
+        if (pending && !flushing_.contains(partition)) flush_one(partition);
+        if (pending && flushing_.contains(partition))
+            flush_waiters_.push_back(std::move(waiter));
+        else
+            waiter.done();
+    }
 }
 
 void LogKeeper::flush() {
@@ -96,8 +117,11 @@ void LogKeeper::flush_one(Partition* partition) {
             auto result = job.run();
             loop.post([this, partition, mark = job.mark, result = std::move(result), alive] {
                 if (alive.expired() || flushing_.erase(partition) == 0) return;
-                if (!result) return failed_(result.error());
-                partition->log()->flushed(mark);
+                if (result)
+                    partition->log()->flushed(mark);
+                else
+                    failed_(result.error());
+                serve_flush_waiters();
             });
         });
 }
@@ -122,8 +146,11 @@ void LogKeeper::flush_together() {
             together_ = false;
             for (const auto& [partition, mark] : marks)
                 if (flushing_.erase(partition) > 0 && result) partition->log()->flushed(mark);
-            if (!result) return failed_(result.error());
-            flush_later();
+            if (result)
+                flush_later();
+            else
+                failed_(result.error());
+            serve_flush_waiters();
         });
     });
 }

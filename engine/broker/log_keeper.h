@@ -29,6 +29,9 @@ public:
     void expire_producers(std::int64_t max_age_ms, base::Duration interval);
     /// The partition has bytes that no fdatasync covers yet.
     void wrote(Partition& partition);
+    /// Syncs what the partition has written so far, without the usual delay. `done` runs on the loop when
+    /// that is durable, has failed, or the partition is gone. It does not run if the broker stops first.
+    void flush_now(Partition& partition, std::function<void()> done);
     /// The partition is gone: its flush that is under way ends in nothing.
     void forget(Partition& partition);
     /// Applies retention now, as the timer does.
@@ -38,6 +41,13 @@ public:
     void checkpoint_now(std::function<void()> done);
 
 private:
+    struct FlushWaiter {
+        Partition* partition; ///< Null once the partition is gone.
+        base::Offset end;
+        std::function<void()> done;
+    };
+
+    void serve_flush_waiters();
     void apply_retention(Partition& partition);
     void expire_producers(Partition& partition);
     void flush();
@@ -48,6 +58,7 @@ private:
     void checkpointed();
 
     node::Services& services_;
+    std::vector<FlushWaiter> flush_waiters_;
     storage::LogDir& dir_;
     Each each_;
     std::function<void(const base::Error&)> failed_;

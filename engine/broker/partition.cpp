@@ -1,5 +1,6 @@
 #include "broker/partition.h"
 
+#include "base/log.h"
 #include "broker/log_creator.h"
 
 #include <algorithm>
@@ -268,6 +269,8 @@ Produced Partition::append_validated(records::Validated checked, const ProduceTe
     if (const auto* duplicate = std::get_if<storage::ProducerState::Duplicate>(&verdict))
         return repeat(*duplicate, terms, std::move(produced));
 
+    if (valid.header.transactional())
+        abort_hanging_transaction(base::ProducerId(valid.header.producer_id), valid.header.producer_epoch);
     const auto size = static_cast<std::int64_t>(valid.batch.size());
     const auto appended = (*log)->append(std::move(valid.batch), valid.header, leader_->epoch());
     produced.base_offset = appended.base_offset.value;
@@ -292,6 +295,7 @@ Produced Partition::append_marker(const TransactionEnd& end, const ProduceTerms&
     if (!log) return refuse(log.error());
     const auto checked = (*log)->producers().check_marker(end.producer, end.producer_epoch, end.marker);
     if (!checked) return refuse(checked.error());
+    if (end.marker.committed) abort_hanging_transaction(end.producer, end.transaction_epoch());
     base::Buffer batch =
         records::build_marker(end.marker, end.producer.value, end.producer_epoch, home_.clock.wall_ms());
     const auto header = records::parse_header(batch.bytes());
@@ -308,6 +312,30 @@ bool Partition::begins_transaction(const records::BatchHeader& header) const {
     if (log_->producers().in_transaction(base::ProducerId(header.producer_id), header.producer_epoch))
         return false;
     return !std::holds_alternative<storage::ProducerState::Duplicate>(log_->check_producer(header));
+}
+
+bool Partition::inherited_transaction(base::ProducerId producer, std::int16_t epoch) const {
+    if (!log_ || !log_->producers().in_transaction(producer, epoch)) return false;
+    const Offset first = *log_->producers().find(producer)->transaction_start;
+    return first < log_end() && log_->epoch_of(first) < leader_epoch();
+}
+
+bool Partition::has_hanging_transaction(base::ProducerId producer, std::int16_t epoch) const {
+    return log_ && log_->producers().hanging_before(producer, epoch) != nullptr;
+}
+
+/// Stages an abort marker ahead of the caller's batch. Without it, the next commit marker of this producer id
+/// would also commit the records of the hanging transaction.
+void Partition::abort_hanging_transaction(base::ProducerId producer, std::int16_t epoch) {
+    const storage::ProducerEntry* hanging = log_->producers().hanging_before(producer, epoch);
+    if (hanging == nullptr) return;
+    base::log::warn("broker", "{}: aborting the hanging transaction of producer {} epoch {} at offset {}",
+                    name_.text(), producer.value, hanging->epoch, hanging->transaction_start->value);
+    base::Buffer marker =
+        records::build_marker({.committed = false, .coordinator_epoch = hanging->coordinator_epoch},
+                              producer.value, hanging->epoch, home_.clock.wall_ms());
+    const auto header = records::parse_header(marker.bytes());
+    log_->append(std::move(marker), *header, leader_->epoch());
 }
 
 Produced Partition::repeat(const storage::ProducerState::Duplicate& duplicate, const ProduceTerms& terms,

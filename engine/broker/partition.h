@@ -118,6 +118,12 @@ public:
     /// A transactional batch that is neither a repetition nor of a transaction that is open here: is it of
     /// any? Its coordinator knows.
     bool begins_transaction(const records::BatchHeader& header) const;
+    /// The producer's open transaction began under an earlier leader epoch. After a power loss its
+    /// coordinator may have forgotten it and given the same producer epoch to another producer (decision
+    /// 0048).
+    bool inherited_transaction(base::ProducerId producer, std::int16_t epoch) const;
+    /// The producer has a transaction open in an epoch before `epoch`. Its next batch or marker aborts that.
+    bool has_hanging_transaction(base::ProducerId producer, std::int16_t epoch) const;
     bool has_staged() const { return !staged_.empty(); }
     /// The log's folder is being made, from now on if it was not: write when LogCreator says that it is
     /// there.
@@ -220,6 +226,7 @@ private:
     Produced repeat(const storage::ProducerState::Duplicate& duplicate, const ProduceTerms& terms,
                     Produced produced);
     base::Result<storage::Log*> writable_log();
+    void abort_hanging_transaction(base::ProducerId producer, std::int16_t epoch);
     bool create_folder(base::LeaderEpoch first);
     bool folder_under_way() const;
     void add(Effects& effects, replica::Effects core);

@@ -153,6 +153,11 @@ bool ProducerState::in_transaction(base::ProducerId id, std::int16_t epoch) cons
     return entry != nullptr && entry->epoch == epoch && entry->transaction_start;
 }
 
+const ProducerEntry* ProducerState::hanging_before(base::ProducerId id, std::int16_t epoch) const {
+    const ProducerEntry* entry = find(id);
+    return entry != nullptr && entry->transaction_start && entry->epoch < epoch ? entry : nullptr;
+}
+
 const ProducerEntry* ProducerState::find(base::ProducerId id) const {
     const auto found = entries_.find(id);
     return found == entries_.end() ? nullptr : &found->second;

@@ -108,6 +108,9 @@ public:
     base::Offset last_stable_offset(base::Offset high_watermark);
     /// The producer has a transaction open here, in this epoch.
     bool in_transaction(base::ProducerId id, std::int16_t epoch) const;
+    /// The producer's entry if it has a transaction open in an epoch before `epoch`, else null. A coordinator
+    /// ends a transaction before the next epoch may write, so it has lost track of this one.
+    const ProducerEntry* hanging_before(base::ProducerId id, std::int16_t epoch) const;
 
     std::size_t size() const { return entries_.size(); }
     bool empty() const { return entries_.empty(); }

@@ -256,6 +256,14 @@ struct OffsetsInTransaction {
     }
 };
 
+/// Where the group's offsets are written.
+base::Result<Partition*> partition_of_group(Broker& broker, const std::string& group) {
+    const metadata::TopicInfo* offsets = broker.image().topic(metadata::consumer_offsets_topic);
+    if (!offsets) return base::Error(ErrorCode::coordinator_not_available);
+    return broker.leader_of(
+        offsets->id, base::partition_of_id(group, static_cast<std::int32_t>(offsets->partitions.size())));
+}
+
 void commit_in_transaction(Broker& broker, const std::shared_ptr<OffsetsInTransaction>& of) {
     const auto shard = broker.coordinators().group(of->plain.group_id);
     if (!shard) return of->refuse(shard.error().code);
@@ -263,16 +271,14 @@ void commit_in_transaction(Broker& broker, const std::shared_ptr<OffsetsInTransa
         of->reply(std::get<wire::OffsetCommitResponse>(std::move(answer)));
     });
     const groups::Producer producer{of->asked.producer_id, of->asked.producer_epoch};
+    // The partition aborts a hanging transaction of an earlier epoch when it appends this commit.
+    const auto partition = partition_of_group(broker, of->plain.group_id);
+    if (partition &&
+        (*partition)
+            ->has_hanging_transaction(base::ProducerId(of->asked.producer_id), of->asked.producer_epoch))
+        (*shard)->transaction_ended(of->asked.producer_id, false);
     (*shard)->core().commit((*shard)->now(), caller, of->plain, producer);
     (*shard)->perform();
-}
-
-/// Where the group's offsets are written.
-base::Result<Partition*> partition_of_group(Broker& broker, const std::string& group) {
-    const metadata::TopicInfo* offsets = broker.image().topic(metadata::consumer_offsets_topic);
-    if (!offsets) return base::Error(ErrorCode::coordinator_not_available);
-    return broker.leader_of(
-        offsets->id, base::partition_of_id(group, static_cast<std::int32_t>(offsets->partitions.size())));
 }
 
 } // namespace
@@ -294,13 +300,14 @@ void handle_txn_offset_commit(Broker& broker, node::Request request) {
     if (!partition) return of->refuse(ErrorCode::not_coordinator);
     const transactions::Producer producer{base::ProducerId(of->asked.producer_id), of->asked.producer_epoch};
     const storage::Log* log = (*partition)->log();
-    if (log && log->producers().in_transaction(producer.id, producer.epoch))
+    const bool inherited = (*partition)->inherited_transaction(producer.id, producer.epoch);
+    if (!inherited && log && log->producers().in_transaction(producer.id, producer.epoch))
         return commit_in_transaction(broker, of);
     const auto passed = [&broker, of](ErrorCode code) {
         if (code == ErrorCode::none) return commit_in_transaction(broker, of);
         of->refuse(code == ErrorCode::not_enough_replicas ? ErrorCode::coordinator_not_available : code);
     };
-    const bool adds = of->request.version() >= first_that_adds;
+    const bool adds = of->request.version() >= first_that_adds && !inherited;
     broker.coordinators().gate().pass(**partition, {of->asked.transactional_id, producer, 0, adds}, passed);
 }
 

@@ -3,9 +3,11 @@
 #include "broker/broker.h"
 #include "broker/handlers/handlers.h"
 #include "broker/handlers/transactions.h"
+#include "metadata/topic_names.h"
 #include "node/codes.h"
 #include "wire/messages/producer_ids.h"
 
+#include <functional>
 #include <memory>
 
 namespace broker {
@@ -13,6 +15,17 @@ namespace broker {
 using kafka::ErrorCode;
 
 namespace {
+
+/// Calls `done` when the transaction log of this id is durable, so that a power loss cannot make the
+/// coordinator give the same producer epoch to a second producer (decision 0048).
+void flush_transaction_log(Broker& broker, const std::string& transactional_id, std::function<void()> done) {
+    const metadata::TopicInfo* topic = broker.image().topic(metadata::transaction_state_topic);
+    if (topic == nullptr) return done();
+    const auto partitions = static_cast<std::int32_t>(topic->partitions.size());
+    Partition* partition = broker.partition(topic->id, base::partition_of_id(transactional_id, partitions));
+    if (partition == nullptr) return done();
+    broker.log_keeper().flush_now(*partition, std::move(done));
+}
 
 void init_transactional(Broker& broker, node::Request request, const wire::InitProducerIdRequest& body) {
     constexpr std::int16_t knows_fenced = 4;
@@ -26,7 +39,11 @@ void init_transactional(Broker& broker, node::Request request, const wire::InitP
     };
     const auto shard = own_transaction(broker, *waiting, *body.transactional_id);
     if (!shard) return reply({0, shard.error().code, {}});
-    (*shard)->core().init((*shard)->now(), (*shard)->expect(reply), *body.transactional_id,
+    const auto decided = [&broker, reply, id = *body.transactional_id](const transactions::Answer& answer) {
+        if (answer.code != ErrorCode::none) return reply(answer);
+        flush_transaction_log(broker, id, [reply, answer] { reply(answer); });
+    };
+    (*shard)->core().init((*shard)->now(), (*shard)->expect(decided), *body.transactional_id,
                           body.transaction_timeout_ms,
                           {base::ProducerId(body.producer_id), body.producer_epoch});
     (*shard)->perform();

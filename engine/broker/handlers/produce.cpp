@@ -244,9 +244,14 @@ void ProduceHandler::append_verified(Partition& partition, const Slot& at, const
                                      const ProduceTerms& terms) {
     const auto header = records::parse_header(batch.bytes());
     const transactions::Producer producer{base::ProducerId(header->producer_id), header->producer_epoch};
-    const bool adds = terms.version >= produce_that_adds;
+    // A new producer starts at sequence 0, which would pass for a retry within an inherited transaction. The
+    // coordinator is only asked about that transaction: adding the partition would revive it.
+    const bool inherited =
+        header->base_sequence == 0 && partition.inherited_transaction(producer.id, producer.epoch);
+    const bool adds = terms.version >= produce_that_adds && !inherited;
     TransactionGate& gate = broker_.coordinators().gate();
-    const bool may_be_late = (adds || gate.verifies()) && partition.begins_transaction(*header);
+    const bool may_be_late =
+        inherited || ((adds || gate.verifies()) && partition.begins_transaction(*header));
     if (!may_be_late && !gate.asks(partition.key(), producer))
         return append_produced(partition, at, batch.size(), std::move(validated), terms);
     ++at.pending->undecided;
@@ -308,6 +313,8 @@ void ProduceHandler::append_marker(Partition& partition, const TransactionEnd& e
     const replica::WaiterId waiter = next_waiter_++;
     own_.emplace(waiter, std::move(done));
     broker_.coordinators().gate().marker_written(partition.key(), end.producer);
+    if (end.marker.committed && partition.has_hanging_transaction(end.producer, end.transaction_epoch()))
+        broker_.coordinators().transaction_ended(partition.key(), end.producer, false);
     constexpr std::int16_t all = -1;
     const Produced produced = partition.append_marker(end, {all, 0, waiter, base::Instant::max()});
     if (produced.waits) return stage(partition);
