@@ -329,20 +329,23 @@ base::Result<> AtRest::check_readable() const {
 }
 
 base::Result<> AtRest::re_encrypt() const {
+    storage::PosixDisk plain;
+    const auto lock = DataDir(plain, data_dir_).lock();
+    if (!lock) return lock.error();
     auto ring = read();
     if (!ring) return ring.error();
-    storage::PosixDisk plain;
-    if (const auto unused = DataDir(plain, data_dir_).unused(); !unused) return unused;
     const auto count = Rewriting(data_dir_, std::move(*ring), true).run();
     return count ? base::Result<>() : count.error();
 }
 
 base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest& keys) {
     if (!keys.is_on()) return std::size_t{0};
+    storage::PosixDisk plain;
+    const auto lock = DataDir(plain, data_dir).lock();
+    if (!lock) return lock.error();
+    if (!keys.is_on()) return std::size_t{0}; // Another process was faster.
     auto ring = keys.open();
     if (!ring) return ring.error();
-    storage::PosixDisk plain;
-    if (const auto unused = DataDir(plain, data_dir).unused(); !unused) return unused.error();
     if (const auto usable = keys.check_readable(); !usable) return usable.error(); // or it would end half way
     if (const auto marked = storage::write_private_file(data_dir / mixed_mark, {}); !marked)
         return marked.error();

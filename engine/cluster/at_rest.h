@@ -28,7 +28,7 @@ public:
     /// read it.
     base::Result<security::Keyring> open() const;
     /// The same, and files that are still plain are encrypted: those from before, and what a crash left
-    /// undone. REQUIRES: no node runs in the folder.
+    /// undone. REQUIRES: the caller holds DataDir::lock().
     base::Result<security::Keyring> open_and_encrypt() const;
     /// Nothing when it is not encrypted. Reads small files.
     std::optional<view::AtRestRow> row() const;

@@ -39,14 +39,21 @@ base::Result<> DataDir::prepare() {
     return made;
 }
 
-base::Result<> DataDir::unused() const {
+base::Result<DataDirLock> DataDir::lock() const {
+    DataDirLock held;
+    if (!disk_.exists(path_)) return held;
+    auto folder = disk_.lock(path_ / ".lock");
+    if (!folder) return folder.error();
+    held.folder = std::move(*folder);
     const auto entries = disk_.list(path_);
     if (!entries) return entries.error();
     for (const auto& entry : *entries) {
         if (!entry.directory || !has_node(entry.name)) continue;
-        if (const auto lock = disk_.lock(path_ / entry.name / ".lock"); !lock) return lock.error();
+        auto node = disk_.lock(path_ / entry.name / ".lock");
+        if (!node) return node.error();
+        held.nodes.push_back(std::move(*node));
     }
-    return {};
+    return held;
 }
 
 base::Result<std::optional<base::Uuid>> DataDir::cluster_id() const {

@@ -7,8 +7,18 @@
 #include "storage/disk.h"
 
 #include <filesystem>
+#include <memory>
+#include <vector>
 
 namespace cluster {
+
+/// Exclusive use of a cluster's folder for as long as the object lives. Every operation that changes the
+/// folder of a stopped cluster holds one, and so does a running cluster.
+struct DataDirLock {
+    std::unique_ptr<storage::Lock> folder;
+    /// The locks of the log directories. A starting cluster releases them so that its nodes can take them.
+    std::vector<std::unique_ptr<storage::Lock>> nodes;
+};
 
 class DataDir {
 public:
@@ -18,8 +28,10 @@ public:
     /// Makes the folder if it is missing. Error: a sentence with the remedy (read-only, a file in its place
     /// ...).
     base::Result<> prepare();
-    /// Error: a node that runs, in this process or another, has its folder here.
-    base::Result<> unused() const;
+    /// Takes exclusive use of the folder. Fails at once with KAFKA_STORAGE_ERROR if a cluster, one of its
+    /// nodes or an offline operation uses it, in this process or another. A folder that does not exist is not
+    /// locked.
+    base::Result<DataDirLock> lock() const;
     /// The cluster id that nodes here already have; none in a fresh folder. Error: they disagree.
     base::Result<std::optional<base::Uuid>> cluster_id() const;
     /// How many controllers the cluster had at its last start; 0 in a fresh folder. Error: it kept metadata,

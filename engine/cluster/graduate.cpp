@@ -2,6 +2,7 @@
 
 #include "base/properties.h"
 #include "cluster/at_rest.h"
+#include "cluster/data_dir.h"
 #include "cluster/secrets.h"
 #include "cluster/survey.h"
 #include "cluster/timings.h"
@@ -162,24 +163,14 @@ std::string readme(const NodeList& list, const fs::path& folder) {
     return text;
 }
 
-/// Held while the files are written: no node runs meanwhile.
-Result<std::vector<std::unique_ptr<storage::Lock>>> lock_nodes(storage::Disk& disk, const NodeList& list,
-                                                               const fs::path& data_dir) {
-    std::vector<std::unique_ptr<storage::Lock>> locks;
-    for (const NodeList::Node& node : list.nodes) {
-        const fs::path folder = data_dir / node.name;
-        if (!disk.exists(folder / "meta.properties"))
+Result<> check_node_folders(storage::Disk& disk, const NodeList& list, const fs::path& data_dir) {
+    for (const NodeList::Node& node : list.nodes)
+        if (!disk.exists(data_dir / node.name / "meta.properties"))
             return Error(ErrorCode::kafka_storage_error,
                          fmt::format("{} is missing: the cluster was never wholly started, or the folder was "
                                      "taken away.",
-                                     folder.string()));
-        auto lock = disk.lock(folder / ".lock");
-        if (!lock)
-            return Error(ErrorCode::invalid_request,
-                         fmt::format("The cluster on {} is running. Stop it first.", data_dir.string()));
-        locks.push_back(std::move(*lock));
-    }
-    return locks;
+                                     (data_dir / node.name).string()));
+    return {};
 }
 
 } // namespace
@@ -203,8 +194,12 @@ std::string server_properties(const NodeList& list, const NodeList::Node& node, 
 Result<view::GraduateAnswer> graduate(storage::Disk& disk, const fs::path& data_dir) {
     auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
-    const auto locks = lock_nodes(disk, *list, data_dir);
-    if (!locks) return locks.error();
+    const auto lock = DataDir(disk, data_dir).lock();
+    if (!lock)
+        return Error(ErrorCode::invalid_request,
+                     fmt::format("The cluster on {} is running or being changed. Stop it first. Cause: {}",
+                                 data_dir.string(), lock.error().detail));
+    if (const auto complete = check_node_folders(disk, *list, data_dir); !complete) return complete.error();
     if (disk.exists(data_dir / keyring_file))
         return Error(
             ErrorCode::invalid_request,

@@ -229,7 +229,9 @@ base::Result<> EmbeddedCluster::Host::prepare() {
 
 /// How the cluster comes back, and what disagreed about that.
 base::Result<> EmbeddedCluster::Host::recall() {
-    if (const auto unused = data_dir_.unused(); !unused) return unused.error();
+    auto lock = data_dir_.lock();
+    if (!lock) return lock.error();
+    data_dir_lock_.folder = std::move(lock->folder);
     if (const auto unlocked = unlock(); !unlocked) return unlocked.error();
     // A temporary folder remembers nothing: what was asked of the cluster since it was made does.
     auto memory = ledger_.recall(data_dir_.path(), data_dir_.temporary() ? layout_ : given_);
@@ -285,7 +287,7 @@ void EmbeddedCluster::Host::step(const std::vector<NodeHost*>& nodes, Fleet::Ope
 }
 
 void EmbeddedCluster::Host::open_first_controller() {
-    // Alone: its lock tells whether another process uses the folder, before anything is touched.
+    // Alone: if its folder is refused, nothing else has been touched.
     step({fleet_->controllers().front()}, &NodeHost::open, &Host::open_others);
 }
 
@@ -566,6 +568,7 @@ void EmbeddedCluster::Host::torn_down() {
     if (std::exchange(again_, false)) return begin();
     const bool failed = failure_ && failure_->code != ErrorCode::none;
     if (!failed) data_dir_.remove_if_temporary();
+    data_dir_lock_ = {};
     hide_addresses();
     row_.addresses_taken = failed && failure_->code == ErrorCode::network_exception;
     set_state(failed ? view::ClusterState::failed : view::ClusterState::stopped,

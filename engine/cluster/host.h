@@ -147,6 +147,7 @@ private:
 
     DataDir data_dir_;
     const ApprovalStore approvals_;
+    DataDirLock data_dir_lock_; ///< Held from the start of the cluster until it has stopped.
     view::UseMasterKey master_key_;
     std::optional<AtRest> watched_keys_;  ///< of this start
     std::shared_ptr<SharedKeyring> keys_; ///< none: the cluster is not encrypted

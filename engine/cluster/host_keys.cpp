@@ -37,7 +37,8 @@ void EmbeddedCluster::Host::follow_keys() {
 base::Result<> EmbeddedCluster::Host::use_master_key(const view::UseMasterKey& key) {
     if (fleet_) return base::Error(kafka::ErrorCode::invalid_request, "Stop the cluster first.");
     if (const auto made = data_dir_.prepare(); !made) return made;
-    if (const auto unused = data_dir_.unused(); !unused) return unused;
+    const auto lock = data_dir_.lock();
+    if (!lock) return lock.error();
     AtRest keys = at_rest();
     keys.use(key);
     if (const auto ring = keys.open_and_encrypt(); !ring) return ring.error();

@@ -167,7 +167,8 @@ base::Result<> EmbeddedCluster::Host::switch_while_stopped(const view::ListenerP
     if (const auto problems = view::problems_of(*wanted); !problems.empty())
         return base::Error(ErrorCode::invalid_request, problems[0].sentence);
     if (!options_.document.empty()) {
-        if (const auto unused = data_dir_.unused(); !unused) return unused;
+        const auto lock = data_dir_.lock();
+        if (!lock) return lock.error();
         if (const auto saved = save_document(options_.document, *wanted); !saved) return saved;
     }
     layout_.listeners = plan;

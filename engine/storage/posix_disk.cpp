@@ -234,7 +234,10 @@ Result<Space> PosixDisk::space(const fs::path& folder) {
 Result<std::unique_ptr<Lock>> PosixDisk::lock(const fs::path& path) {
     Descriptor fd(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, file_mode));
     if (fd.get() < 0) return failed("open", path, errno);
-    if (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
+    // Apache Kafka takes a record lock on the same file, and on Linux flock() does not conflict with that.
+    struct flock whole_file {};
+    whole_file.l_type = F_WRLCK;
+    if (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0 || ::fcntl(fd.get(), F_OFD_SETLK, &whole_file) != 0) {
         if (errno != EWOULDBLOCK) return failed("lock", path, errno);
         return Error(
             kafka::ErrorCode::kafka_storage_error,
