@@ -15,8 +15,6 @@ using kafka::ErrorCode;
 
 namespace {
 
-/// There while some files may be plain and others encrypted.
-constexpr const char* mixed_mark = "security/partly-encrypted";
 /// A line: a file's absolute path, or the name of an entry in the desktop's keyring.
 constexpr const char* master_place_file = "security/master-key-place";
 
@@ -92,7 +90,6 @@ base::Result<security::Keyring> AtRest::open() const {
     const auto key = master_to_begin_with();
     if (!key) return key.error();
     if (auto made = storage::make_private_folder(file_.parent_path()); !made) return made.error();
-    if (auto marked = storage::write_private_file(data_dir_ / mixed_mark, {}); !marked) return marked.error();
     if (auto noted = note_place(); !noted) return noted.error();
     security::Keyring ring(*key, clock_.wall_ms());
     if (auto written = storage::write_private_file(file_, ring.text()); !written) return written.error();
@@ -201,12 +198,18 @@ base::Result<> rewrite_file(storage::Disk& source, storage::Disk& target, const 
     return target.rename(beside, path);
 }
 
-/// None: it is plain, or gone.
-std::optional<std::uint32_t> key_of_file(storage::Disk& plain, const fs::path& path) {
+base::Result<std::vector<base::Byte>> read_head(storage::Disk& plain, const fs::path& path) {
     const auto file = plain.open(path, storage::OpenMode::read);
     std::vector<base::Byte> head(security::SealedBlocks::head);
     const auto got = file ? (*file)->pread(head, 0) : file.error();
-    if (got) return security::SealedBlocks::key_id(base::Bytes(head).first(*got));
+    if (!got) return got.error();
+    head.resize(*got);
+    return head;
+}
+
+/// None: it is plain, or gone.
+std::optional<std::uint32_t> key_of_file(storage::Disk& plain, const fs::path& path) {
+    if (const auto head = read_head(plain, path)) return security::SealedBlocks::key_id(*head);
     return plain.exists(path) ? std::optional(AtRest::unreadable) : std::nullopt;
 }
 
@@ -216,8 +219,17 @@ bool is_of_node(const storage::DirectoryEntry& entry) {
 
 class Rewriting {
 public:
-    Rewriting(const fs::path& data_dir, security::Keyring ring, bool encrypt)
-        : data_dir_(data_dir), wanted_(encrypt ? std::optional(ring.current()) : std::nullopt) {
+    enum class Goal {
+        encrypt, ///< With the current key.
+        verify,  ///< Only opens each file.
+        decrypt,
+    };
+    /// Once the keyring is enforced, a plain or foreign file is an error: rewriting would make it look
+    /// genuine.
+    Rewriting(const fs::path& data_dir, security::Keyring ring, Goal goal)
+        : data_dir_(data_dir), goal_(goal), current_key_(ring.current()),
+          encrypted_(plain_, ring.enforced() && goal != Goal::decrypt ? EncryptedDisk::Accept::own_files
+                                                                      : EncryptedDisk::Accept::any_file) {
         encrypted_.use(std::make_shared<SharedKeyring>(std::move(ring)), data_dir);
     }
 
@@ -226,7 +238,7 @@ public:
         const auto entries = plain_.list(data_dir_);
         if (!entries) return entries.error();
         for (const storage::DirectoryEntry& entry : *entries)
-            if (entry.directory && (!wanted_ || is_of_node(entry)))
+            if (entry.directory && (goal_ == Goal::decrypt || is_of_node(entry)))
                 if (auto done = folder(data_dir_ / entry.name); !done) return done.error();
         return count_;
     }
@@ -239,21 +251,39 @@ private:
             if (auto done = entry.directory ? folder(path / entry.name) : file(path / entry.name, entry.size);
                 !done)
                 return done;
-        return plain_.sync_folder(path);
+        return goal_ == Goal::verify ? base::Result<>() : plain_.sync_folder(path);
     }
     base::Result<> file(const fs::path& path, std::uint64_t size) {
         if (path.native().ends_with(rewritten_suffix)) return plain_.remove(path); // a crash left it
-        if (size == 0 || !encrypted_.encrypts(path) || key_of_file(plain_, path) == wanted_) return {};
+        if (size == 0 || !encrypted_.encrypts(path)) return {};
+        if (goal_ == Goal::verify) {
+            const auto opened = encrypted_.open(path, storage::OpenMode::read);
+            return opened ? base::Result<>() : opened.error();
+        }
+        const auto head = read_head(plain_, path);
+        if (!head) return head.error();
+        const auto key = security::SealedBlocks::key_id(*head);
+        if (goal_ == Goal::decrypt ? !key : key == current_key_ && !security::SealedBlocks::is_unnamed(*head))
+            return {};
         ++count_;
-        return wanted_ ? rewrite_file(encrypted_, encrypted_, path) : rewrite_file(encrypted_, plain_, path);
+        return goal_ == Goal::decrypt ? rewrite_file(encrypted_, plain_, path)
+                                      : rewrite_file(encrypted_, encrypted_, path);
     }
 
     const fs::path data_dir_;
-    const std::optional<std::uint32_t> wanted_; ///< the key; none: plain
+    const Goal goal_;
+    const std::uint32_t current_key_;
     storage::PosixDisk plain_;
-    EncryptedDisk encrypted_{plain_};
+    EncryptedDisk encrypted_;
     std::size_t count_ = 0;
 };
+
+base::Result<> set_enforced(const AtRest& keys, bool enforced) {
+    return keys.change([enforced](security::Keyring& ring) {
+        ring.set_enforced(enforced);
+        return base::Result<>();
+    });
+}
 
 } // namespace
 
@@ -267,11 +297,11 @@ base::Result<security::Keyring> AtRest::open_and_encrypt() const {
     if (!ring) return ring;
     // A copy does not make the entry in the desktop's keyring forgotten. A full disk does not keep it locked.
     if (const auto known = row(); known && known->master.entry.empty()) (void)note_place();
-    storage::PosixDisk plain;
-    if (!plain.exists(data_dir_ / mixed_mark)) return ring;
-    if (const auto done = Rewriting(data_dir_, *ring, true).run(); !done) return done.error();
-    if (const auto removed = plain.remove(data_dir_ / mixed_mark); !removed) return removed.error();
-    return ring;
+    if (ring->enforced()) return ring;
+    if (const auto done = Rewriting(data_dir_, *ring, Rewriting::Goal::encrypt).run(); !done)
+        return done.error();
+    if (const auto saved = set_enforced(*this, true); !saved) return saved.error();
+    return read();
 }
 
 std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view nodes) const {
@@ -334,7 +364,7 @@ base::Result<> AtRest::re_encrypt() const {
     if (!lock) return lock.error();
     auto ring = read();
     if (!ring) return ring.error();
-    const auto count = Rewriting(data_dir_, std::move(*ring), true).run();
+    const auto count = Rewriting(data_dir_, std::move(*ring), Rewriting::Goal::encrypt).run();
     return count ? base::Result<>() : count.error();
 }
 
@@ -347,11 +377,12 @@ base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest
     auto ring = keys.open();
     if (!ring) return ring.error();
     if (const auto usable = keys.check_readable(); !usable) return usable.error(); // or it would end half way
-    if (const auto marked = storage::write_private_file(data_dir / mixed_mark, {}); !marked)
-        return marked.error();
-    const auto count = Rewriting(data_dir, std::move(*ring), false).run();
+    if (const auto genuine = Rewriting(data_dir, *ring, Rewriting::Goal::verify).run(); !genuine)
+        return genuine;
+    if (const auto saved = set_enforced(keys, false); !saved) return saved.error();
+    const auto count = Rewriting(data_dir, std::move(*ring), Rewriting::Goal::decrypt).run();
     if (!count) return count;
-    for (const char* name : {keyring_file, master_place_file, mixed_mark})
+    for (const char* name : {keyring_file, master_place_file})
         if (auto removed = plain.remove(data_dir / name); !removed) return removed.error();
     return count;
 }

@@ -27,8 +27,8 @@ public:
     /// master key is made when there is none. Error: the master key is missing, another one, or others can
     /// read it.
     base::Result<security::Keyring> open() const;
-    /// The same, and files that are still plain are encrypted: those from before, and what a crash left
-    /// undone. REQUIRES: the caller holds DataDir::lock().
+    /// The same, and converts the folder unless the keyring is enforced already: plain files and files of the
+    /// format without names are encrypted, also after a crash. REQUIRES: the caller holds DataDir::lock().
     base::Result<security::Keyring> open_and_encrypt() const;
     /// Nothing when it is not encrypted. Reads small files.
     std::optional<view::AtRestRow> row() const;

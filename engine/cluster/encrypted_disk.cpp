@@ -29,11 +29,15 @@ base::Result<std::vector<Byte>> head_of(storage::File& file) {
 
 class EncryptedFile final : public storage::File {
 public:
-    /// `blocks`: none for a file that is still empty.
-    EncryptedFile(std::shared_ptr<storage::File> under, std::shared_ptr<SharedKeyring> keys,
-                  std::optional<SealedBlocks> blocks, fs::path path)
-        : under_(std::move(under)), keys_(std::move(keys)), blocks_(std::move(blocks)),
-          path_(std::move(path)) {}
+    /// `name` is recorded in a new file. With `check_name`, an existing file must have recorded it.
+    EncryptedFile(std::shared_ptr<storage::File> under, std::shared_ptr<SharedKeyring> keys, fs::path path,
+                  std::string name, bool check_name)
+        : under_(std::move(under)), keys_(std::move(keys)), path_(std::move(path)), name_(std::move(name)),
+          check_name_(check_name) {}
+
+    /// Checks the file's head and derives its key. REQUIRES: the mutex is held, or the file is not shared
+    /// yet.
+    base::Result<> use_head(Bytes head);
 
     base::Result<> pwritev(std::span<const Bytes> parts, std::uint64_t at) override;
     base::Result<std::size_t> pread(std::span<Byte> into, std::uint64_t at) override;
@@ -63,8 +67,10 @@ private:
     const std::shared_ptr<storage::File> under_;
     const std::shared_ptr<SharedKeyring> keys_;
     std::shared_mutex mutex_; ///< a page that is being replaced must not be read
-    std::optional<SealedBlocks> blocks_;
+    std::optional<SealedBlocks> blocks_; ///< None while the file is empty.
     const fs::path path_;
+    const std::string name_;
+    const bool check_name_;
 };
 
 /// The pages are written whole: what they had before comes first, and what they have behind the new bytes
@@ -100,7 +106,7 @@ base::Result<> EncryptedFile::pwritev(std::span<const Bytes> parts, std::uint64_
 base::Result<> EncryptedFile::write(std::span<const Bytes> plain, std::uint64_t page_number) {
     if (!blocks_) {
         const auto [id, key] = keys_->current();
-        blocks_.emplace(*key, id);
+        blocks_.emplace(*key, id, name_);
     }
     const base::Buffer stored = blocks_->seal(page_number, plain);
     const Bytes whole = stored.bytes();
@@ -124,12 +130,25 @@ base::Result<std::size_t> EncryptedFile::pread(std::span<Byte> into, std::uint64
 base::Result<> EncryptedFile::look() {
     const auto head = head_of(*under_);
     if (!head) return head.error();
-    const auto id = SealedBlocks::key_id(*head);
+    return use_head(*head);
+}
+
+base::Result<> EncryptedFile::use_head(Bytes head) {
     blocks_.reset();
-    if (!id) return {};
+    if (SealedBlocks::is_unwritten(head)) return {};
+    const auto id = SealedBlocks::key_id(head);
+    if (!id || (check_name_ && !SealedBlocks::has_name(head, name_)))
+        return base::Error(
+            ErrorCode::kafka_storage_error,
+            fmt::format("{} is refused: it {}, so this cluster did not write it there. Put the "
+                        "original file back, or remove this one; a broker copies missing "
+                        "records from the other replicas",
+                        path_.string(), id ? "was encrypted under another name" : "is not encrypted"));
     const auto key = keys_->key(*id);
-    if (!key) return key.error();
-    blocks_.emplace(**key, *head);
+    if (!key)
+        return base::Error(key.error().code,
+                           fmt::format("{} cannot be read: {}", path_.string(), key.error().detail));
+    blocks_.emplace(**key, head);
     return {};
 }
 
@@ -209,7 +228,7 @@ base::Result<SharedKeyring::Key> SharedKeyring::key(std::uint32_t id) const {
 
 void EncryptedDisk::use(std::shared_ptr<SharedKeyring> keys, fs::path data_dir) {
     keys_ = std::move(keys);
-    data_dir_ = std::move(data_dir);
+    data_dir_ = data_dir.has_filename() ? std::move(data_dir) : data_dir.parent_path();
 }
 
 bool EncryptedDisk::encrypts(const fs::path& path) const {
@@ -222,18 +241,28 @@ base::Result<std::shared_ptr<storage::File>> EncryptedDisk::open(const fs::path&
     if (!file || !encrypts(path)) return file;
     const auto head = head_of(**file);
     if (!head) return head.error();
-    std::optional<SealedBlocks> blocks;
-    if (!head->empty()) {
-        const auto id = SealedBlocks::key_id(*head);
-        if (!id) return file; // from before
-        const auto key = keys_->key(*id);
-        if (!key)
-            return base::Error(key.error().code,
-                               fmt::format("{} cannot be read: {}", path.string(), key.error().detail));
-        blocks.emplace(**key, *head);
-    }
-    return std::shared_ptr<storage::File>(
-        std::make_shared<EncryptedFile>(std::move(*file), keys_, std::move(blocks), path));
+    const bool any_file = accept_ == Accept::any_file && mode == storage::OpenMode::read;
+    if (any_file && !SealedBlocks::key_id(*head)) return file;
+    // Without its head no page of the file can be decrypted, so it starts again.
+    if (mode != storage::OpenMode::read && !head->empty() && SealedBlocks::is_unwritten(*head))
+        if (const auto emptied = (*file)->truncate(0); !emptied) return emptied.error();
+    auto encrypted =
+        std::make_shared<EncryptedFile>(std::move(*file), keys_, path, recorded_name(path), !any_file);
+    if (const auto accepted = encrypted->use_head(*head); !accepted) return accepted.error();
+    return std::shared_ptr<storage::File>(std::move(encrypted));
+}
+
+/// The partition folder and the file name, without the suffixes that renaming adds or removes. The node is
+/// left out, so that a copy of another replica is accepted.
+std::string EncryptedDisk::recorded_name(const fs::path& path) const {
+    std::string file = path.filename().string();
+    for (const std::string_view suffix : {".rewritten", ".deleted", ".tmp", ".part", ".cleaned", ".swap"})
+        if (file.ends_with(suffix)) file.resize(file.size() - suffix.size());
+    if (path.parent_path().parent_path() == data_dir_) return file;
+    std::string folder = path.parent_path().filename().string();
+    if (folder.ends_with("-stray") || folder.ends_with("-delete"))
+        folder = folder.substr(0, folder.rfind('.'));
+    return folder + '/' + file;
 }
 
 base::Result<std::vector<storage::DirectoryEntry>> EncryptedDisk::list_measuring(const fs::path& folder,
@@ -246,6 +275,7 @@ base::Result<std::vector<storage::DirectoryEntry>> EncryptedDisk::list_measuring
         if (!file) continue; // gone meanwhile, or not ours to read: its size is the least problem
         const auto head = head_of(**file);
         if (head && SealedBlocks::key_id(*head)) entry.size = SealedBlocks::size_in(entry.size);
+        if (head && SealedBlocks::is_unwritten(*head)) entry.size = 0;
     }
     return entries;
 }

@@ -1,9 +1,9 @@
 #pragma once
 // A disk whose files are encrypted: segments, indexes, snapshots, checkpoints and the metadata log, whatever
-// is written through it. Files that were there before stay as they are and go on being read; what is written
-// anew is encrypted. Of files directly in the cluster's folder, and of meta.properties, everybody may know
-// what they say: they tell which cluster it is, before there is a key. Threads as of storage::Disk. Source:
-// issue 14, security/sealed_blocks.h.
+// is written through it. Each file records its name, and a file that is plain or was written under
+// another name is refused with KAFKA_STORAGE_ERROR (decision 0035). Of files directly in the cluster's
+// folder, and of meta.properties, everybody may know what they say: they tell which cluster it is, before
+// there is a key. Threads as of storage::Disk. Source: issue 14, security/sealed_blocks.h.
 
 #include "storage/disk.h"
 
@@ -37,7 +37,12 @@ private:
 
 class EncryptedDisk final : public storage::Disk {
 public:
-    explicit EncryptedDisk(storage::Disk& under) : under_(under) {}
+    enum class Accept {
+        own_files, ///< Only files that were encrypted under their present name.
+        any_file,  ///< Any file can be opened for reading. This is for converting a folder.
+    };
+    explicit EncryptedDisk(storage::Disk& under, Accept accept = Accept::own_files)
+        : under_(under), accept_(accept) {}
 
     /// From now on files below `data_dir` are encrypted. REQUIRES: nobody has a file open.
     void use(std::shared_ptr<SharedKeyring> keys, std::filesystem::path data_dir);
@@ -73,7 +78,10 @@ public:
     bool encrypts(const storage::fs::path& path) const;
 
 private:
+    std::string recorded_name(const storage::fs::path& path) const;
+
     storage::Disk& under_;
+    const Accept accept_;
     std::shared_ptr<SharedKeyring> keys_; ///< none: everything passes as it is
     std::filesystem::path data_dir_;
 };

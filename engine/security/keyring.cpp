@@ -54,8 +54,8 @@ std::string name_of(const SecretKey& master) {
     return hexadecimal_text(Bytes(digest).first(8));
 }
 
-std::string context_of(std::uint32_t id) {
-    return fmt::format("riparium data key {}", id);
+std::string context_of(std::uint32_t id, bool enforced) {
+    return fmt::format("riparium data key {}{}", id, enforced ? " enforced" : "");
 }
 
 base::Error damaged() {
@@ -149,7 +149,7 @@ Keyring::Keyring(const SecretKey& master, base::TimestampMs now) : master_(maste
 std::string Keyring::text() const {
     json::array keys;
     for (const auto& [id, entry] : keys_) {
-        const Sealed sealed = seal(master_, entry.key->bytes(), context_of(id));
+        const Sealed sealed = seal(master_, entry.key->bytes(), context_of(id, enforced_));
         json::object one{{"id", id},
                          {"created_ms", entry.facts.created_ms},
                          {"state", states[static_cast<std::size_t>(entry.facts.state)]},
@@ -160,6 +160,7 @@ std::string Keyring::text() const {
     return json::serialize(json::object{{"version", 1},
                                         {"master", name_of(master_)},
                                         {"current", current_},
+                                        {"enforced", enforced_},
                                         {"keys", std::move(keys)}}) +
            '\n';
 }
@@ -210,10 +211,12 @@ base::Result<Keyring> Keyring::parse(std::string_view text, const SecretKey& mas
                 "This is another master key ({}) than the one that was used ({}). Nothing was touched",
                 name_of(master), std::string_view(name->as_string())));
     Keyring ring(master);
+    const json::value* enforced = object.if_contains("enforced");
+    ring.enforced_ = enforced && *enforced == true;
     for (const json::value& each : keys->as_array()) {
         auto entry = read_entry(each);
         if (!entry) return damaged();
-        auto bytes = unseal(master, entry->second, context_of(entry->first.id));
+        auto bytes = unseal(master, entry->second, context_of(entry->first.id, ring.enforced_));
         if (!bytes || bytes->size() != SecretKey::size) return damaged();
         auto key = std::make_shared<SecretKey>();
         std::ranges::copy(*bytes, key->bytes().begin());

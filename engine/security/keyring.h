@@ -89,6 +89,11 @@ public:
     base::Result<> schedule_deletion(std::uint32_t id, base::TimestampMs now, int days);
     /// Forgets the keys whose time has come; returns how many.
     std::size_t delete_due(base::TimestampMs now);
+    /// Whether every file is encrypted and records its name, so that any other file must be refused. False
+    /// while a folder is being converted. The master key authenticates this flag: an edited text does not
+    /// parse.
+    bool enforced() const { return enforced_; }
+    void set_enforced(bool enforced) { enforced_ = enforced; }
     /// From now on text() needs this master key.
     void change_master(const SecretKey& master) { master_ = master; }
 
@@ -104,6 +109,7 @@ private:
     SecretKey master_;
     std::map<std::uint32_t, Entry> keys_;
     std::uint32_t current_ = 0;
+    bool enforced_ = false;
 };
 
 } // namespace security

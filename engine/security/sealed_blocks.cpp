@@ -18,14 +18,23 @@ namespace {
 
 using BlockCipher = Owned<EVP_CIPHER_CTX, EVP_CIPHER_CTX_free>;
 
-constexpr std::array<Byte, 8> magic{'R', 'I', 'P', 'E', 'N', 'C', 0, 1};
-constexpr std::size_t id_at = 8, salt_at = 16, salt_size = 32;
+constexpr std::array<Byte, 7> magic{'R', 'I', 'P', 'E', 'N', 'C', 0};
+constexpr Byte unnamed_version = 1, named_version = 2;
+constexpr std::size_t version_at = 7, id_at = 8, salt_at = 16, salt_size = 16, name_at = 32, name_size = 16;
 constexpr std::size_t page_nonce = 12, page_tag = 16;
 
 /// Looked up once: that takes a lock.
 const EVP_CIPHER* aes_256_gcm() {
     static const Owned<EVP_CIPHER, EVP_CIPHER_free> found(EVP_CIPHER_fetch(nullptr, "AES-256-GCM", nullptr));
     return found.get();
+}
+
+/// Only the first name_size bytes are stored.
+std::array<Byte, EVP_MAX_MD_SIZE> hash_of_file_name(std::string_view name) {
+    static const Owned<EVP_MD, EVP_MD_free> sha_256(EVP_MD_fetch(nullptr, "SHA256", nullptr));
+    std::array<Byte, EVP_MAX_MD_SIZE> hash{};
+    if (EVP_Digest(name.data(), name.size(), hash.data(), nullptr, sha_256.get(), nullptr) != 1) std::abort();
+    return hash;
 }
 
 } // namespace
@@ -57,8 +66,26 @@ std::optional<std::uint32_t> SealedBlocks::key_id(Bytes first) {
     return base::load_be<std::uint32_t>(first.data() + id_at);
 }
 
-SealedBlocks::SealedBlocks(const SecretKey& key, std::uint32_t id) {
+bool SealedBlocks::has_name(Bytes first, std::string_view name) {
+    return key_id(first) && first[version_at] == named_version &&
+           std::ranges::equal(first.subspan(name_at, name_size),
+                              Bytes(hash_of_file_name(name).data(), name_size));
+}
+
+bool SealedBlocks::is_unnamed(Bytes first) {
+    return key_id(first) && first[version_at] == unnamed_version;
+}
+
+bool SealedBlocks::is_unwritten(Bytes first) {
+    const Bytes start = first.first(std::min(first.size(), magic.size()));
+    return (first.size() < head && std::equal(start.begin(), start.end(), magic.begin())) ||
+           std::ranges::all_of(first, [](Byte byte) { return byte == 0; });
+}
+
+SealedBlocks::SealedBlocks(const SecretKey& key, std::uint32_t id, std::string_view name) {
     std::ranges::copy(magic, head_.begin());
+    head_[version_at] = named_version;
+    std::copy_n(hash_of_file_name(name).begin(), name_size, head_.begin() + name_at);
     base::store_be<std::uint32_t>(head_.data() + id_at, id);
     if (RAND_bytes(head_.data() + salt_at, salt_size) != 1) std::abort();
     derive(key);

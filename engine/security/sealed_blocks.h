@@ -5,8 +5,11 @@
 // file says is as long as the size on disk tells; no page must be read for it. Pure; any thread. Source: NIST
 // SP 800-38D, RFC 5869.
 //
-//   first page    magic 8, key 4, zero 4, salt 32, then as the others
+//   first page    magic 7, version 1, key 4, zero 4, salt 16, hash of the file's name 16, then as the others
 //   every page    nonce 12, tag 16, length 4, encrypted bytes
+//
+// The file's key is derived from the whole head, so a changed head makes every page unreadable. Version 1 had
+// 32 bytes of salt and no name.
 
 #include "security/keyring.h"
 
@@ -33,8 +36,15 @@ public:
 
     /// The key that a file is encrypted by; nothing when these first bytes are no encrypted file's.
     static std::optional<std::uint32_t> key_id(base::Bytes first);
+    /// Whether the file was written under this name. False for version 1.
+    static bool has_name(base::Bytes first, std::string_view name);
+    /// Whether the file is of version 1, which records no name.
+    static bool is_unnamed(base::Bytes first);
+    /// Whether the head never reached the disk in full: it is cut short, or it is all zeros after a power
+    /// loss.
+    static bool is_unwritten(base::Bytes first);
     /// A new file.
-    SealedBlocks(const SecretKey& key, std::uint32_t id);
+    SealedBlocks(const SecretKey& key, std::uint32_t id, std::string_view name);
     /// REQUIRES: key_id(first).
     SealedBlocks(const SecretKey& key, base::Bytes first);
 

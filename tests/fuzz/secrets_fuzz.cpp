@@ -37,7 +37,7 @@ void read_rules(std::string_view text) {
 
 void open_what_nobody_sealed(std::string_view text) {
     static const auto key = security::SecretKey::random();
-    const security::SealedBlocks file(key, 1);
+    const security::SealedBlocks file(key, 1, "0.log");
     std::vector<base::Byte> into(security::SealedBlocks::page);
     const auto opened = file.unseal(text.size() % 2, base::as_bytes(text), into);
     RIPARIUM_ASSERT(opened.verdict != security::SealedBlocks::Verdict::good,

@@ -67,7 +67,7 @@ class Encryption(unittest.TestCase):
 
         self.ctl('key', 'disable', '1', '--master-key', self.key)
         self.ctl('decrypt', '--master-key', self.key, expect=1)
-        self.assertFalse(os.path.exists(f'{self.data}/security/partly-encrypted'))
+        self.assertTrue(json.loads(pathlib.Path(self.data, 'security/keyring.json').read_text())['enforced'])
         self.ctl('key', 'enable', '1', '--master-key', self.key)
         self.assertIn('ripariumctl decrypt', self.ctl('graduate', expect=1))
         self.ctl('decrypt', '--master-key', self.key)

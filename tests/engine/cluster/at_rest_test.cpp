@@ -1,6 +1,8 @@
 // Whether a cluster's folder is encrypted, and who can open it.
 #ifndef Q_MOC_RUN
 #include "cluster/at_rest.h"
+#include "cluster/data_dir.h"
+#include "security/sealed_blocks.h"
 #include "storage/posix_disk.h"
 #include "storage/private_files.h"
 #include "support/test_program.h"
@@ -25,6 +27,22 @@ struct LockedFolder {
 
 QString refusal_of(const base::Result<security::Keyring>& opened) {
     return QString::fromStdString(opened ? "(opened)" : opened.error().detail);
+}
+
+/// Writes a file in the first encrypted format, which records no name.
+void write_unnamed_file(const fs::path& path, const security::Keyring& ring, std::string_view text) {
+    std::vector<base::Byte> head{'R', 'I', 'P', 'E', 'N', 'C', 0, 1, 0, 0, 0, 1, 0, 0, 0, 0};
+    head.resize(security::SealedBlocks::head, 7);
+    const base::Bytes part = base::as_bytes(text);
+    storage::PosixDisk plain;
+    const base::Buffer stored = security::SealedBlocks(**ring.key(1), head).seal(0, {&part, 1});
+    QVERIFY(storage::write_new_file(plain, path, stored.bytes()));
+}
+
+view::ChangeKey key_change(view::KeyDeed deed) {
+    view::ChangeKey change;
+    change.deed = deed;
+    return change;
 }
 
 } // namespace
@@ -90,6 +108,54 @@ private slots:
         QVERIFY(at.at_rest.refresh(running));
         QCOMPARE(running.current().first, 2U);
         QVERIFY(!running.key(1));
+    }
+
+    void files_of_the_first_format_are_converted_once_and_refused_afterwards() {
+        LockedFolder at;
+        const fs::path log = at.data / "broker-1" / "0.log";
+        write_unnamed_file(log, *at.at_rest.open(), "kept");
+        storage::PosixDisk plain;
+        EncryptedDisk disk(plain);
+        disk.use(std::make_shared<SharedKeyring>(*at.at_rest.open_and_encrypt()), at.data);
+        const auto bytes = storage::read_file(disk, log);
+        QVERIFY(bytes);
+        QCOMPARE(base::as_text(*bytes), "kept");
+
+        write_unnamed_file(log, *at.at_rest.open(), "put back");
+        QVERIFY(at.at_rest.open_and_encrypt());
+        QVERIFY(!storage::read_file(disk, log));
+    }
+
+    void no_operation_makes_a_plain_file_look_genuine() {
+        LockedFolder at;
+        QVERIFY(at.at_rest.open_and_encrypt());
+        storage::PosixDisk plain;
+        const fs::path log = at.data / "broker-1" / "0.log";
+        QVERIFY(storage::write_new_file(plain, log, base::as_bytes("forged")));
+        QVERIFY(at.at_rest.open_and_encrypt());
+        QVERIFY(!at.at_rest.change_key(key_change(view::KeyDeed::re_encrypt)));
+        QVERIFY(!decrypt_cluster(at.data, at.at_rest));
+        QCOMPARE(fs::file_size(log), 6U);
+
+        std::string keyring = *storage::read_private_file(at.at_rest.file());
+        keyring.replace(keyring.find("true"), 4, "false");
+        QVERIFY(storage::write_private_file(at.at_rest.file(), keyring));
+        QVERIFY(!at.at_rest.open_and_encrypt());
+    }
+
+    void offline_operations_need_the_lock_of_the_folder() {
+        LockedFolder at;
+        QVERIFY(at.at_rest.open_and_encrypt());
+        storage::PosixDisk plain;
+        QVERIFY(storage::write_new_file(plain, at.data / "broker-1" / "meta.properties", {}));
+        {
+            const auto held = DataDir(plain, at.data).lock();
+            QVERIFY(held);
+            QVERIFY(!plain.lock(at.data / "broker-1" / ".lock"));
+            QVERIFY(!at.at_rest.change_key(key_change(view::KeyDeed::re_encrypt)));
+            QVERIFY(!decrypt_cluster(at.data, at.at_rest));
+        }
+        QVERIFY(at.at_rest.change_key(key_change(view::KeyDeed::re_encrypt)));
     }
 
     void decrypting_leaves_plain_files_with_their_times() {

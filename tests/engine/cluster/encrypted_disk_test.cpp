@@ -138,12 +138,57 @@ private slots:
         }
     }
 
-    void files_from_before_go_on() {
+    void a_plain_file_is_neither_read_nor_extended() {
         SealedDisk at;
         append(**at.plain.open(at.log, OpenMode::create), "plain");
-        append(**at.disk.open(at.log, OpenMode::read_write), " and more");
-        QCOMPARE(text_of(at.disk, at.log), "plain and more");
-        QCOMPARE(at.disk.list(at.log.parent_path())->at(0).size, 14U);
+        for (const OpenMode mode : {OpenMode::read, OpenMode::read_write, OpenMode::create})
+            QVERIFY(!at.disk.open(at.log, mode));
+        QVERIFY(text_of(at.disk, at.log).find("0.log is refused: it is not encrypted") != std::string::npos);
+        QCOMPARE(text_of(at.plain, at.log), "plain");
+    }
+
+    void a_copy_is_accepted_only_under_its_own_name_data() {
+        QTest::addColumn<QString>("place");
+        QTest::addColumn<bool>("accepted");
+        QTest::newRow("another topic") << "broker-1/public-0/0.log" << false;
+        QTest::newRow("another partition") << "broker-1/orders-1/0.log" << false;
+        QTest::newRow("another segment") << "broker-1/orders-0/7.log" << false;
+        QTest::newRow("an index") << "broker-1/orders-0/0.index" << false;
+        QTest::newRow("another replica") << "broker-2/orders-0/0.log" << true;
+        QTest::newRow("during compaction") << "broker-1/orders-0/0.log.swap" << true;
+        QTest::newRow("set aside") << "broker-1/orders-0.0123abcd-stray/0.log" << true;
+    }
+    void a_copy_is_accepted_only_under_its_own_name() {
+        QFETCH(QString, place);
+        QFETCH(bool, accepted);
+        SealedDisk at;
+        append(**at.disk.open(at.log, OpenMode::create), "secret");
+        const fs::path copy = at.data / place.toStdString();
+        fs::create_directories(copy.parent_path());
+        fs::copy_file(at.log, copy);
+        QCOMPARE(text_of(at.disk, copy) == "secret", accepted);
+    }
+
+    void a_forged_name_makes_the_pages_unreadable() {
+        SealedDisk at;
+        const fs::path other = at.log.parent_path() / "7.log";
+        append(**at.disk.open(at.log, OpenMode::create), "secret");
+        append(**at.disk.open(other, OpenMode::create), "public");
+        const std::string forged =
+            text_of(at.plain, at.log).replace(32, 16, text_of(at.plain, other), 32, 16);
+        QVERIFY(storage::write_new_file(at.plain, other, base::as_bytes(forged)));
+        QVERIFY(text_of(at.disk, other).find("cannot be decrypted") != std::string::npos);
+    }
+
+    void a_file_whose_head_was_never_written_starts_again_encrypted() {
+        for (const std::string& left : {std::string(5000, '\0'), std::string("RIPE")}) {
+            SealedDisk at;
+            QVERIFY(storage::write_new_file(at.plain, at.log, base::as_bytes(left)));
+            QCOMPARE(at.disk.list(at.log.parent_path())->at(0).size, 0U);
+            append(**at.disk.open(at.log, OpenMode::read_write), "secret");
+            QCOMPARE(text_of(at.disk, at.log), "secret");
+            QVERIFY(text_of(at.plain, at.log).find("secret") == std::string::npos);
+        }
     }
 
     void two_who_have_it_open_see_the_same() {
