@@ -39,7 +39,7 @@ riparium_planted(raft vote_without_log_check vote_twice vote_not_persisted epoch
                  diverging_counts)
 riparium_planted(cluster only_leader_counts never_truncates late_answers_count epochs_not_compared elects_anybody
                  commit_below_min_isr join_before_caught_up unclean_stays_eligible incarnations_not_compared
-                 proposed_do_not_count elects_beside_isr
+                 proposed_do_not_count elects_beside_isr recovery_ignores_logs
                  answers_before_decided marks_before_decided decisions_forgotten
                  timeout_fences_nobody late_markers_accepted undecided_is_stable generation_comes_again
                  old_parts_given former_members_commit aborted_offsets_count commits_answered_early

@@ -55,10 +55,7 @@ void BrokerHost::die(Loss loss) {
     fetching_.clear();
     parked_.clear();
     epoch_ = -1;
-    for (auto& [key, log] : disk_) {
-        if (loss == Loss::power) log.power_loss(world_);
-        if (loss == Loss::disk) log.disk_loss();
-    }
+    damage_folder(loss);
     // The controller hears the reset, unless a link is cut.
     for (const auto& [id, controller] : cluster_.controllers) {
         if (cluster_.network.link(host_, id).cut) continue;
@@ -69,8 +66,24 @@ void BrokerHost::die(Loss loss) {
     }
 }
 
+void BrokerHost::damage_folder(Loss loss) {
+    if (loss == Loss::process || disk_.empty()) return;
+    // The mark of a clean stop is gone or outdated, or storage::LogDir finds a log shorter than its
+    // checkpoint.
+    clean_epoch_ = -1;
+    if (loss == Loss::partition)
+        return std::next(disk_.begin(), world_.pick(static_cast<int>(disk_.size())))->second.disk_loss();
+    for (auto& [key, log] : disk_) {
+        if (loss == Loss::power) log.power_loss(world_);
+        if (loss == Loss::disk) log.disk_loss();
+        if (loss == Loss::rollback) log.roll_back();
+    }
+}
+
 void BrokerHost::tick() {
     const Instant now = world_.now();
+    if (world_.percent(2))
+        for (auto& [key, log] : disk_) log.back_up();
     for (auto& [key, partition] : partitions_) {
         if (!partition.leader) continue;
         perform(key, partition.leader->expire(now));

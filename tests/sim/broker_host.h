@@ -61,6 +61,8 @@ public:
 
     void start();
     void die(Loss loss);
+    /// Damages the folder of a broker that is not running.
+    void damage_folder(Loss loss);
     /// Asks the controllers to be let go.
     void stop() { stopping_ = true; }
     /// Its disk takes nothing more, or has room again.

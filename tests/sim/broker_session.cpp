@@ -82,6 +82,11 @@ void BrokerHost::beat() {
     request.current_metadata_offset = seen_.value;
     request.want_shut_down = stopping_;
     request.want_fence = full_;
+    for (const auto& [key, partition] : partitions_)
+        if (partition.assignment.leader == base::no_broker)
+            request.leaderless_logs.push_back(metadata::make_log_info(
+                key.first, base::PartitionIndex(key.second), partition.assignment.leader_epoch,
+                disk_.at(key).epochs(), disk_.at(key).log_end()));
     const auto next = [this](Duration pause) { world_.on(host_, world_.now() + pause, [this] { beat(); }); };
     ask(
         [this, request, next](ControllerHost& controller, const Reply& reply) {

@@ -109,7 +109,6 @@ private:
         // A leader that hears late of a new member must go on counting it, however long that is silent.
         if (world_.percent(30)) late_news_ = world_.between(ms(500), ms(2000));
         cluster_.lag_max = world_.between(ms(300), late_news_ > Duration{} ? ms(600) : ms(3000));
-        careful_ = faults_.mix().has(Fault::power) || faults_.mix().has(Fault::disk);
         if (shares)
             sharers_ = std::make_unique<Sharers>(cluster_);
         else if (world_.percent(70))
@@ -155,6 +154,7 @@ private:
             if (hunting_ && world_.percent(3)) hunt(broker, key);
         };
         cluster_.on_stopped = [this](BrokerHost& broker) {
+            damage_after_clean_stop(broker);
             world_.after(world_.between(ms(1), ms(800)), [&broker] {
                 if (!broker.up()) broker.start();
             });
@@ -177,9 +177,35 @@ private:
             quorums_.voters.at(host)->die(loss == Loss::power);
             cluster_.controllers.at(host)->died();
         } else {
-            gone_.insert(host);
             cluster_.brokers.at(host)->die(loss);
+            if (loss == Loss::process) return;
+            gone_.insert(host);
+            if (world_.percent(40)) crash_all_brokers();
         }
+    }
+
+    /// All brokers of the product share one process, so they often die together. No replica is in the ISR or
+    /// the ELR afterwards, and only their logs show which one lost records.
+    void crash_all_brokers() {
+        world_.count("crashes of all brokers");
+        world_.trace(fmt::format("{:>6} all brokers crash", time()));
+        for (const auto& [host, broker] : cluster_.brokers) {
+            if (broker->up()) broker->die(Loss::process);
+            world_.after(world_.between(ms(1), ms(400)), [stopped = broker.get()] {
+                if (!stopped->up()) stopped->start();
+            });
+        }
+    }
+
+    void damage_after_clean_stop(BrokerHost& broker) {
+        const Loss loss = world_.percent(50) ? Loss::disk : Loss::rollback;
+        if (!faults_.mix().has(loss == Loss::disk ? Fault::disk : Fault::rollback) || !world_.percent(50) ||
+            !may_lose(broker.host(), loss))
+            return;
+        world_.count("folders damaged after a clean stop");
+        world_.trace(fmt::format("{:>6} the folder of {} is damaged", time(), broker.host()));
+        broker.damage_folder(loss);
+        gone_.insert(broker.host());
     }
 
     /// Between a decision and its markers lie moments that faults by the clock hardly ever meet.
@@ -197,12 +223,11 @@ private:
         });
     }
 
-    /// Brokers do not sync what they write: where copies are lost, only one broker at a time may die. More
-    /// than min.insync.replicas - 1 lost copies are more than Kafka's rules promise to survive, and to them
-    /// every death is one. Who is merely slow, frozen or cut off does not count.
+    /// Any number of brokers may die, but only one at a time may lose records: with min.insync.replicas=2, a
+    /// committed record may be on two brokers only.
     bool may_lose(HostId host, Loss loss) {
-        if (host > 100) return loss != Loss::disk;
-        if (!careful_) return true;
+        if (host > 100) return loss < Loss::disk;
+        if (loss == Loss::process) return true;
         const ControllerHost* active = checks_.controller();
         if (!active || active->next_offset() > active->voter().core().high_watermark()) return false;
         const metadata::ClusterImage& image = active->core().image();
@@ -312,8 +337,7 @@ private:
     Duration late_news_{};
     bool hunts_ = false; ///< who coordinates transactions dies right after it has written
     bool hunting_ = false;
-    bool careful_ = false;
-    std::set<HostId> gone_; ///< died and not in sync yet
+    std::set<HostId> gone_; ///< Brokers that lost records and are not in sync yet.
 };
 
 } // namespace

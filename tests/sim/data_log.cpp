@@ -93,6 +93,12 @@ void DataLog::disk_loss() {
     checkpointed_high_watermark = Offset(0);
 }
 
+void DataLog::roll_back() {
+    disk_loss();
+    for (const Record& record : backup_) append(record);
+    write_back();
+}
+
 bool DataLog::ever_had(Offset offset, const Record& record) const {
     const auto in = [&](const std::vector<Record>& records) {
         const auto index = static_cast<std::size_t>(offset.value);

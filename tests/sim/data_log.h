@@ -50,6 +50,7 @@ public:
     replica::EpochEnd end_of(base::LeaderEpoch asked) const override;
 
     const std::vector<Record>& records() const { return records_; }
+    const std::vector<storage::EpochCache::Entry>& epochs() const { return epochs_.entries(); }
     void append(const Record& record);
     void begin_epoch(base::LeaderEpoch epoch) { epochs_.assign(epoch, log_end()); }
     void truncate(base::Offset to);
@@ -71,6 +72,9 @@ public:
     void write_back() { durable_ = records_.size(); }
     void power_loss(World& world);
     void disk_loss();
+    /// Takes the copy that roll_back() restores.
+    void back_up() { backup_ = records_; }
+    void roll_back();
     /// It has the record, or had it before it lost something.
     bool ever_had(base::Offset offset, const Record& record) const;
 
@@ -81,6 +85,7 @@ private:
 
     std::vector<Record> records_;
     std::vector<std::vector<Record>> before_losses_;
+    std::vector<Record> backup_;
     std::size_t durable_ = 0;
     storage::EpochCache epochs_;
     storage::ProducerState producers_;

@@ -7,8 +7,9 @@ namespace sim {
 FaultMix FaultMix::draw(World& world) {
     FaultMix mix;
     for (const Fault kind :
-         {Fault::crash, Fault::power, Fault::disk, Fault::stop, Fault::freeze, Fault::slow_disk,
-          Fault::full_disk, Fault::cut, Fault::one_way, Fault::isolate, Fault::zone, Fault::slow_link})
+         {Fault::crash, Fault::power, Fault::disk, Fault::rollback, Fault::partition_folder, Fault::stop,
+          Fault::freeze, Fault::slow_disk, Fault::full_disk, Fault::cut, Fault::one_way, Fault::isolate,
+          Fault::zone, Fault::slow_link})
         if (world.percent(40)) mix.kinds.push_back(kind);
     mix.pause = world.between(ms(40), ms(900));
     return mix;
@@ -79,6 +80,10 @@ void Faults::strike_host(Fault kind, HostId host) {
         return die(host, Loss::power, "power cuts");
     case Fault::disk:
         return die(host, Loss::disk, "lost disks");
+    case Fault::rollback:
+        return die(host, Loss::rollback, "rolled-back folders");
+    case Fault::partition_folder:
+        return die(host, Loss::partition, "lost partition folders");
     case Fault::stop:
         world_.trace(fmt::format("{} is asked to stop", host));
         return target_.stop(host);

@@ -10,15 +10,19 @@ namespace sim {
 
 /// What a host loses when it goes.
 enum class Loss {
-    process, ///< what it wrote stays
-    power,   ///< unsynced bytes are gone, or some of them
-    disk,    ///< everything is gone
+    process,   ///< what it wrote stays
+    power,     ///< unsynced bytes are gone, or some of them
+    disk,      ///< everything is gone
+    rollback,  ///< An earlier copy of the folder takes its place.
+    partition, ///< The folder of one partition is gone.
 };
 
 enum class Fault {
     crash,
     power,
     disk,
+    rollback,
+    partition_folder,
     stop, ///< a shutdown that was asked for
     freeze,
     slow_disk,
@@ -47,7 +51,7 @@ struct Target {
     std::function<void(HostId, bool slow)> disk;
     std::function<void(HostId, bool full)> room = [](HostId, bool) {};
     /// May this host lose so much now? A voter never loses its disk: its votes are on it.
-    std::function<bool(HostId, Loss)> may_lose = [](HostId, Loss loss) { return loss != Loss::disk; };
+    std::function<bool(HostId, Loss)> may_lose = [](HostId, Loss loss) { return loss < Loss::disk; };
 };
 
 class Faults {

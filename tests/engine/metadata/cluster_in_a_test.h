@@ -21,6 +21,15 @@ inline metadata::Replicas ids(std::initializer_list<int> numbers) {
 
 using namespace metadata;
 
+struct TestEpoch {
+    LeaderEpoch epoch;
+    Offset start;
+};
+struct TestLog {
+    std::vector<TestEpoch> epochs;
+    Offset end{0};
+};
+
 class Cluster {
 public:
     explicit Cluster(int brokers = 3, StaticConfig config = {}, std::int32_t min_insync_replicas = 1)
@@ -36,6 +45,8 @@ public:
     Offset next{0};
     std::vector<RecordToWrite> log;
     ImageDelta delta; ///< of the last `write`
+    std::map<int, TestLog>
+        logs; ///< What each broker reports for every leaderless partition; empty by default.
 
     const ClusterImage& image() const { return core.image(); }
 
@@ -76,7 +87,18 @@ public:
         r.current_metadata_offset = next.value - 1;
         r.want_shut_down = want_shut_down;
         r.want_fence = want_fence;
+        for (const auto& [topic, index] : image().lookup()->leaderless().sorted()) {
+            const PartitionInfo& p = partition(topic->name, index.value);
+            if (needs_log_info(p) && contains(p.replicas, BrokerId(id)))
+                r.leaderless_logs.push_back(
+                    make_log_info(topic->id, index, p.leader_epoch, logs[id].epochs, logs[id].end));
+        }
         return commit(core.heartbeat(r, now));
+    }
+    /// A heartbeat of every active broker.
+    void beat_all() {
+        for (const auto& [id, broker] : image().brokers())
+            if (broker.active()) beat(id.value);
     }
     void start_broker(int id, std::uint8_t incarnation = 1, bool cleanly = false) {
         register_broker(id, incarnation, cleanly);

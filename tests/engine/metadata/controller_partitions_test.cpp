@@ -164,7 +164,7 @@ private slots:
         QCOMPARE(decision.records.size(), std::size_t{1});
         QCOMPARE(decision.response.topics[0].partitions[1].error_code, static_cast<std::int16_t>(42));
     }
-    void a_crash_of_all_brokers_leaves_the_last_leader_in_charge() {
+    void a_crash_of_all_brokers_leaves_the_longest_log_in_charge() {
         Orders cluster;
         cluster.core.activate(cluster.now); // the process is new: no broker is known to be alive
         cluster.start_broker(2, 2);
@@ -172,7 +172,9 @@ private slots:
         QCOMPARE(cluster.p().leader, BrokerId(3)); // it may be alive still
         cluster.register_broker(3, 2);
         QCOMPARE(cluster.p().leader, base::no_broker);
-        QCOMPARE(cluster.p().last_known_elr, ids({3}));
+        QCOMPARE(cluster.p().last_known_elr, ids({3, 1}));
+        cluster.logs[3].end = Offset(10);
+        cluster.beat_all();
         cluster.beat(3);
         QCOMPARE(cluster.p().leader, BrokerId(3));
         QVERIFY(cluster.p().recovering);

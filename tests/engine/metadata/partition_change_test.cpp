@@ -48,8 +48,12 @@ struct Story {
         PartitionTarget target(now);
         std::erase(target.isr, BrokerId(gone));
         std::erase(alive, BrokerId(gone));
-        target.election = rules.election();
         if (unclean) target.unclean_stop = BrokerId(gone);
+        return now = after(target);
+    }
+    PartitionInfo recovered_by(int leader) {
+        PartitionTarget target(now);
+        target.recovery_leader = BrokerId(leader);
         return now = after(target);
     }
     PartitionInfo elected(Election election = Election::online) {
@@ -105,17 +109,16 @@ private slots:
         Story story{partition({1, 2, 3}, {1, 2}, 1)};
         story.without(1);
         QCOMPARE(picture(story.now), u"leader 2 epoch 6.8 isr 2 elr 1 of 1,2,3"_qs);
-        QCOMPARE(picture(story.without(1, true)), u"leader 2 epoch 6.9 isr 2 of 1,2,3"_qs);
+        QCOMPARE(picture(story.without(1, true)), u"leader 2 epoch 6.9 isr 2 last 1 of 1,2,3"_qs);
     }
-    void when_all_stopped_uncleanly_the_last_leader_leads_and_recovers() {
+    void when_all_stopped_uncleanly_only_unclean_recovery_elects() {
         Story story{partition({1, 2, 3}, {1, 2, 3}, 1)};
         story.without(1, true);
         story.without(3, true);
-        QCOMPARE(picture(story.without(2, true)), u"leader -1 epoch 7.10 isr  last 2 of 1,2,3"_qs);
-        story.alive = ids({1, 3});
-        QCOMPARE(picture(story.elected()), u"leader -1 epoch 7.10 isr  last 2 of 1,2,3"_qs);
+        QCOMPARE(picture(story.without(2, true)), u"leader -1 epoch 7.10 isr  last 2,3 of 1,2,3"_qs);
         story.alive = ids({1, 2, 3});
-        QCOMPARE(picture(story.elected()), u"leader 2 epoch 8.11 isr 2 recovering of 1,2,3"_qs);
+        QCOMPARE(picture(story.elected()), u"leader -1 epoch 7.10 isr  last 2,3 of 1,2,3"_qs);
+        QCOMPARE(picture(story.recovered_by(2)), u"leader 2 epoch 8.11 isr 2 recovering of 1,2,3"_qs);
         PartitionTarget settled(story.now);
         settled.isr = ids({2, 1});
         settled.recovering = false;
@@ -134,7 +137,7 @@ private slots:
         QCOMPARE(picture(story.now), u"leader -1 epoch 6.8 isr  elr 1 last 1 of 1,2"_qs);
         QCOMPARE(picture(story.elected(Election::preferred)),
                  u"leader -1 epoch 6.8 isr  elr 1 last 1 of 1,2"_qs);
-        QCOMPARE(picture(story.elected(Election::unclean)), u"leader 2 epoch 7.9 isr 2 recovering of 1,2"_qs);
+        QCOMPARE(picture(story.recovered_by(2)), u"leader 2 epoch 7.9 isr 2 recovering of 1,2"_qs);
     }
     void a_preferred_election_moves_leadership_only_within_the_isr() {
         Story story{partition({1, 2, 3}, {3, 2}, 3)};

@@ -87,6 +87,34 @@ private slots:
         QCOMPARE(answered(fetched(103, 5)), 0);
         QCOMPARE(answered(fetched(102, 5)), 1);
     }
+    void after_a_restart_a_voter_that_lost_its_log_cannot_elect_a_lagging_one() {
+        raft::Settings settings;
+        settings.self = BrokerId(101);
+        settings.voters = {BrokerId(101), BrokerId(102), BrokerId(103)};
+        settings.restart_grace = std::chrono::seconds(20);
+        raft::Recovered recovered;
+        recovered.state.epoch = LeaderEpoch(5);
+        Quorum core(settings, recovered, base::Rng(1), start);
+        Instant now = start;
+        // Voter 102 has lost its folder and grants everything. Voter 103 has the complete log.
+        const auto run_until = [&](Instant end, bool complete_voter_runs) {
+            for (; now < end && core.role() != Role::leader; now += std::chrono::milliseconds(10)) {
+                core.tick(now);
+                for (const raft::Call& call : core.take_ready().requests) {
+                    const bool granted = call.to == BrokerId(102);
+                    if (granted || complete_voter_runs)
+                        core.response(now, call.id,
+                                      raft::VoteResponse{kafka::ErrorCode::none, base::no_broker,
+                                                         core.epoch(), granted});
+                }
+            }
+        };
+        run_until(start + std::chrono::seconds(10), true);
+        run_until(start + std::chrono::seconds(19), false);
+        QCOMPARE(core.epoch(), LeaderEpoch(5));
+        run_until(start + std::chrono::seconds(30), false);
+        QVERIFY(core.role() == Role::leader);
+    }
     void a_voter_that_leaves_never_stands_again() {
         Quorum core = follower();
         (void)core.take_ready();

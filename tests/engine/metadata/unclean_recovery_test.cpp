@@ -1,0 +1,157 @@
+// Unclean recovery (KIP-966): which replica leads when the ISR and the ELR are empty.
+#include "cluster_in_a_test.h"
+#include "metadata/record_versions.h"
+#include "support/test_program.h"
+
+#include <algorithm>
+
+using namespace test;
+
+namespace {
+
+/// Partition orders-0 on brokers 1, 2 and 3, led by 1. Every replica has 600 records of epoch 0.
+struct RecoveringCluster : Cluster {
+    explicit RecoveringCluster(int min_isr, const char* unclean = "false")
+        : Cluster(3, {{"unclean.leader.election.enable", unclean}}, min_isr) {
+        wire::CreateTopicsRequest request;
+        request.topics.emplace_back().name = "orders";
+        request.topics[0].num_partitions = request.topics[0].replication_factor = -1;
+        request.topics[0].assignments.emplace_back().broker_ids = {1, 2, 3};
+        commit(core.create_topics(request));
+        for (int id = 1; id <= 3; ++id) set_log(id, {{0, 0}}, 600);
+        now += std::chrono::seconds(6); // Past the time in which brokers count as starting.
+        beat_all();
+    }
+    int leader() const { return partition("orders", 0).leader.value; }
+    /// `epochs`: each epoch with its first offset.
+    void set_log(int broker, std::initializer_list<std::pair<int, int>> epochs, int end) {
+        logs[broker] = {{}, Offset(end)};
+        for (const auto& [epoch, start] : epochs)
+            logs[broker].epochs.push_back({LeaderEpoch(epoch), Offset(start)});
+    }
+    void kill_all() {
+        for (int id = 1; id <= 3; ++id) kill_broker(id);
+    }
+    /// Starts the broker after an unclean shutdown. The running brokers then send their next heartbeat.
+    void restart(int id) {
+        start_broker(id, 2);
+        beat_all();
+    }
+};
+
+} // namespace
+
+class UncleanRecoveryTest : public QObject {
+    Q_OBJECT
+private slots:
+    void a_replica_that_lost_records_never_leads_data() {
+        QTest::addColumn<int>("min_isr");
+        QTest::addColumn<bool>("unclean_allowed");
+        QTest::addColumn<bool>("clean_stop");
+        QTest::addColumn<int>("records_left");
+        for (const int min_isr : {1, 2})
+            for (const bool unclean : {false, true})
+                for (const bool clean : {false, true})
+                    for (const int left : {0, 599})
+                        QTest::addRow("min ISR %d, unclean %d, clean stop %d, %d left", min_isr, unclean,
+                                      clean, left)
+                            << min_isr << unclean << clean << left;
+    }
+    /// The whole process restarts. Any one broker has lost records, and the brokers return in any order.
+    void a_replica_that_lost_records_never_leads() {
+        QFETCH(int, min_isr);
+        QFETCH(bool, unclean_allowed);
+        QFETCH(bool, clean_stop);
+        QFETCH(int, records_left);
+        for (int damaged = 1; damaged <= 3; ++damaged) {
+            std::vector<int> order{1, 2, 3};
+            do {
+                RecoveringCluster cluster(min_isr, unclean_allowed ? "true" : "false");
+                for (int id = 1; clean_stop && id <= 3; ++id) cluster.beat(id, true);
+                cluster.set_log(damaged, {{0, 0}}, records_left);
+                cluster.write(cluster.core.activate(cluster.now).records);
+                std::vector<int> running;
+                for (const int id : order) {
+                    cluster.start_broker(id, 2, clean_stop && id != damaged);
+                    running.push_back(id);
+                    for (const int other : running) {
+                        cluster.beat(other);
+                        QVERIFY(cluster.leader() != damaged || std::ranges::count(running, damaged) == 0);
+                    }
+                }
+                QVERIFY(cluster.leader() > 0);
+            } while (std::ranges::next_permutation(order).found);
+        }
+    }
+    void a_later_epoch_beats_a_longer_log() {
+        RecoveringCluster cluster(2);
+        cluster.kill_all();
+        cluster.set_log(1, {{0, 0}}, 900);
+        cluster.set_log(2, {{0, 0}}, 800);
+        cluster.set_log(3, {{0, 0}, {1, 600}}, 601);
+        for (const int id : {1, 2, 3}) cluster.restart(id);
+        QCOMPARE(cluster.leader(), 3);
+    }
+    void unreplicated_records_of_a_former_leader_do_not_beat_committed_ones() {
+        RecoveringCluster cluster(2);
+        cluster.kill_all();
+        cluster.set_log(1, {{0, 0}, {1, 590}}, 700);
+        for (const int id : {1, 2, 3}) cluster.restart(id);
+        QCOMPARE(cluster.leader(), 2);
+    }
+    void two_members_of_the_last_known_elr_do_not_wait_for_a_stopped_replica() {
+        RecoveringCluster cluster(2);
+        cluster.kill_all();
+        cluster.set_log(3, {}, 0);
+        cluster.restart(3);
+        QCOMPARE(cluster.leader(), -1);
+        cluster.restart(2);
+        QCOMPARE(cluster.leader(), 2);
+    }
+    void a_single_member_waits_for_every_replica_or_for_an_unclean_election() {
+        RecoveringCluster cluster(1);
+        cluster.kill_all();
+        cluster.set_log(3, {}, 0);
+        for (const int id : {3, 2}) cluster.restart(id);
+        QCOMPARE(cluster.leader(), -1);
+        wire::ElectLeadersRequest request;
+        request.election_type = 1;
+        cluster.commit(cluster.core.elect_leaders(request));
+        QCOMPARE(cluster.leader(), 2);
+    }
+    void the_best_replica_is_awaited_while_it_cannot_lead() {
+        RecoveringCluster cluster(2);
+        cluster.kill_all();
+        cluster.set_log(3, {{0, 0}}, 601);
+        for (const int id : {1, 2}) cluster.restart(id);
+        cluster.register_broker(3, 2);
+        cluster.beat(3, false, true); // Its disk is full.
+        cluster.beat_all();
+        QCOMPARE(cluster.leader(), -1);
+        cluster.beat(3);
+        QCOMPARE(cluster.leader(), 3);
+    }
+    void the_report_of_a_previous_incarnation_does_not_count() {
+        RecoveringCluster cluster(2);
+        cluster.kill_all();
+        cluster.restart(2);
+        cluster.kill_broker(2);
+        cluster.register_broker(2, 3);
+        cluster.set_log(2, {}, 0);
+        cluster.set_log(3, {{0, 0}}, 500);
+        cluster.restart(3);
+        QCOMPARE(cluster.leader(), -1);
+        cluster.beat(2);
+        QCOMPARE(cluster.leader(), 3);
+    }
+    void epochs_without_records_are_not_reported() {
+        const std::vector<TestEpoch> epochs{
+            {LeaderEpoch(1), Offset(0)}, {LeaderEpoch(4), Offset(7)}, {LeaderEpoch(5), Offset(9)}};
+        const ReplicaLogInfo info = make_log_info({}, PartitionIndex(0), LeaderEpoch(6), epochs, Offset(9));
+        QCOMPARE(info.epochs.size(), std::size_t{2});
+        QCOMPARE(info.epochs.back().epoch, 4);
+    }
+};
+
+RIPARIUM_TEST(UncleanRecoveryTest)
+#include "unclean_recovery_test.moc"
