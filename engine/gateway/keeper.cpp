@@ -5,6 +5,7 @@
 #include "cluster/account_file.h"
 #include "cluster/attach.h"
 #include "cluster/control_socket.h"
+#include "cluster/data_dir.h"
 #include "cluster/document.h"
 #include "cluster/embedded_cluster.h"
 #include "cluster/secrets.h"
@@ -221,11 +222,13 @@ void Keeper::remove() {
             ::close(*socket);
             return; // somebody has started it just now
         }
+        storage::PosixDisk disk;
+        const auto lock = cluster::DataDir(disk, folder).lock();
+        if (!lock && ::access(folder.c_str(), W_OK) == 0) return; // An offline operation is using the folder.
         if (office_.options().host) office_.options().host({HostWish::close, document, {}});
         session_->set_wake({});
         session_.reset();
         hosts_ = false;
-        storage::PosixDisk disk;
         (void)disk.remove(document);
         cluster::ApprovalStore().forget(folder);
         if (const auto removed = disk.exists(folder) ? storage::remove_tree(disk, folder) : base::Result<>();
