@@ -211,7 +211,8 @@ private:
     BrokerRules broker_rules() const;
 
     // controller_elections.cpp
-    base::Result<> elect(const TopicInfo& topic, PartitionIndex index, bool preferred, Records& records) const;
+    base::Result<> elect(const TopicInfo& topic, PartitionIndex index, bool preferred,
+                         Records& records) const;
     std::vector<RecoveryCandidate> recovery_candidates(TopicId topic, PartitionIndex index,
                                                        const BrokerChange& change) const;
     void recover_partitions(const Session& reporter, const BrokerChange& change, base::Instant now,

@@ -68,8 +68,8 @@ std::vector<RecoveryCandidate> ControllerCore::recovery_candidates(TopicId topic
 
 /// Runs unclean recovery for the partitions that a broker has just reported. Heartbeats repeat the reports,
 /// so a recovery that has to wait needs no timer.
-void ControllerCore::recover_partitions(const Session& reporter, const BrokerChange& change, base::Instant now,
-                                        Records& records) const {
+void ControllerCore::recover_partitions(const Session& reporter, const BrokerChange& change,
+                                        base::Instant now, Records& records) const {
     const auto may_lead = [&](BrokerId id) { return may_lead_after(image_, change, id); };
     const auto expected = [&](BrokerId id) {
         const BrokerRegistration* broker = image_.broker(id);
@@ -86,7 +86,8 @@ void ControllerCore::recover_partitions(const Session& reporter, const BrokerCha
         const PartitionInfo* p = image_.partition(key.first, index);
         if (p == nullptr || !needs_log_info(*p)) continue;
         const Replicas& clean = p->isr.empty() ? p->elr : p->isr;
-        if (std::ranges::any_of(p->replicas, [&](BrokerId id) { return contains(clean, id) && may_lead(id); }))
+        if (std::ranges::any_of(p->replicas,
+                                [&](BrokerId id) { return contains(clean, id) && may_lead(id); }))
             continue;
         if (topic == nullptr || topic->id != key.first) {
             topic = image_.topic(key.first);
@@ -95,8 +96,9 @@ void ControllerCore::recover_partitions(const Session& reporter, const BrokerCha
         auto candidates = recovery_candidates(topic->id, index, change);
         for (RecoveryCandidate& candidate : candidates) candidate.expected = expected(candidate.id);
         PartitionTarget target(*p);
-        target.recovery_leader = choose_recovery_leader(
-            *p, candidates, rules.unclean_allowed ? RecoveryStrategy::aggressive : RecoveryStrategy::balanced);
+        target.recovery_leader = choose_recovery_leader(*p, candidates,
+                                                        rules.unclean_allowed ? RecoveryStrategy::aggressive
+                                                                              : RecoveryStrategy::balanced);
         if (target.recovery_leader == base::no_broker) continue;
         if (auto record = change_partition(topic->id, index, *p, std::move(target), rules, brokers))
             records.push_back(versioned(std::move(*record)));
@@ -113,8 +115,8 @@ Decision<ElectResponse> ControllerCore::elect_leaders(const wire::ElectLeadersRe
     auto& results = decision.response.replica_election_results;
     if (!request.topic_partitions) {
         // Of all partitions only those are named that have not what is asked for.
-        const PartitionSet& candidates = preferred ? image_.lookup()->not_preferred()
-                                                                         : image_.lookup()->leaderless();
+        const PartitionSet& candidates =
+            preferred ? image_.lookup()->not_preferred() : image_.lookup()->leaderless();
         for (const auto& [topic, index] : candidates.sorted()) {
             if (results.empty() || results.back().topic != topic->name)
                 results.emplace_back().topic = topic->name;

@@ -21,7 +21,8 @@ bool is_behind(const ReplicaLogInfo& a, const ReplicaLogInfo& b) {
 bool extends_log(const ReplicaLogInfo& log, const ReplicaLogInfo& prefix) {
     if (prefix.epochs.empty()) return log.log_end_offset >= prefix.log_end_offset;
     const std::int32_t epoch = prefix.epochs.back().epoch;
-    const auto later = std::ranges::find_if(log.epochs, [&](const auto& entry) { return entry.epoch > epoch; });
+    const auto later =
+        std::ranges::find_if(log.epochs, [&](const auto& entry) { return entry.epoch > epoch; });
     if (later != log.epochs.begin() && std::prev(later)->epoch != epoch) return false;
     return (later == log.epochs.end() ? log.log_end_offset : later->start_offset) >= prefix.log_end_offset;
 }

@@ -18,8 +18,8 @@ inline bool needs_log_info(const PartitionInfo& partition) {
     return partition.leader == base::no_broker && partition.replicas.size() > 1;
 }
 
-/// Builds the report for one log. `epochs` is its leader epoch cache: entries with `epoch` and `start`, oldest
-/// first. Only the newest epochs that hold records are reported.
+/// Builds the report for one log. `epochs` is its leader epoch cache: entries with `epoch` and `start`,
+/// oldest first. Only the newest epochs that hold records are reported.
 template <class EpochEntries>
 ReplicaLogInfo make_log_info(TopicId topic, PartitionIndex index, LeaderEpoch current_epoch,
                              const EpochEntries& epochs, Offset log_end) {
@@ -52,7 +52,8 @@ enum class RecoveryStrategy {
     /// Loses no record that a replica still has. It waits until the ELR is empty and every replica that may
     /// have the most complete log has reported.
     balanced,
-    /// For unclean.leader.election.enable=true: waits for running brokers only, and takes the best active one.
+    /// For unclean.leader.election.enable=true: waits for running brokers only, and takes the best active
+    /// one.
     aggressive,
     /// For an unclean ElectLeaders request: takes the best active replica without waiting.
     immediate,

@@ -27,7 +27,8 @@ struct Settings {
     /// timeout.
     Duration fetch_slack = std::chrono::milliseconds(150);
     /// For this long after a restart, or until there is a leader, a pre-vote needs every voter instead of a
-    /// majority. Otherwise a voter that lost its log could elect one that is behind the third (decision 0047).
+    /// majority. Otherwise a voter that lost its log could elect one that is behind the third (decision
+    /// 0047).
     Duration restart_grace{};
 };
 

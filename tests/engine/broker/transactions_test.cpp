@@ -15,6 +15,8 @@
 #endif
 
 #include <QTest>
+#include <filesystem>
+#include <map>
 
 using kafka::ErrorCode;
 using test_support::NodeRig;
@@ -37,11 +39,11 @@ struct TransactionRig : NodeRig {
     std::int64_t producer = -1;
     std::int16_t epoch = -1;
 
-    void create_topic(std::int16_t replicas) {
+    void create_topic(std::int16_t replicas, std::int32_t partitions = 1) {
         QTRY_VERIFY_WITH_TIMEOUT(ready(), transactions_patience_ms);
         client::NewTopic wanted;
         wanted.name = "orders";
-        wanted.partitions = 1;
+        wanted.partitions = partitions;
         wanted.replication_factor = replicas;
         QVERIFY(run(client().create_topic(wanted)).has_value());
         QTRY_VERIFY_WITH_TIMEOUT(leader("orders", 0) > 0, transactions_patience_ms);
@@ -156,6 +158,30 @@ struct TransactionRig : NodeRig {
         if (!call(leader("orders", 0), request, response, 7)) return -1000;
         const auto& answer = response.topics.at(0).partitions.at(0);
         return answer.error_code != 0 ? -answer.error_code : answer.offset;
+    }
+    /// The sizes of broker 1's transaction log segments, for cut_transaction_log().
+    std::map<std::filesystem::path, std::uintmax_t> transaction_log_sizes() {
+        std::map<std::filesystem::path, std::uintmax_t> sizes;
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(config(1).folder))
+            if (entry.path().extension() == ".log" &&
+                entry.path().parent_path().filename().string().starts_with("__transaction_state"))
+                sizes[entry.path()] = entry.file_size();
+        return sizes;
+    }
+    /// A power loss that takes only the newest records of the transaction log.
+    void cut_transaction_log(const std::map<std::filesystem::path, std::uintmax_t>& sizes) {
+        kill(1);
+        for (const auto& [path, size] : sizes) std::filesystem::resize_file(path, size);
+        start(1);
+    }
+    /// The first offsets of the aborted transactions of orders-0.
+    std::vector<std::int64_t> aborted_offsets() {
+        return on_loop([&] {
+            std::vector<std::int64_t> offsets;
+            for (const auto& aborted : replica(1, "orders", 0)->log()->aborted().entries())
+                offsets.push_back(aborted.first_offset.value);
+            return offsets;
+        });
     }
     std::string state(const std::string& id) {
         wire::DescribeTransactionsRequest request;
@@ -312,6 +338,56 @@ private slots:
         rig.start(first);
     }
 
+    void the_next_producer_aborts_a_transaction_that_the_coordinator_has_lost_data() {
+        QTest::addColumn<bool>("writes");
+        QTest::newRow("with its first batch") << true;
+        QTest::newRow("with its commit marker") << false;
+    }
+    void the_next_producer_aborts_a_transaction_that_the_coordinator_has_lost() {
+        QFETCH(bool, writes);
+        TransactionRig rig(1, one_replica);
+        rig.create_topic(1);
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        const auto before = rig.transaction_log_sizes();
+        QCOMPARE(rig.add("copy"), ErrorCode::none);
+        QCOMPARE(rig.produce("copy", 0, "never committed"), ErrorCode::none);
+        rig.cut_transaction_log(before);
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        QCOMPARE(rig.add("copy"), ErrorCode::none);
+        if (writes) QCOMPARE(rig.produce("copy", 0, "second"), ErrorCode::none);
+        QCOMPARE(rig.end("copy", true), ErrorCode::none);
+        IS_SOON(rig.offset_at(-1, true), std::int64_t{writes ? 4 : 3});
+        QCOMPARE(rig.aborted_offsets(), std::vector<std::int64_t>{0});
+    }
+
+    void a_producer_with_a_reused_epoch_does_not_continue_the_lost_transaction() {
+        TransactionRig rig(1, one_replica);
+        rig.create_topic(1);
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        const auto before = rig.transaction_log_sizes();
+        QCOMPARE(rig.init("copy"), ErrorCode::none);
+        const std::int16_t lost_epoch = rig.epoch;
+        QCOMPARE(rig.add("copy"), ErrorCode::none);
+        QCOMPARE(rig.produce("copy", 0, "never committed"), ErrorCode::none);
+        rig.cut_transaction_log(before);
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        QCOMPARE(rig.epoch, lost_epoch);
+        // Under KIP-890 a producer does not add its partitions. Its first batch must not pass for a retry.
+        QCOMPARE(rig.produce("copy", 0, "second"), ErrorCode::invalid_txn_state);
+    }
+
+    void a_producer_epoch_is_durable_before_it_is_handed_out() {
+        NodeRig::Settings settings = one_replica;
+        settings["transaction.state.log.num.partitions"] = "1";
+        TransactionRig rig(1, settings);
+        rig.create_topic(1);
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        QVERIFY(rig.on_loop([&] {
+            const storage::Log* log = rig.replica(1, "__transaction_state", 0)->log();
+            return log->recovery_point() == log->log_end_offset();
+        }));
+    }
+
     void transactions_are_listed_by_a_pattern_of_their_ids() {
         TransactionRig rig(1, one_replica);
         rig.create_topic(1);
@@ -336,7 +412,7 @@ private slots:
 
     void offsets_count_with_the_transaction_that_they_belong_to() {
         TransactionRig rig(1, one_replica);
-        rig.create_topic(1);
+        rig.create_topic(1, 2);
         IS_SOON(rig.init("copy"), ErrorCode::none);
         wire::AddOffsetsToTxnRequest joined; // nobody has asked for a group yet
         joined.transactional_id = "copy";
@@ -377,6 +453,26 @@ private slots:
         // And after a restart.
         rig.stop(1);
         rig.start(1);
+        IS_SOON(fetched(true), std::int64_t{7});
+
+        // The next producer's commit does not include the offsets of a transaction that the coordinator lost.
+        const auto begin_with_offset = [&](std::int32_t partition, std::int64_t offset) {
+            joined.producer_epoch = commit.producer_epoch = rig.epoch;
+            topic.partitions[0].partition_index = partition;
+            topic.partitions[0].committed_offset = offset;
+            wire::AddOffsetsToTxnResponse added;
+            wire::TxnOffsetCommitResponse written;
+            return rig.call(1, joined, added, 3) && rig.call(1, commit, written, 3) &&
+                   written.topics.at(0).partitions.at(0).error_code == 0;
+        };
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        const auto before = rig.transaction_log_sizes();
+        QVERIFY(begin_with_offset(0, 99));
+        rig.cut_transaction_log(before);
+        IS_SOON(fetched(false), std::int64_t{7});
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        QVERIFY(begin_with_offset(1, 5));
+        QCOMPARE(rig.end("copy", true), ErrorCode::none);
         IS_SOON(fetched(true), std::int64_t{7});
     }
 };
