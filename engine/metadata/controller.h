@@ -37,7 +37,7 @@ inline constexpr std::int32_t producer_id_block_size = 1000;
 template <class Response>
 struct Decision {
     Response response;
-    /// To be appended in this order, in one batch, and applied. Empty when nothing changes.
+    /// To be appended in this order and applied. Empty when nothing changes.
     std::vector<RecordToWrite> records;
     /// Why, for the log; empty when the response says it.
     std::string reason;
