@@ -1,5 +1,6 @@
 #include "cluster/attach.h"
 
+#include "cluster/approval_store.h"
 #include "cluster/control_socket.h"
 #include "served/served_cluster.h"
 #include "storage/posix_disk.h"
@@ -21,8 +22,12 @@ std::optional<view::AnswerKind> answer_from(const std::filesystem::path& folder,
     if (!of_the_past || !disk.exists(folder / watch::store_name)) return {};
     const base::SystemClock clock;
     std::promise<view::AnswerKind> told;
+    const auto is_approved = [](const view::Approval& approval) {
+        return ApprovalStore().contains(approval);
+    };
     watch::Monitor monitor(
-        {disk, clock, [] { return metrics::Census(); }, {}, {}, [](const view::WatchRow&) {}}, folder);
+        {disk, clock, [] { return metrics::Census(); }, {}, {}, [](const view::WatchRow&) {}, is_approved},
+        folder);
     auto answer = told.get_future();
     monitor.ask(*asked, [&](view::AnswerKind what) { told.set_value(std::move(what)); });
     return answer.get();

@@ -138,15 +138,16 @@ void Monitor::store(bool everything) {
         for (const char* part : {"", "-wal", "-shm"})
             (void)cluster_.disk.rename(file + part, file + ".damaged" + part);
     } else if (everything || ticks_ % 60 == 0) {
-        const auto delivered = deliver(settings_.log_folder);
+        const std::string& folder = settings_.log_folder;
+        if (!folder.empty() && !cluster_.is_approved({view::ApprovalKind::log_folder, run_.folder, folder}))
+            return note("delivery", "Broker logs are not delivered: the delivery folder is not approved.");
+        const auto delivered = deliver(folder);
         note("delivery", delivered ? "" : "Broker logs are not delivered: " + delivered.error().detail);
     }
 }
 
 base::Result<> Monitor::deliver(const std::string& folder) {
     if (folder.empty() || !running_) return {};
-    if (!cluster_.is_approved({view::ApprovalKind::log_folder, run_.folder, folder}))
-        return base::Error(kafka::ErrorCode::policy_violation, "the delivery folder is not approved.");
     std::string cluster = run_.name;
     std::ranges::replace(cluster, '/', '-');
     open_stores();

@@ -42,7 +42,7 @@ public:
         std::function<void(view::WatchRow)> show;
         std::function<bool(const view::Approval&)> is_approved;
         std::function<void(const view::Approval&)> approve; ///< for what the user configures
-        std::shared_ptr<net::NetworkRules> network_rules; ///< They also apply to the Prometheus ports.
+        std::shared_ptr<net::NetworkRules> network_rules;   ///< They also apply to the Prometheus ports.
     };
     /// Of one start.
     struct Run {
@@ -120,6 +120,8 @@ private:
     tap::Tap tap_;
     Journal journal_;
     view::WatchSettings settings_;
+    /// Values that were in the settings without an approval. SetAlarm never approves these.
+    std::set<std::pair<view::ApprovalKind, std::string>> seen_blocked_;
     std::optional<Stores> stores_;
     metrics::Figures figures_;
     metrics::ClientRegistry clients_;

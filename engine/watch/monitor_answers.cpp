@@ -56,6 +56,8 @@ base::Result<> Monitor::load_settings() {
     }
     note("settings", read ? "" : "Alarms and log settings were not read. " + read.error().detail);
     apply(read ? std::move(*read) : settings_);
+    for (const view::Approval& approval : approvals_needed(settings_, run_.folder))
+        if (!cluster_.is_approved(approval)) seen_blocked_.emplace(approval.kind, approval.value);
     return read ? base::Result<>() : read.error();
 }
 
@@ -102,21 +104,21 @@ view::AnswerKind Monitor::answer(const view::SetAlarm& command) {
     if (const auto id = command.alarm.what.broker;
         id != 0 && std::ranges::count(cluster_.census().brokers, id, &view::BrokerRow::id) == 0)
         return refused(fmt::format("There is no broker {}.", id));
-    return change_settings([&](view::WatchSettings& settings) {
+    view::AnswerKind changed = change_settings([&](view::WatchSettings& settings) {
         auto& alarms = settings.alarms;
         if (command.alarm.name != command.replaces &&
             std::ranges::count(alarms, command.alarm.name, &view::Alarm::name) > 0)
             return fmt::format("There is an alarm \"{}\" already.", command.alarm.name);
         const auto old = std::ranges::find(alarms, command.replaces, &view::Alarm::name);
         view::Alarm& alarm = old == alarms.end() ? alarms.emplace_back() : *old;
-        const auto inherited =
-            approvals_needed({.alarms = {std::exchange(alarm, command.alarm)}}, run_.folder);
-        if (std::string problem = metrics::problem_of(alarm); !problem.empty()) return problem;
-        // Editing the threshold of somebody else's alarm does not approve its command.
-        for (const view::Approval& approval : approvals_needed({.alarms = {alarm}}, run_.folder))
-            if (std::ranges::count(inherited, approval) == 0) cluster_.approve(approval);
-        return std::string();
+        alarm = command.alarm;
+        return metrics::problem_of(alarm);
     });
+    if (!std::holds_alternative<view::Done>(changed)) return changed;
+    // Editing, copying or restoring somebody else's alarm does not approve its command or webhook.
+    for (const view::Approval& approval : approvals_needed({.alarms = {command.alarm}}, run_.folder))
+        if (!seen_blocked_.contains({approval.kind, approval.value})) cluster_.approve(approval);
+    return changed;
 }
 
 view::AnswerKind Monitor::answer(const view::RemoveAlarm& command) {
@@ -161,15 +163,16 @@ view::AnswerKind Monitor::answer(const view::SetLogLevel& command) {
 view::AnswerKind Monitor::answer(const view::DeliverLogs& command) {
     if (!command.folder.empty() && !command.folder.starts_with('/'))
         return refused("Name the folder by its whole path.");
-    if (!command.folder.empty())
-        cluster_.approve({view::ApprovalKind::log_folder, run_.folder, command.folder});
     if (running_) store(false);
     if (const auto first = deliver(command.folder); !first) return refused(first.error());
     note("delivery", {});
-    return change_settings([&](view::WatchSettings& settings) {
+    view::AnswerKind changed = change_settings([&](view::WatchSettings& settings) {
         settings.log_folder = command.folder;
         return "";
     });
+    if (!command.folder.empty() && std::holds_alternative<view::Done>(changed))
+        cluster_.approve({view::ApprovalKind::log_folder, run_.folder, command.folder});
+    return changed;
 }
 
 // ---- questions

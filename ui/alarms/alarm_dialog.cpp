@@ -13,6 +13,7 @@
 #include <QSpinBox>
 
 #include <cmath>
+#include <functional>
 
 namespace ui {
 
@@ -23,6 +24,15 @@ namespace {
 struct AlarmDialog {
     Q_DECLARE_TR_FUNCTIONS(ui::AlarmDialog)
 };
+
+/// Returns a function that reads `line`. Until the user edits the text it returns `original` byte for byte,
+/// because the cluster approves a changed command or webhook as the user's own (decision 0053).
+std::function<std::string()> alarmActionReader(const QLineEdit* line, const std::string& original) {
+    return [line, original, shown = line->text().trimmed()] {
+        const QString text = line->text().trimmed();
+        return text == shown ? original : text.toStdString();
+    };
+}
 
 } // namespace
 
@@ -54,14 +64,15 @@ QDialog* editAlarm(ClusterContext& cluster, const view::Alarm& alarm, QWidget* w
     command->setObjectName(u"shellCommand"_s);
     QLineEdit* webhook =
         dialog->addLine(AlarmDialog::tr("Webhook"), qt(alarm.webhook), u"http://localhost:8080/alarm"_s);
+    const auto readCommand = alarmActionReader(command, alarm.command);
+    const auto readWebhook = alarmActionReader(webhook, alarm.webhook);
     dialog->ask(AlarmDialog::tr("Save"), "primary"_L1, [=] {
-        const auto text = [](const QLineEdit* line) { return line->text().trimmed().toStdString(); };
         bool isNumber = false;
         const double limit = threshold->text().remove(u' ').toDouble(&isNumber);
-        return view::SetAlarm{{text(name), fields->selection(), fields->statistic(),
+        return view::SetAlarm{{name->text().trimmed().toStdString(), fields->selection(), fields->statistic(),
                                static_cast<view::Comparison>(comparison->number()),
                                isNumber ? limit : std::nan(""), period->value(), periods->value(),
-                               notify->isChecked(), text(command), text(webhook)},
+                               notify->isChecked(), readCommand(), readWebhook()},
                               alarm.name};
     });
     return dialog;
