@@ -13,6 +13,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <set>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -48,6 +49,13 @@ struct SocketPath {
     std::string text;
     int descriptor = -1;
 };
+
+/// A client sends passwords and IAM keys, so root does not trust another user's process either.
+bool peer_is_this_user(int socket) {
+    ucred peer{};
+    socklen_t size = sizeof peer;
+    return ::getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && peer.uid == ::geteuid();
+}
 
 class Client;
 
@@ -264,13 +272,23 @@ void ControlSocket::facts_came() {
 }
 
 Result<int> connect_control_socket(const fs::path& folder) {
+    if (std::error_code error; fs::is_symlink(folder / control_socket_name, error))
+        return Error(ErrorCode::broker_not_available,
+                     fmt::format("{} is a symbolic link, and could lead to another program. Remove it.",
+                                 (folder / control_socket_name).string()));
     const SocketPath path(folder);
     const int socket = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
     std::strncpy(address.sun_path, path.text.c_str(), sizeof address.sun_path - 1);
-    if (socket >= 0 && ::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0)
-        return socket;
+    if (socket >= 0 && ::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) {
+        if (peer_is_this_user(socket)) return socket;
+        ::close(socket);
+        return Error(ErrorCode::broker_not_available,
+                     fmt::format("The control socket in {} belongs to a process of another user. Run this "
+                                 "command as that user.",
+                                 folder.string()));
+    }
     const int reason = errno;
     if (socket >= 0) ::close(socket);
     const std::string name = folder.string();
