@@ -4,6 +4,7 @@
 #include "cluster/own_way.h"
 #include "security/certificates.h"
 #include "security/principal_rules.h"
+#include "storage/private_files.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -35,10 +36,21 @@ Result<net::TlsPeer> only_nodes(const x509_st& certificate) {
     return peer;
 }
 
-/// Of clients, by ssl.principal.mapping.rules.
-net::TlsContext::Identify by_rules(security::PrincipalRules rules) {
-    return [rules = std::move(rules)](const x509_st& certificate) -> Result<net::TlsPeer> {
+/// Reads the file each time, because the CA can be replaced while the cluster runs.
+bool is_signed_by_ca(const x509_st& certificate, const std::filesystem::path& ca_file) {
+    const auto ca = storage::read_private_file(ca_file);
+    return ca && security::signed_by(certificate, *ca);
+}
+
+/// Of clients, by ssl.principal.mapping.rules. Client listeners also trust the account's CA, with which older
+/// versions signed the nodes of every cluster, so only `own_ca` can vouch for a node.
+net::TlsContext::Identify by_rules(security::PrincipalRules rules, const std::filesystem::path& own_ca) {
+    return [rules = std::move(rules), own_ca](const x509_st& certificate) -> Result<net::TlsPeer> {
         const security::CertificateFacts facts = security::describe(certificate);
+        if (facts.node && !is_signed_by_ca(certificate, own_ca))
+            return Error(
+                ErrorCode::cluster_authorization_failed,
+                fmt::format("{} is a node certificate that this cluster's CA did not sign", facts.subject));
         const auto principal = rules.principal(facts.subject);
         if (!principal)
             return Error(ErrorCode::cluster_authorization_failed,
@@ -88,7 +100,7 @@ Result<> NodeTls::equip(node::Config& node, net::ClientCertificate certificates)
         const auto files = files_of(node.name, inner);
         if (!files) return files.error();
         auto context = inner ? net::TlsContext::server(*files, net::ClientCertificate::required, only_nodes)
-                             : net::TlsContext::server(*files, asked, by_rules(*rules));
+                             : net::TlsContext::server(*files, asked, by_rules(*rules, secrets_.authority()));
         if (!context) return context.error();
         given_.push_back({*context, node.name, inner});
         one.tls = std::move(*context);

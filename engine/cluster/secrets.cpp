@@ -1,5 +1,6 @@
 #include "cluster/secrets.h"
 
+#include "cluster/graduate.h"
 #include "storage/private_files.h"
 
 #include <algorithm>
@@ -67,6 +68,24 @@ base::Result<security::Identity> read_identity(const fs::path& certificates, con
     auto secret = storage::read_private_file(key);
     if (!secret) return secret.error();
     return security::Identity{std::move(*text), std::move(*secret)};
+}
+
+/// Removes the node certificates in `folder` that `ca` signed, and their keys.
+base::Result<> remove_nodes_signed_by(const fs::path& folder, const std::string& ca) {
+    std::error_code error;
+    for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+        if (at->path().extension() != ".pem") continue;
+        const auto text = storage::read_private_file(at->path());
+        const auto facts = text ? security::describe(*text) : text.error();
+        if (!facts || !facts->node || !security::signed_by(*text, ca)) continue;
+        for (const fs::path& file : {fs::path(at->path()).replace_extension(".key"), at->path()})
+            if (!fs::remove(file, error) && error)
+                return base::Error(
+                    ErrorCode::kafka_storage_error,
+                    fmt::format("{} cannot be removed: {}. Delete it before you share the folder.",
+                                file.string(), error.message()));
+    }
+    return {};
 }
 
 } // namespace
@@ -346,6 +365,8 @@ base::Result<> Secrets::join_account(const security::Identity& account_ca) {
     for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error))
         if (at->path().filename().native().starts_with("former-ca-") && holds(at->path(), account_ca.key))
             fs::remove(at->path(), ignored);
+    for (const fs::path& folder : {folder_, folder_.parent_path() / graduate_folder})
+        if (auto removed = remove_nodes_signed_by(folder, account_ca.certificates); !removed) return removed;
     if (exists() && !holds(authority(), account_ca.certificates)) return {};
     const auto own = new_authority(clock_.wall_ms());
     const auto cross = own ? security::cross_certify_for_servers(account_ca, own->certificates) : own.error();

@@ -79,8 +79,9 @@ public:
     /// next ask, and clients need theirs anew.
     base::Result<> import_authority(const security::Identity& authority);
     /// Gives a new cluster its own CA, cross-certified by the account's. The account's key is not stored, and
-    /// the cluster's key is of no use on the account's other clusters (decision 0055). In a folder where an
-    /// older version stored the account's key, replaces that key. Leaves any other CA as it is.
+    /// the cluster's key cannot authenticate a client on the account's other clusters (decision 0055). In a
+    /// folder of an older version, replaces the account's key and deletes the node keys that it certified,
+    /// also those exported for Apache Kafka. Leaves any other CA as it is.
     base::Result<> join_account(const security::Identity& account_ca);
     /// What this node is to show to clients, and whom they trust then (PEM; may be empty when everybody knows
     /// them).

@@ -405,10 +405,16 @@ std::string key_in(std::string_view pem) {
 }
 
 bool signed_by(std::string_view certificate, std::string_view authority) {
-    const auto signed_one = read_certificates(certificate), signers = read_certificates(authority);
-    if (signed_one.empty() || signers.empty()) return false;
+    const auto chain = read_certificates(certificate);
+    return !chain.empty() && signed_by(*chain[0], authority);
+}
+
+bool signed_by(const x509_st& certificate, std::string_view authority) {
+    const auto signers = read_certificates(authority);
+    if (signers.empty()) return false;
     const Key key(X509_get_pubkey(signers[0].get()));
-    return key && X509_verify(signed_one[0].get(), key.get()) == 1;
+    // X509_verify() does not modify the certificate, but OpenSSL 3 declares it without const.
+    return key && X509_verify(const_cast<X509*>(&certificate), key.get()) == 1;
 }
 
 } // namespace security

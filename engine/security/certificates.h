@@ -84,5 +84,6 @@ base::Result<> check_chain(std::string_view certificates, std::string_view autho
 std::string key_in(std::string_view pem);
 /// Whether `certificate` was signed by the first one of `authority`.
 bool signed_by(std::string_view certificate, std::string_view authority);
+bool signed_by(const x509_st& certificate, std::string_view authority);
 
 } // namespace security
