@@ -6,6 +6,7 @@
 #include "cluster/secrets.h"
 #include "cluster/survey.h"
 #include "cluster/timings.h"
+#include "metadata/configs.h"
 #include "node/identity.h"
 #include "storage/posix_disk.h"
 #include "storage/private_files.h"
@@ -163,6 +164,22 @@ std::string readme(const NodeList& list, const fs::path& folder) {
     return text;
 }
 
+/// nodes.json is untrusted (decision 0053): its name and settings must pass the checks of a document.
+Result<> check_exported_values(const NodeList& list, const fs::path& data_dir) {
+    const auto invalid = [&](std::string_view why) {
+        return Error(
+            ErrorCode::invalid_config,
+            fmt::format("{} cannot be exported ({}). Correct the cluster's configuration and start it once.",
+                        (data_dir / node_list_name).string(), why));
+    };
+    if (std::ranges::count(view::problems_of(view::ClusterLayout{.name = list.cluster}), "name",
+                           &view::LayoutProblem::path) > 0)
+        return invalid(fmt::format("invalid cluster name {:?}", list.cluster));
+    if (const auto valid = metadata::validate_static_broker_configs(settings_of(list)); !valid)
+        return invalid(valid.error().detail);
+    return {};
+}
+
 Result<> check_node_folders(storage::Disk& disk, const NodeList& list, const fs::path& data_dir) {
     for (const NodeList::Node& node : list.nodes)
         if (!disk.exists(data_dir / node.name / "meta.properties"))
@@ -194,6 +211,7 @@ std::string server_properties(const NodeList& list, const NodeList::Node& node, 
 Result<view::GraduateAnswer> graduate(storage::Disk& disk, const fs::path& data_dir) {
     auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
+    if (const auto valid = check_exported_values(*list, data_dir); !valid) return valid.error();
     const auto lock = DataDir(disk, data_dir).lock();
     if (!lock)
         return Error(ErrorCode::invalid_request,

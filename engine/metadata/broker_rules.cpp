@@ -199,7 +199,13 @@ base::Result<> validate_static_broker_configs(const StaticConfig& values) {
     const auto invalid = [](std::string why) {
         return base::Error{kafka::ErrorCode::invalid_config, std::move(why)};
     };
+    // Names are written to server.properties unescaped, and per-listener names are not checked below.
+    constexpr std::string_view name_characters =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
     for (const auto& [name, value] : values) {
+        if (name.find_first_not_of(name_characters) != std::string::npos)
+            return invalid(fmt::format(
+                "Invalid broker config name {:?}: use only letters, digits, '.', '_' and '-'", name));
         const ConfigDefinition* key = find_listener_config(name);
         if (!key && without_listener(name)) continue; // of one SASL mechanism, say
         if (!key) return invalid(fmt::format("Unknown broker config name: {}", name));
