@@ -110,11 +110,6 @@ void EmbeddedCluster::Host::run(view::Ticket ticket, view::Command command) {
     if (const auto* begin = std::get_if<view::StartCluster>(&command)) return start(ticket, *begin);
     if (std::holds_alternative<view::StopCluster>(command)) return stop(ticket);
     if (const auto safe = check_offline_write(command); !safe) return answers_.answer(ticket, safe);
-    // Switching a listener of somebody else's cluster does not approve the reach that it came with.
-    if (const auto* wanted = std::get_if<view::SwitchListeners>(&command);
-        wanted && wanted->plan.reach != layout_.listeners.reach &&
-        wanted->plan.reach != view::ListenerReach::machine)
-        approve(reach_approval(data_dir_.path(), wanted->plan.reach));
     if (std::holds_alternative<view::Graduate>(command)) return graduate(ticket);
     if (auto* watching = std::get_if<view::WatchCommand>(&command))
         return ask_monitor(ticket, std::move(*watching));
@@ -444,6 +439,7 @@ void EmbeddedCluster::Host::show_shape() {
     const std::vector<node::Config> brokers = brokers_as_they_run();
     row_.bootstrap = bootstrap_of(brokers);
     row_.security = security_row(layout_, brokers);
+    row_.security.plan.reach = effective_reach();
     row_.security.can = {true, true, true, true, true, true, !data_dir_.temporary()};
     row_.security.at_rest = at_rest().row();
     show_network_rules();

@@ -68,6 +68,10 @@ private:
     void approve(const view::Approval& approval) const;
     /// Returns `wanted` if it is approved. Otherwise logs a warning and returns loopback only.
     view::ListenerReach approved_reach(view::ListenerReach wanted) const;
+    /// The layout's reach, or loopback only while that is blocked.
+    view::ListenerReach effective_reach() const;
+    /// Whether a request for `reach` needs a new approval. One that repeats what the row shows does not.
+    bool is_new_reach(view::ListenerReach reach) const;
     /// Fails if `command` would write to the folder of a stopped cluster that has unapproved symbolic links.
     base::Result<> check_offline_write(const view::Command& command) const;
     base::Result<> secure_nodes();
@@ -86,7 +90,8 @@ private:
     void rolled_out(const view::AnswerKind& outcome);
     base::Result<NodePlan> nodes_listening_as(const view::ClusterLayout& wanted, const std::string& host);
     base::Result<> may_roll_out();
-    void roll_out(view::Ticket ticket, view::ClusterLayout wanted);
+    /// `approves_reach`: the user has just chosen the reach in `wanted`.
+    void roll_out(view::Ticket ticket, view::ClusterLayout wanted, bool approves_reach = false);
     const node::Config& as_it_runs(const node::Config& broker);
     std::vector<node::Config> brokers_as_they_run();
     void follow_restarts();

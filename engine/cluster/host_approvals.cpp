@@ -25,6 +25,19 @@ view::ListenerReach EmbeddedCluster::Host::approved_reach(view::ListenerReach wa
     return view::ListenerReach::machine;
 }
 
+view::ListenerReach EmbeddedCluster::Host::effective_reach() const {
+    const view::ListenerReach wanted = layout_.listeners.reach;
+    const bool listening = fleet_ && !public_host_.empty(); // Revoking an approval closes no open port.
+    return wanted == view::ListenerReach::machine || listening ||
+                   is_approved(reach_approval(data_dir_.path(), wanted))
+               ? wanted
+               : view::ListenerReach::machine;
+}
+
+bool EmbeddedCluster::Host::is_new_reach(view::ListenerReach reach) const {
+    return reach != view::ListenerReach::machine && reach != row_.security.plan.reach;
+}
+
 base::Result<> EmbeddedCluster::Host::check_offline_write(const view::Command& command) const {
     const bool writes =
         std::holds_alternative<view::Graduate>(command) ||

@@ -1,6 +1,7 @@
 // How a hosted cluster gets what its nodes read only when they start: other listeners, other settings.
 #include "cluster/host.h"
 
+#include "cluster/approval_scan.h"
 #include "cluster/document.h"
 #include "metadata/configs.h"
 
@@ -55,11 +56,12 @@ base::Result<> EmbeddedCluster::Host::may_roll_out() {
 
 /// Nodes restart one after the other: clients that know more than one broker go on. Who calls a node speaks
 /// what that one speaks by then.
-void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wanted) {
+void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wanted, bool approves_reach) {
     if (const auto problems = view::problems_of(wanted); !problems.empty())
         return answers_.fail(ticket, ErrorCode::invalid_request, problems[0].sentence);
     if (const auto may = may_roll_out(); !may) return answers_.answer(ticket, may);
-    const auto host = public_host(approved_reach(wanted.listeners.reach));
+    const view::ListenerReach reach = wanted.listeners.reach;
+    const auto host = public_host(approves_reach ? reach : approved_reach(reach));
     if (!host) return answers_.fail(ticket, host.error().code, host.error().detail);
     auto planned = nodes_listening_as(wanted, *host);
     if (!planned) return answers_.fail(ticket, planned.error().code, planned.error().detail);
@@ -74,6 +76,7 @@ void EmbeddedCluster::Host::roll_out(view::Ticket ticket, view::ClusterLayout wa
         std::swap(plan_, nodes);
         return answers_.answer(ticket, kept);
     }
+    if (approves_reach) approve(reach_approval(data_dir_.path(), reach));
     public_host_ = *host;
     (void)follow_account(account_document_.empty() ? "{}" : account_document_); // it has been read before
     rolling_out_ = ticket;
@@ -171,6 +174,7 @@ base::Result<> EmbeddedCluster::Host::switch_while_stopped(const view::ListenerP
         if (!lock) return lock.error();
         if (const auto saved = save_document(options_.document, *wanted); !saved) return saved;
     }
+    if (is_new_reach(plan.reach)) approve(reach_approval(data_dir_.path(), plan.reach));
     layout_.listeners = plan;
     show_shape();
     hide_addresses();

@@ -112,7 +112,7 @@ bool EmbeddedCluster::Host::answer_about_security(view::Ticket ticket, const vie
     if (const auto* ways = std::get_if<view::SwitchListeners>(&command)) {
         view::ClusterLayout wanted = layout_;
         wanted.listeners = ways->plan;
-        roll_out(ticket, std::move(wanted));
+        roll_out(ticket, std::move(wanted), is_new_reach(ways->plan.reach));
         return true;
     }
     if (const auto* trial = std::get_if<view::TryConnection>(&command)) {

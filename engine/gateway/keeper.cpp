@@ -49,7 +49,9 @@ std::optional<std::int32_t> Keeper::missing_broker() const {
 void Keeper::show_changes_by_hand(JsonObject& info) const {
     if (!is_running() || !info.contains("provisioned")) return;
     JsonObject& provisioned = make_object_at(info, "provisioned");
-    msk::follow(provisioned, rows_.cluster.layout);
+    view::ClusterLayout layout = rows_.cluster.layout;
+    layout.listeners.reach = rows_.cluster.security.plan.reach; // The layout's reach may be blocked.
+    msk::follow(provisioned, layout);
     const bool open = rows_.cluster.watch.open_monitoring;
     if (open !=
         (flag_at(provisioned, msk::jmx_exporter_path) || flag_at(provisioned, msk::node_exporter_path)))

@@ -103,15 +103,16 @@ std::deque<view::Command> Keeper::commands_of(Stage stage) {
     if (stage == Stage::storage && flag_at(work, "storage")) return missing_storage(layout, wanted);
     if (stage == Stage::listeners && flag_at(work, "listeners")) {
         view::ListenerPlan plan = msk::listeners_of(wanted);
-        if (plan.reach == view::ListenerReach::machine &&
-            layout.listeners.reach == view::ListenerReach::containers)
-            plan.reach = layout.listeners.reach; // MSK has no word for it
+        view::ListenerPlan current = layout.listeners;
+        current.reach = rows_.cluster.security.plan.reach; // The layout's reach may be blocked.
+        if (plan.reach == view::ListenerReach::machine && current.reach == view::ListenerReach::containers)
+            plan.reach = current.reach; // MSK has no word for it
         // The cluster would take this for the user's choice. UpdateConnectivity approves it; a file does not.
         if (plan.reach == view::ListenerReach::network &&
             !cluster::ApprovalStore().contains(
                 cluster::reach_approval(text_at(entry(), "folder"), plan.reach)))
-            plan.reach = layout.listeners.reach;
-        if (plan != layout.listeners) return {view::SwitchListeners{plan}};
+            plan.reach = current.reach;
+        if (plan != current) return {view::SwitchListeners{plan}};
     }
     if (stage == Stage::settings && work.contains("settings")) return settings_commands();
     if (stage == Stage::watch && flag_at(work, "watch")) {

@@ -69,9 +69,13 @@ void followRemedy(ClusterContext& cluster, const view::Problem& problem, const P
     case Remedy::dismiss:
         submitTold(cluster, view::DismissLosses{}, window);
         return;
-    case Remedy::restart:
-        submitTold(cluster, view::SwitchListeners{cluster.bridge().cluster().layout.listeners}, window);
+    case Remedy::restart: {
+        const view::ClusterRow& row = cluster.bridge().cluster();
+        view::ListenerPlan plan = row.layout.listeners;
+        plan.reach = row.security.plan.reach; // Requesting a blocked reach would approve it.
+        submitTold(cluster, view::SwitchListeners{plan}, window);
         return;
+    }
     case Remedy::certificates:
         cluster.go(u"security"_s, {u"certificates"_s});
         return;
