@@ -47,6 +47,20 @@ bool ends_us(int signal) {
     return signal != SIGUSR1 && signal != SIGUSR2;
 }
 
+/// Fails unless the user has approved `reach` for the document's data folder.
+base::Result<> check_reach(const std::string& document, view::ListenerReach reach) {
+    if (reach == view::ListenerReach::machine) return {};
+    const fs::path data_dir = cluster::default_data_dir(document);
+    // A link could lead to another folder, and so to that folder's approvals.
+    if (const auto safe = cluster::check_symlinks(data_dir); !safe) return safe;
+    if (cluster::ApprovalStore().contains(cluster::reach_approval(data_dir, reach))) return {};
+    return base::Error(
+        kafka::ErrorCode::policy_violation,
+        fmt::format("{0} opens ports beyond loopback, which is not approved. Choose with --reach, "
+                    "or run 'ripariumctl approval grant {0}'.",
+                    document));
+}
+
 base::Result<Throwaway> read_plan(const Call& call) {
     const auto preset = call.value("--preset");
     const auto document = call.value("--document");
@@ -54,15 +68,9 @@ base::Result<Throwaway> read_plan(const Call& call) {
         return base::Error(kafka::ErrorCode::invalid_request, "run takes --preset or --document, not both.");
     auto layout = document ? cluster::load_document(*document) : view::preset(preset.value_or("ha"));
     if (!layout) return layout.error();
-    if (const auto reach = layout->listeners.reach;
-        document && reach != view::ListenerReach::machine && !call.has("--reach") &&
-        !cluster::ApprovalStore().contains(
-            cluster::reach_approval(cluster::default_data_dir(*document), reach)))
-        return base::Error(
-            kafka::ErrorCode::policy_violation,
-            fmt::format("{0} opens ports beyond loopback, which is not approved. Choose with --reach, "
-                        "or run 'ripariumctl approval grant {0}'.",
-                        *document));
+    if (document && !call.has("--reach"))
+        if (const auto approved = check_reach(*document, layout->listeners.reach); !approved)
+            return approved.error();
     layout->address_range = 0; // the document's own cluster may be running there
     auto words = hosting_words(call, std::move(*layout), base::log::Level::error);
     if (!words) return words.error();

@@ -76,8 +76,10 @@ boost::system::result<Arguments, int> parse_serve(const Call& call) {
     };
     arguments.options.master_key = call.value("--master-key").value_or("");
     if (!file.empty() && kept.empty()) kept = cluster::default_data_dir(file);
+    // Through an unapproved link, this would approve the reach of another folder. The start reports the link.
     if (const auto reach = arguments.words.layout.listeners.reach;
-        call.has("--reach") && reach != view::ListenerReach::machine && !kept.empty())
+        call.has("--reach") && reach != view::ListenerReach::machine && !kept.empty() &&
+        cluster::check_symlinks(kept))
         cluster::ApprovalStore().remember(cluster::reach_approval(kept, reach));
     return arguments;
 }

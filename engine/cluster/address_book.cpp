@@ -23,7 +23,8 @@ constexpr std::size_t largest_book = 1U << 20U;
 class Turn {
 public:
     explicit Turn(const fs::path& file)
-        : descriptor_(::open((file.string() + ".lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)) {
+        : descriptor_(
+              ::open((file.string() + ".lock").c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600)) {
         if (descriptor_ >= 0) (void)::flock(descriptor_, LOCK_EX);
     }
     ~Turn() {

@@ -9,6 +9,8 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace cluster {
@@ -59,15 +61,22 @@ base::Result<std::vector<view::Approval>> find_symlinks(const fs::path& folder, 
     // A document implies this name. A link with any other name is the user's own choice of path.
     if (top.extension() == ".data" && fs::is_symlink(top, ignored))
         if (!store.contains(links.emplace_back(symlink_approval(top)))) return links;
+    std::set<std::pair<dev_t, ino_t>> visited;
     for (std::vector<fs::path> pending{top}; !pending.empty();) {
         const fs::path current = std::move(pending.back());
         pending.pop_back();
+        if (struct stat info{};
+            ::stat(current.c_str(), &info) == 0 && !visited.emplace(info.st_dev, info.st_ino).second)
+            continue;
         std::error_code error;
         for (fs::directory_iterator at(current, error), end; !error && at != end; at.increment(error)) {
-            if (at->is_symlink(ignored))
+            if (at->is_symlink(ignored)) {
                 links.push_back(symlink_approval(at->path()));
-            else if (at->is_directory(ignored))
+                if (store.contains(links.back()) && at->is_directory(ignored))
+                    pending.push_back(fs::canonical(at->path(), ignored));
+            } else if (at->is_directory(ignored)) {
                 pending.push_back(at->path());
+            }
         }
         if (error && fs::is_directory(current, ignored) && ::access(current.c_str(), X_OK) == 0)
             return base::Error(kafka::ErrorCode::kafka_storage_error,

@@ -11,9 +11,9 @@ namespace cluster {
 
 view::Approval reach_approval(const std::filesystem::path& data_dir, view::ListenerReach reach);
 
-/// Lists the symbolic links below `folder`, without following them. Riparium creates none. A NAME.data that
-/// is itself a link is listed too. Fails if a subfolder can be entered but not listed, as it could hide
-/// links.
+/// Lists the symbolic links below `folder`, following only the approved ones. Riparium creates none. A
+/// NAME.data that is itself a link is listed too. Fails if a subfolder can be entered but not listed, as it
+/// could hide links.
 base::Result<std::vector<view::Approval>> find_symlinks(const std::filesystem::path& folder,
                                                         const ApprovalStore& store);
 

@@ -7,6 +7,24 @@
 
 namespace cluster {
 
+namespace {
+
+template <class... Commands, class Variant>
+bool holds_any_command(const Variant& command) {
+    return (std::holds_alternative<Commands>(command) || ...);
+}
+
+bool writes_while_stopped(const view::Command& command) {
+    if (const auto* monitoring = std::get_if<view::WatchCommand>(&command))
+        return holds_any_command<view::SetAlarm, view::RemoveAlarm, view::AddRecommendedAlarms,
+                                 view::SetOpenMonitoring, view::SetLogLevel, view::DeliverLogs>(*monitoring);
+    return holds_any_command<view::Graduate, view::UseMasterKey, view::ChangeKey, view::DecryptCluster,
+                             view::SwitchListeners>(command) ||
+           (is_about_certificates(command) && !std::holds_alternative<view::DescribeCertificates>(command));
+}
+
+} // namespace
+
 bool EmbeddedCluster::Host::is_approved(const view::Approval& approval) const {
     return data_dir_.temporary() || approvals_.contains(approval);
 }
@@ -39,13 +57,8 @@ bool EmbeddedCluster::Host::is_new_reach(view::ListenerReach reach) const {
 }
 
 base::Result<> EmbeddedCluster::Host::check_offline_write(const view::Command& command) const {
-    const bool writes =
-        std::holds_alternative<view::Graduate>(command) ||
-        std::holds_alternative<view::UseMasterKey>(command) ||
-        std::holds_alternative<view::ChangeKey>(command) ||
-        std::holds_alternative<view::DecryptCluster>(command) ||
-        (is_about_certificates(command) && !std::holds_alternative<view::DescribeCertificates>(command));
-    return writes && !fleet_ ? check_symlinks(data_dir_.path(), approvals_) : base::Result<>();
+    return !fleet_ && writes_while_stopped(command) ? check_symlinks(data_dir_.path(), approvals_)
+                                                    : base::Result<>();
 }
 
 } // namespace cluster

@@ -232,7 +232,7 @@ Result<Space> PosixDisk::space(const fs::path& folder) {
 }
 
 Result<std::unique_ptr<Lock>> PosixDisk::lock(const fs::path& path) {
-    Descriptor fd(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, file_mode));
+    Descriptor fd(::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, file_mode));
     if (fd.get() < 0) return failed("open", path, errno);
     // Apache Kafka takes a record lock on the same file, and on Linux flock() does not conflict with that.
     struct flock whole_file {};

@@ -121,7 +121,8 @@ base::Result<std::string> read_private_file(const fs::path& path) {
 }
 
 FolderTurn::FolderTurn(const fs::path& folder)
-    : descriptor_(::open((folder / ".turn").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR)) {
+    : descriptor_(
+          ::open((folder / ".turn").c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, S_IRUSR | S_IWUSR)) {
     while (descriptor_ >= 0 && ::flock(descriptor_, LOCK_EX) != 0 && errno == EINTR) {
     }
 }
