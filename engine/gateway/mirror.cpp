@@ -45,7 +45,7 @@ groups::TopicPattern cached_pattern(const std::string& text) {
     const auto pattern = groups::TopicPattern::parse(text);
     if (!pattern)
         refuse("replicationInfo",
-               fmt::format("{} is no regular expression: {}", text, pattern.error().detail));
+               fmt::format("{} is not a valid regular expression: {}", text, pattern.error().detail));
     if (cache.size() >= max_cached) cache.clear();
     cache.emplace(text, *pattern);
     return *pattern;

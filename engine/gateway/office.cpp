@@ -44,6 +44,18 @@ void rehouse(JsonObject& clusters, const std::filesystem::path& before, const st
     clusters = std::move(kept);
 }
 
+/// Gives each replicator of an older version the role that its request named. Its creator was not recorded.
+/// If the account has neither users nor roles it was the root, whose made-up role has the root's rights.
+void assign_replicator_roles(JsonObject& replicators, const JsonObject& identities) {
+    const bool only_root = object_at(identities, "users").empty() && object_at(identities, "roles").empty();
+    for (auto& entry : replicators) {
+        JsonObject* replicator = entry.value().if_object();
+        if (!replicator || replicator->contains("role")) continue;
+        const std::string named = text_at(*replicator, "serviceExecutionRoleArn");
+        (*replicator)["role"] = only_root ? std::string() : iam::role_arn(named.substr(named.rfind('/') + 1));
+    }
+}
+
 } // namespace
 
 Office::Office(AccountOptions options) : options_(std::move(options)) {}
@@ -119,6 +131,7 @@ base::Result<> Office::read_books() {
     if (object_at(iam, "root.keys").empty())
         make_object_at(iam, "root.keys")["AKIA" + random_id(16)] = random_id(40);
     if (text_at(iam, "sessionKey").empty()) iam["sessionKey"] = random_id(52);
+    assign_replicator_roles(books("replicators"), iam);
     change_settings(*this, options_.settings);
     if (!is_local() && flag_at(iam, "anyCredentials", true))
         return unusable("Beyond this machine not everybody may be the root: switch \"any credentials\" off.");
