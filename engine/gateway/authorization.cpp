@@ -76,10 +76,10 @@ std::string cluster_denial(const iam::ClusterAccess& access, const security::Cal
                           iam::resource_arn(access.arn, action.resource, name), decision);
 }
 
-std::string caller_denial(const Call& call, ResourceType type, AclOperation operation,
-                          std::string_view name) {
+std::string caller_denial(const Call& call, const std::string& cluster_arn, ResourceType type,
+                          AclOperation operation, std::string_view name) {
     if (call.by_owner) return {};
-    return cluster_denial(*call.office.cluster_access(call.text("clusterArn")),
+    return cluster_denial(*call.office.cluster_access(cluster_arn),
                           {{std::string(iam::principal_type), call.caller}, call.from},
                           *iam::action_for(type, operation), name, call.now, false);
 }
@@ -125,12 +125,22 @@ void authorize(const Call& call) {
 
 void require_cluster_action(const Call& call, ResourceType type, AclOperation operation,
                             std::string_view name) {
-    if (std::string denial = caller_denial(call, type, operation, name); !denial.empty())
+    require_action_in(call, call.text("clusterArn"), type, operation, name);
+}
+
+void require_action_in(const Call& call, const std::string& cluster_arn, ResourceType type,
+                       AclOperation operation, std::string_view name) {
+    if (std::string denial = caller_denial(call, cluster_arn, type, operation, name); !denial.empty())
         deny_access(call, std::move(denial));
 }
 
+void require_api_action(const Call& call, const std::string& action) {
+    if (!call.by_owner) require_action(call, action, "*");
+}
+
 bool may_describe(const Call& call, std::string_view topic) {
-    return caller_denial(call, ResourceType::topic, AclOperation::describe, topic).empty();
+    return caller_denial(call, call.text("clusterArn"), ResourceType::topic, AclOperation::describe, topic)
+        .empty();
 }
 
 void require_pass_role(const Call& call, const std::string& role_arn) {

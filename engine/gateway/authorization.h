@@ -19,6 +19,12 @@ void authorize(const Call& call);
 /// account's owner always may. `AclOperation::unknown` on the cluster stands for kafka-cluster:Connect.
 void require_cluster_action(const Call& call, wire::ResourceType type, wire::AclOperation operation,
                             std::string_view name = {});
+/// The same for another cluster, such as one that the call creates.
+void require_action_in(const Call& call, const std::string& cluster_arn, wire::ResourceType type,
+                       wire::AclOperation operation, std::string_view name = {});
+/// Throws AccessDenied unless the caller may perform an API action that names no resource, such as
+/// kafka:CreateClusterV2. The account's owner always may.
+void require_api_action(const Call& call, const std::string& action);
 /// Whether the caller may describe a topic of the cluster that the call names.
 bool may_describe(const Call& call, std::string_view topic);
 /// Throws AccessDenied unless the caller may pass the role to MSK (iam:PassRole).

@@ -242,6 +242,7 @@ JsonObject export_cluster(Call& call) {
 }
 
 JsonObject import_cluster(Call& call) {
+    require_api_action(call, "kafka:CreateClusterV2");
     const auto imported = msk::import_text(call.text("text"));
     if (!imported) refuse_as("ValidationException", imported.error().detail);
     JsonObject request = conformed(imported->request, shapes::cluster, "ValidationException");
@@ -252,13 +253,22 @@ JsonObject import_cluster(Call& call) {
     for (int number = 2; std::ranges::any_of(sorted(call.books("clusters")), is_taken); ++number)
         request["clusterName"] = fmt::format("{}-{}", name, number);
     if (!imported->settings.empty() && request.contains("provisioned")) {
+        require_api_action(call, "kafka:CreateConfiguration");
         const std::string arn =
             create_configuration(call, fmt::format("{}-{}", name.substr(0, 56), random_id(6)),
                                  msk::print_properties(imported->settings));
         make_at(request, "provisioned.configurationInfo") = {{"arn", arn}, {"revision", 1}};
     }
     JsonObject& cluster = create_cluster(call, request);
+    // Its topics and ACLs need a client's rights. A denial rolls the whole call back.
+    const std::string cluster_arn = text_at(cluster, "info.clusterArn");
+    if (!imported->topics.empty() || !imported->acls.empty())
+        require_action_in(call, cluster_arn, wire::ResourceType::cluster, wire::AclOperation::unknown);
+    if (!imported->acls.empty())
+        require_action_in(call, cluster_arn, wire::ResourceType::cluster, wire::AclOperation::alter);
     for (const msk::Blueprint::Topic& topic : imported->topics) {
+        require_action_in(call, cluster_arn, wire::ResourceType::topic, wire::AclOperation::create,
+                          topic.name);
         JsonObject kept{
             {"name", topic.name}, {"partitions", topic.partitions}, {"replicas", topic.replication_factor}};
         for (const auto& [key, value] : topic.configs) make_object_at(kept, "configs")[key] = value;
@@ -266,7 +276,7 @@ JsonObject import_cluster(Call& call) {
     }
     if (!imported->acls.empty()) make_at(cluster, "work.acls") = view::acl_list(imported->acls);
     for (const std::string& guess : imported->guesses) call.note(guess);
-    return {{"clusterArn", text_at(cluster, "info.clusterArn")},
+    return {{"clusterArn", cluster_arn},
             {"document", cluster.at("document")},
             {"guesses", base::array_of(imported->guesses)}};
 }
