@@ -5,6 +5,7 @@
 #include "broker/group_shard.h"
 #include "broker/handlers/groups.h"
 #include "broker/handlers/handlers.h"
+#include "iam/cluster_access.h"
 #include "metadata/record_versions.h"
 #include "node/codes.h"
 
@@ -32,8 +33,12 @@ base::Result<GroupShard*> with_room(Broker& broker, const node::Request& request
 
 /// ACLs depend on the principal and on the host. `access` stays valid while the broker handles requests.
 groups::TopicAccess topic_access_of(const node::AccessControl& access, const security::Caller& caller) {
-    return {fmt::format("{} {} {}", caller.node, caller.host, caller.principal.text()),
-            [&access, caller](std::string_view topic) {
+    // The account replaces its IAM policies as a whole, so their address identifies their version. The
+    // callback keeps them alive: no later version can get the address while the coordinator compares with it.
+    const auto policies = caller.principal.type == iam::principal_type ? access.account().access() : nullptr;
+    return {fmt::format("{} {} {} {}", fmt::ptr(policies.get()), caller.node, caller.host,
+                        caller.principal.text()),
+            [&access, caller, policies](std::string_view topic) {
                 return access.allows(caller, Operation::describe, wire::ResourceType::topic, topic);
             }};
 }
