@@ -78,6 +78,19 @@ void Keeper::use(std::unique_ptr<view::Session> session) {
     office_.loop().post(take);
 }
 
+void Keeper::disconnect(const std::string& reason) {
+    if (!session_) return;
+    session_->set_wake({});
+    session_.reset();
+    rows_ = {};
+    told_document_.clear();
+    told_users_.clear();
+    for (auto& [ticket, then] : std::exchange(waiting_, {}))
+        office_.loop().post([callback = std::move(then), reason] {
+            callback(view::Failed{kafka::ErrorCode::broker_not_available, reason});
+        });
+}
+
 void Keeper::drain() {
     if (!session_) return;
     const view::Batch batch = session_->drain();
@@ -174,11 +187,13 @@ bool Keeper::awaits_approval() const {
 
 void Keeper::work() {
     for (auto& then : std::exchange(after_news_, {})) office_.loop().post(std::move(then));
-    if (is_gone() || busy_) return;
-    if (!session_ && awaits_approval()) {
+    if (is_gone()) return;
+    if (awaits_approval()) {
+        disconnect("The account's approval to manage this cluster was revoked.");
         if (text_at(entry(), "info.state") == "DELETING") remove(); // drops only the entry
         return;
     }
+    if (busy_) return;
     if (!session_) begin();
     const std::string state = text_at(entry(), "info.state");
     if (state == "DELETING") return remove();
@@ -264,7 +279,7 @@ JsonObject Keeper::account_document() const {
 }
 
 void Keeper::tell(const std::shared_ptr<void>& hold) {
-    if (is_gone() || !is_running()) return;
+    if (is_gone() || !is_running() || awaits_approval()) return;
     if (std::string document = base::json_text(account_document()); document != told_document_) {
         told_document_ = document;
         ask(view::UseAccount{std::move(document)},

@@ -49,6 +49,8 @@ private:
     base::Result<> join_account();
     base::Result<> lay_out();
     void use(std::unique_ptr<view::Session> session);
+    /// Closes the session and fails the commands that still wait for an answer.
+    void disconnect(const std::string& reason);
     void drain();
     void operate();
     std::deque<view::Command> commands_of(Stage stage);
