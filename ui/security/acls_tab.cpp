@@ -69,9 +69,9 @@ void AclsTab::followDefault() {
     const bool open = row.security.open_without_acl;
     if (std::exchange(openWithoutAcl_, open) == open) return;
     list_->setNothing(
-        {tr("No access rules yet"),
-         open ? tr("Without a rule for it, a topic or group is open to everybody who gets in. The "
-                   "first rule closes it to all who have none.")
+        {tr("No ACLs"),
+         open ? tr("A topic or group without an ACL is open to every authenticated client. Its first ACL "
+                   "restricts it to the clients that an ACL allows.")
               : tr("Access is denied by default. Clients can use nothing until an ACL allows it."),
          tr("Allow access…")});
     matrix_->forgetVerdicts();
