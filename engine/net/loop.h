@@ -116,10 +116,6 @@ public:
 private:
     friend class Loop;
     friend class Gate;
-    class LivenessClock;
-
-    /// Whether a LivenessClock stops while the loop is overdue (`participant`), or is only read by it.
-    enum class LivenessRole { participant, reader };
     friend struct Loop::State;
     void ring_again();
     Loop::State* loop_;
