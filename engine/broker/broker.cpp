@@ -355,6 +355,8 @@ base::Result<Partition*> Broker::leader_in(const metadata::TopicInfo& topic, std
 }
 
 void Broker::forward(node::Request request) {
+    // An oversized Envelope would make the controller close the connection that carries the heartbeats.
+    if (!request.check_size()) return;
     const base::Buffer frame = request.frame();
     const security::Caller caller = request.caller();
     channel_->forward(frame, caller,

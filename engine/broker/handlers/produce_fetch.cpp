@@ -10,7 +10,7 @@ void handle_fetch(Broker& broker, node::Request request) {
     broker.fetch().handle(std::move(request));
 }
 void handle_forwarded(Broker& broker, node::Request request) {
-    if (request.check_size()) broker.forward(std::move(request));
+    broker.forward(std::move(request));
 }
 
 } // namespace broker
