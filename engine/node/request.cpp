@@ -3,9 +3,9 @@
 #include "base/log.h"
 #include "node/codes.h"
 #include "node/error_response.h"
-#include "node/request_limits.h"
 #include "tap/tap.h"
 #include "wire/api_table.h"
+#include "wire/limits.h"
 #include "wire/messages/cluster.h"
 #include "wire/messages/produce.h"
 #include "wire/registry.h"
@@ -14,6 +14,9 @@
 
 namespace node {
 namespace {
+
+/// The largest request of a client, except Produce, which only socket.request.max.bytes limits.
+constexpr std::size_t max_request_bytes = wire::client_limits.max_expanded_bytes;
 
 tap::Note* note_of(const net::Exchange& exchange) {
     const net::Passage* passage = exchange.passage();
@@ -72,11 +75,12 @@ bool Request::count_denial() const {
 
 bool Request::read(wire::Message& message) {
     if (!check_size()) return false;
-    const wire::DecodeLimits limits = caller().node ? wire::DecodeLimits() : request_limits(key());
+    const wire::DecodeLimits limits = caller().node ? wire::DecodeLimits() : wire::client_limits;
     const auto decoded = wire::decode_prefix(body_, version(), message, limits);
     if (decoded.has_value()) return true;
-    close_connection(fmt::format("its {} request (version {}) is malformed: {}", wire::api_name(key()),
-                                 version(), decoded.error().detail));
+    const bool over_limit = decoded.error().code == kafka::ErrorCode::message_too_large;
+    close_connection(fmt::format("its {} request (version {}) {}: {}", wire::api_name(key()), version(),
+                                 over_limit ? "exceeds a limit" : "is malformed", decoded.error().detail));
     return false;
 }
 

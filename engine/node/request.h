@@ -34,7 +34,7 @@ public:
     kafka::ErrorCode injected(std::string_view topic) const;
 
     /// Decodes the body. False: it was malformed, the connection is being closed and the request is spent.
-    /// The same happens when a client exceeds the limits of request_limits.h.
+    /// The same happens when a client exceeds wire::client_limits (decision 0051).
     bool read(wire::Message& message);
     /// The size check of read() alone, for a request that is forwarded without being decoded.
     bool check_size();

@@ -20,8 +20,10 @@ Decoder::Decoder(base::Buffer body, std::int16_t version, bool flexible, const D
 }
 
 base::Error Decoder::error() const {
-    return {kafka::ErrorCode::invalid_request, fmt::format("{} at byte {} of {}, field {}", failed_why_,
-                                                           failed_at_, body_.size(), failed_field_)};
+    const bool over_limit = elements_ > limits_.max_elements || expanded_bytes_ > limits_.max_expanded_bytes;
+    return {
+        over_limit ? kafka::ErrorCode::message_too_large : kafka::ErrorCode::invalid_request,
+        fmt::format("{} at byte {} of {}, field {}", failed_why_, failed_at_, body_.size(), failed_field_)};
 }
 
 void Decoder::fail(const char* name, const char* why) {

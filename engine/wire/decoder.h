@@ -22,7 +22,8 @@ public:
     void read(Struct& part);
 
     bool failed() const { return failed_; }
-    /// INVALID_REQUEST and a sentence with field and byte. REQUIRES: failed().
+    /// INVALID_REQUEST, or MESSAGE_TOO_LARGE above the DecodeLimits. The message names the field and the
+    /// byte. REQUIRES: failed().
     base::Error error() const;
     /// Bytes consumed so far.
     std::size_t position() const { return static_cast<std::size_t>(at_ - body_.data()); }

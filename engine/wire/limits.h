@@ -20,7 +20,7 @@ struct DecodeLimits {
 /// For what a client wrote. It leaves room for 100,000 partitions in one request.
 inline constexpr DecodeLimits client_limits{120'000, std::size_t{16} << 20U};
 
-/// Like decode_prefix() in codec.h. It also fails with INVALID_REQUEST when the message exceeds `limits`.
+/// Like decode_prefix() in codec.h. It also fails with MESSAGE_TOO_LARGE when the message exceeds `limits`.
 base::Result<> decode_prefix(base::Buffer body, std::int16_t version, Message& message,
                              const DecodeLimits& limits);
 
