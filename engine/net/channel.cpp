@@ -113,6 +113,10 @@ void Channel::mute_for(base::Duration duration) {
     mute_->set(until, [this] { wake(); });
 }
 
+void Channel::mute_until_answered(std::uint64_t sequence) {
+    if (open_ && !std::exchange(slot(sequence).mutes, true)) ++muting_slots_;
+}
+
 void Channel::wake() {
     if (!open_) return;
     if (const auto ended = std::exchange(ended_while_paused_, {})) return on_read(*ended, 0);
@@ -136,9 +140,9 @@ std::string_view Channel::overdue(base::Instant now) const {
 
 bool Channel::may_hand_out() const {
     const ListenerConfig& config = owner_->config;
-    return !silent() && next_ - first_ < config.max_unanswered &&
+    return !silent() && muting_slots_ == 0 && next_ - first_ < config.max_unanswered &&
            unanswered_bytes_ <= config.max_unanswered_bytes && late_.size() < config.max_unanswered &&
-           out_bytes_ + late_bytes_ <= config.max_unsent_bytes && (!mute_ || !mute_->armed());
+           held_bytes_ + out_bytes_ + late_bytes_ <= config.max_unsent_bytes && (!mute_ || !mute_->armed());
 }
 
 void Channel::read() {
@@ -265,6 +269,8 @@ void Channel::answered(std::uint64_t sequence, base::Buffers&& response, bool no
     Slot& answer = slot(sequence);
     answer.state = none ? Answer::none : Answer::given;
     answer.response = std::move(response);
+    held_bytes_ += base::total_size(answer.response);
+    if (std::exchange(answer.mutes, false) && --muting_slots_ == 0 && blocked_) resume_later();
     const base::Instant now = answer.passage.answered = std::chrono::steady_clock::now();
     if (answer.passage.handled == base::Instant()) answer.passage.handled = now;
     if (sequence == first_) release_answers(now);
@@ -276,6 +282,7 @@ void Channel::release_answers(base::Instant now) {
         Passage& passage = answer.passage;
         passage.released = passage.sent = now;
         passage.response_bytes = base::total_size(answer.response);
+        held_bytes_ -= passage.response_bytes;
         if (answer.state == Answer::given) released_bytes_ += length_size + passage.response_bytes;
         if (answer.state == Answer::given && delayed())
             queue_late(std::move(answer.response), passage.request_bytes);

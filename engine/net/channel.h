@@ -46,6 +46,7 @@ private:
         base::Buffers response;
         Passage passage;
         Answer state = Answer::waiting;
+        bool mutes = false; ///< See Exchange::mute_until_answered().
     };
     struct Segment {
         base::Buffer keep; // what holds the memory, or the file
@@ -57,6 +58,7 @@ private:
 
     void answered(std::uint64_t sequence, base::Buffers&& response, bool none) override;
     Passage* passage(std::uint64_t sequence) override { return open_ ? &slot(sequence).passage : nullptr; }
+    void mute_until_answered(std::uint64_t sequence) override;
 
     bool may_hand_out() const;
     void read();
@@ -116,6 +118,8 @@ private:
     std::vector<Slot> slots_; // ring of requests [first_, next_)
     std::uint64_t first_ = 0, next_ = 0;
     std::size_t unanswered_bytes_ = 0;
+    std::size_t held_bytes_ = 0; // Responses that wait for the response to an earlier request.
+    std::size_t muting_slots_ = 0;
 
     std::vector<Segment> out_;
     std::size_t out_head_ = 0, out_bytes_ = 0;

@@ -63,6 +63,7 @@ protected:
     /// The answer to request `sequence`; `none` for acks=0.
     virtual void answered(std::uint64_t sequence, base::Buffers&& response, bool none) = 0;
     virtual Passage* passage(std::uint64_t /*sequence*/) { return nullptr; }
+    virtual void mute_until_answered(std::uint64_t /*sequence*/) {}
 
     std::uint64_t id_ = 0;
     Endpoint remote_, local_;
@@ -91,6 +92,9 @@ public:
     void no_answer();
     /// Ends the exchange and the connection.
     void close_connection(std::string_view reason);
+
+    /// No later request of the connection is handed out until this exchange has ended. REQUIRES: not ended.
+    void mute_until_answered() { connection_->mute_until_answered(sequence_); }
 
     /// False once it has ended.
     explicit operator bool() const { return connection_ != nullptr; }

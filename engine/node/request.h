@@ -42,6 +42,10 @@ public:
     /// worth the cost of an event.
     bool count_denial() const;
 
+    /// Keeps later requests of the connection waiting until this one is answered. A handler calls it before
+    /// it starts work that outlasts the turn, so that pipelining cannot multiply that work.
+    void mute_until_answered();
+
     void reply(const wire::Message& response);
     /// In another version than was asked for: only ApiVersions may.
     void reply_as(const wire::Message& response, std::int16_t version);

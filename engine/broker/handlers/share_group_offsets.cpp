@@ -160,6 +160,7 @@ void handle_describe_share_group_offsets(Broker& broker, node::Request request) 
                             max_described_share_partitions));
     }
     const std::size_t count = places.size();
+    pending->request.mute_until_answered();
     broker.background().for_each(
         count,
         [&broker, places = std::move(places)](std::size_t index) {

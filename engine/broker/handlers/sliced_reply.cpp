@@ -23,8 +23,10 @@ struct SlicedReply {
 
 void reply_in_slices(Broker& broker, node::Request request, std::shared_ptr<const wire::Message> response,
                      std::size_t rows, AddRow add_row) {
+    request.mute_until_answered();
     const auto reply = std::make_shared<SlicedReply>(SlicedReply{std::move(request)});
     auto step = [reply, add_row = std::move(add_row)](std::size_t index) -> BackgroundWork::Next {
+        if (!reply->request.connection().open()) return {.stop = true};
         AddedRow added = add_row(reply->request, index);
         if (!added.row) return {.retry_after = std::move(added.retry_after)};
         const wire::MemorySize size = wire::memory_size(*added.row);

@@ -28,7 +28,7 @@ struct AddedRow {
 using AddRow = std::function<AddedRow(const node::Request& request, std::size_t index)>;
 
 /// Calls `add_row` `rows` times and sends `response`. Closes the connection instead when the response would
-/// take too much memory.
+/// take too much memory. Later requests of the connection wait, and the work ends if the connection closes.
 void reply_in_slices(Broker& broker, node::Request request, std::shared_ptr<const wire::Message> response,
                      std::size_t rows, AddRow add_row);
 
