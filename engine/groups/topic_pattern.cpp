@@ -55,4 +55,8 @@ bool TopicPattern::matches(std::string_view name) const {
     return re2::RE2::FullMatch(re2::StringPiece(name.data(), name.size()), *compiled_);
 }
 
+std::size_t TopicPattern::program_size() const {
+    return static_cast<std::size_t>(compiled_->ProgramSize());
+}
+
 } // namespace groups

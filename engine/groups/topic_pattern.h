@@ -5,6 +5,7 @@
 
 #include "base/result.h"
 
+#include <cstddef>
 #include <memory>
 #include <string_view>
 
@@ -23,6 +24,8 @@ public:
 
     /// True when the whole name matches.
     bool matches(std::string_view name) const;
+    /// The number of instructions. A match runs each of them at most once for each byte of the name.
+    std::size_t program_size() const;
 
 private:
     explicit TopicPattern(std::shared_ptr<const re2::RE2> compiled) : compiled_(std::move(compiled)) {}

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ctime>
 #include <set>
 
 namespace broker {
@@ -51,12 +52,28 @@ void describe(Broker& broker, const node::Request& request, const std::string& i
     }
 }
 
+/// Unlike wall time, this does not grow while a busy machine runs other threads.
+std::chrono::nanoseconds thread_cpu_time() {
+    timespec time{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
+
 /// Runs on the worker thread: an id may have 32 KB, and a pattern thousands of instructions.
 void keep_matching(wire::ListTransactionsResponse& response, const groups::TopicPattern& pattern) {
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+    // Reading the clock costs more than an ordinary match, and one match cannot be interrupted. A step is
+    // one instruction on one byte.
+    constexpr std::size_t steps_between_checks = 100'000, max_steps_per_match = 2'000'000;
+    const auto deadline = thread_cpu_time() + std::chrono::milliseconds(100);
+    std::size_t unchecked_steps = 0;
     bool timed_out = false;
     std::erase_if(response.transaction_states, [&](const auto& row) {
-        timed_out = std::chrono::steady_clock::now() > deadline;
+        const std::size_t steps = pattern.program_size() * row.transactional_id.size();
+        unchecked_steps += steps;
+        if (!timed_out && unchecked_steps > steps_between_checks) {
+            unchecked_steps = 0;
+            timed_out = steps > max_steps_per_match || thread_cpu_time() > deadline;
+        }
         return timed_out || !pattern.matches(row.transactional_id);
     });
     if (!timed_out) return;
