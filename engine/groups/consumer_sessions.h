@@ -23,6 +23,7 @@ struct ConsumerSessions {
     ConsumerGroup state;
     std::uint64_t topics_seen = 0; ///< as in a draft
     SubscriberAccess access;
+    RegexResolver resolver;
 
     std::map<std::string, base::Instant> heard_by; ///< until then a member must be heard of
     /// And must have given up the partitions that it was told to; of the classic protocol: joined again, or

@@ -250,7 +250,7 @@ void ConsumerSteps::forget(const std::string& member) {
 
 void ConsumerSteps::subscriptions_changed(bool resubscribed) {
     const bool topics_changed = draft_.topics_seen != topics_.version();
-    if (!resubscribed && !topics_changed && !access_changed_) return;
+    if (!resubscribed && !topics_changed && !access_changed_ && !resolver_.pending()) return;
     draft_.topics_seen = topics_.version();
     const bool matches_others = look_up_patterns(topics_changed);
     wire::ConsumerGroupMetadataValue value;
@@ -270,16 +270,21 @@ bool ConsumerSteps::look_up_patterns(bool topics_changed) {
             access_.remove_regex(text);
             draft_.write(Entry<wire::ConsumerGroupRegularExpressionValue>{text, std::nullopt});
         }
-    bool changed = false;
+    resolver_.retain(wanted);
+    std::vector<std::string> stale;
     for (const std::string& text : wanted) {
+        const bool resolved_before = known.contains(text);
+        const bool other_subscribers = resolved_before && access_.is_stale(group_, text);
+        if (other_subscribers) stale.push_back(text);
+        if (topics_changed || other_subscribers || (!resolved_before && !resolver_.is_scanning(text)))
+            resolver_.request(text);
+    }
+    RegexResolver::Results resolved = resolver_.advance(topics_);
+    // A new subscriber's permissions apply at once, even if the scan has not finished.
+    for (const std::string& text : stale) resolved.try_emplace(text, known.at(text));
+    bool changed = false;
+    for (auto& [text, matching] : resolved) {
         const auto before = known.find(text);
-        if (before != known.end() && !topics_changed && !access_.is_stale(group_, text)) continue;
-        auto pattern = TopicPattern::parse(text);
-        if (!pattern) continue; // of a broker with another idea of patterns
-        std::set<std::string> matching;
-        topics_.each([&](const Topics::Topic& topic) {
-            if (pattern->matches(topic.name)) matching.emplace(topic.name);
-        });
         access_.restrict(group_, text, matching);
         if (before != known.end() && before->second == matching) continue;
         changed = true;

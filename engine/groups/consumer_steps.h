@@ -7,6 +7,7 @@
 #include "groups/consumer_group.h"
 #include "groups/draft.h"
 #include "groups/reconcile.h"
+#include "groups/regex_resolver.h"
 #include "groups/subscriber_access.h"
 #include "groups/types.h"
 
@@ -30,9 +31,9 @@ ConsumerHeartbeatAnswer beat_answer(const ConsumerMember& member, const Settings
 class ConsumerSteps {
 public:
     ConsumerSteps(const Settings& settings, const Topics& topics, const Now& now, ConsumerDraft& draft,
-                  SubscriberAccess& access)
+                  SubscriberAccess& access, RegexResolver& resolver)
         : settings_(settings), topics_(topics), now_(now), draft_(draft), group_(draft.group),
-          access_(access) {}
+          access_(access), resolver_(resolver) {}
 
     /// Errors leave the draft as it is: UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, FENCED_INSTANCE_ID,
     /// UNRELEASED_INSTANCE_ID, GROUP_MAX_SIZE_REACHED, INVALID_REGULAR_EXPRESSION.
@@ -62,6 +63,7 @@ private:
     ConsumerDraft& draft_;
     const ConsumerGroup& group_;
     SubscriberAccess& access_;
+    RegexResolver& resolver_;
     bool access_changed_ = false;
 };
 

@@ -156,11 +156,12 @@ void Coordinator::serve(const Now& now, Group& group) {
     ConsumerSessions& consumers = *group.consumers;
     if (consumers.draft) return;
     const Settings settings = settings_of(group.id());
+    consumers.resolver.begin_turn();
     std::optional<ConsumerDraft> draft;
     const auto steps = [&] {
         if (!draft) draft = ConsumerDraft{group.id(), consumers.state, consumers.topics_seen, {}};
         for (const ConsumerRecord& record : std::exchange(consumers.inherited, {})) draft->write(record);
-        return ConsumerSteps(settings, topics_, now, *draft, consumers.access);
+        return ConsumerSteps(settings, topics_, now, *draft, consumers.access, consumers.resolver);
     };
     for (const std::string& id : std::exchange(consumers.overdue, {}))
         if (consumers.state.member(id)) steps().remove(id);
@@ -169,7 +170,7 @@ void Coordinator::serve(const Now& now, Group& group) {
         const ConsumerSessions::Asked asked = std::move(consumers.waiting.front());
         consumers.waiting.pop_front();
         const auto* beat = std::get_if<ConsumerHeartbeat>(&asked.request);
-        if (!draft && beat &&
+        if (!draft && beat && !consumers.resolver.pending() &&
             changes_nothing(consumers.state, consumers.topics_seen, asked.caller, *beat, topics_) &&
             !needs_access_update(consumers, beat->member_id, asked.caller)) {
             answer(asked.caller.token, beat_answer(*consumers.state.member(beat->member_id), settings));

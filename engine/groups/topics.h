@@ -26,6 +26,7 @@ public:
     virtual ~Topics() = default;
     virtual std::optional<Topic> find(std::string_view name) const = 0;
     virtual std::optional<Topic> find(const base::TopicId& id) const = 0;
+    /// Visits the topics in the order of their names.
     virtual void each(const std::function<void(const Topic&)>& visit) const = 0;
     /// Another one when a topic was made or deleted, or has more partitions, and when ACLs changed.
     virtual std::uint64_t version() const = 0;
