@@ -71,7 +71,7 @@ void LogKeeper::forget(Partition& partition) {
     serve_flush_waiters();
 }
 
-void LogKeeper::flush_now(Partition& partition, std::function<void()> done) {
+void LogKeeper::flush_now(Partition& partition, std::function<void(bool durable)> done) {
     flush_waiters_.push_back({&partition, partition.log_end(), std::move(done)});
     serve_flush_waiters();
 }
@@ -79,13 +79,13 @@ void LogKeeper::flush_now(Partition& partition, std::function<void()> done) {
 void LogKeeper::serve_flush_waiters() {
     for (FlushWaiter& waiter : std::exchange(flush_waiters_, {})) {
         Partition* partition = waiter.partition;
-        const bool pending = partition && partition->log() && !dir_.offline() &&
-                             partition->log()->recovery_point() < waiter.end;
+        const bool usable = partition && partition->log() && !dir_.offline();
+        const bool pending = usable && partition->log()->recovery_point() < waiter.end;
         if (pending && !flushing_.contains(partition)) flush_one(partition);
         if (pending && flushing_.contains(partition))
             flush_waiters_.push_back(std::move(waiter));
         else
-            waiter.done();
+            waiter.done(usable && !pending);
     }
 }
 

@@ -29,9 +29,10 @@ public:
     void expire_producers(std::int64_t max_age_ms, base::Duration interval);
     /// The partition has bytes that no fdatasync covers yet.
     void wrote(Partition& partition);
-    /// Syncs what the partition has written so far, without the usual delay. `done` runs on the loop when
-    /// that is durable, has failed, or the partition is gone. It does not run if the broker stops first.
-    void flush_now(Partition& partition, std::function<void()> done);
+    /// Syncs what the partition has written so far, without the usual delay. `done` runs on the loop: with
+    /// true when that is durable, with false when the sync has failed or the partition is gone. It does not
+    /// run if the broker stops first.
+    void flush_now(Partition& partition, std::function<void(bool durable)> done);
     /// The partition is gone: its flush that is under way ends in nothing.
     void forget(Partition& partition);
     /// Applies retention now, as the timer does.
@@ -44,7 +45,7 @@ private:
     struct FlushWaiter {
         Partition* partition; ///< Null once the partition is gone.
         base::Offset end;
-        std::function<void()> done;
+        std::function<void(bool durable)> done;
     };
 
     void serve_flush_waiters();

@@ -18,12 +18,13 @@ namespace {
 
 /// Calls `done` when the transaction log of this id is durable, so that a power loss cannot make the
 /// coordinator give the same producer epoch to a second producer (decision 0048).
-void flush_transaction_log(Broker& broker, const std::string& transactional_id, std::function<void()> done) {
+void flush_transaction_log(Broker& broker, const std::string& transactional_id,
+                           std::function<void(bool durable)> done) {
     const metadata::TopicInfo* topic = broker.image().topic(metadata::transaction_state_topic);
-    if (topic == nullptr) return done();
+    if (topic == nullptr) return done(false);
     const auto partitions = static_cast<std::int32_t>(topic->partitions.size());
     Partition* partition = broker.partition(topic->id, base::partition_of_id(transactional_id, partitions));
-    if (partition == nullptr) return done();
+    if (partition == nullptr) return done(false);
     broker.log_keeper().flush_now(*partition, std::move(done));
 }
 
@@ -41,7 +42,9 @@ void init_transactional(Broker& broker, node::Request request, const wire::InitP
     if (!shard) return reply({0, shard.error().code, {}});
     const auto decided = [&broker, reply, id = *body.transactional_id](const transactions::Answer& answer) {
         if (answer.code != ErrorCode::none) return reply(answer);
-        flush_transaction_log(broker, id, [reply, answer] { reply(answer); });
+        flush_transaction_log(broker, id, [reply, answer](bool durable) {
+            reply(durable ? answer : transactions::Answer{0, ErrorCode::coordinator_not_available, {}});
+        });
     };
     (*shard)->core().init((*shard)->now(), (*shard)->expect(decided), *body.transactional_id,
                           body.transaction_timeout_ms,
