@@ -162,9 +162,10 @@ std::vector<metadata::ReplicaLogInfo> Broker::leaderless_logs() {
     std::vector<metadata::ReplicaLogInfo> logs;
     for (const replica::TopicPartitionId& key : leaderless_) {
         const Partition& replica = *partitions_.at(key);
-        logs.push_back(
-            metadata::make_log_info(key.topic, base::PartitionIndex(key.partition), replica.leader_epoch(),
-                                    replica.log() ? replica.log()->epochs() : no_epochs, replica.log_end()));
+        logs.push_back(metadata::make_log_info(key.topic, base::PartitionIndex(key.partition),
+                                               replica.leader_epoch(),
+                                               replica.log() ? replica.log()->epochs() : no_epochs,
+                                               replica.log_end(), replica.high_watermark()));
     }
     return logs;
 }

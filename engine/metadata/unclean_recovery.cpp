@@ -27,6 +27,14 @@ bool extends_log(const ReplicaLogInfo& log, const ReplicaLogInfo& prefix) {
     return (later == log.epochs.end() ? log.log_end_offset : later->start_offset) >= prefix.log_end_offset;
 }
 
+/// Whether `log` has committed records of a later epoch than the last record of `other`. A replica that was
+/// in sync has every committed record, so `other` has then lost records.
+bool proves_rollback(const ReplicaLogInfo& log, const ReplicaLogInfo& other) {
+    return !other.epochs.empty() && std::ranges::any_of(log.epochs, [&](const auto& entry) {
+        return entry.epoch > other.epochs.back().epoch && entry.start_offset < log.high_watermark;
+    });
+}
+
 /// The candidate with the most complete log, preferring an active one among equals. Null if there is none.
 template <class Filter>
 const RecoveryCandidate* most_complete(std::span<const RecoveryCandidate> candidates, Filter accepts) {
@@ -42,10 +50,15 @@ const RecoveryCandidate* most_complete(std::span<const RecoveryCandidate> candid
 
 /// Members of the last known ELR had every committed record before their unclean shutdown. Another replica
 /// wins only if it holds all that the best of them still has: a higher epoch alone may belong to records that
-/// a former leader never replicated.
+/// a former leader never replicated. A log that is known to be rolled back is not considered at all.
 const RecoveryCandidate* best_candidate(const PartitionInfo& partition,
                                         std::span<const RecoveryCandidate> candidates, bool active_only) {
-    const auto usable = [&](const RecoveryCandidate& candidate) { return candidate.active || !active_only; };
+    const auto usable = [&](const RecoveryCandidate& candidate) {
+        if (active_only && !candidate.active) return false;
+        return std::ranges::none_of(candidates, [&](const RecoveryCandidate& other) {
+            return other.log && (other.active || !active_only) && proves_rollback(*other.log, *candidate.log);
+        });
+    };
     const RecoveryCandidate* reference = most_complete(candidates, [&](const RecoveryCandidate& candidate) {
         return usable(candidate) && contains(partition.last_known_elr, candidate.id);
     });

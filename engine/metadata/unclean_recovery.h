@@ -22,13 +22,14 @@ inline bool needs_log_info(const PartitionInfo& partition) {
 /// oldest first. Only the newest epochs that hold records are reported.
 template <class EpochEntries>
 ReplicaLogInfo make_log_info(TopicId topic, PartitionIndex index, LeaderEpoch current_epoch,
-                             const EpochEntries& epochs, Offset log_end) {
+                             const EpochEntries& epochs, Offset log_end, Offset high_watermark) {
     constexpr std::size_t max_epochs = 8;
     ReplicaLogInfo info;
     info.topic_id = topic;
     info.partition_index = index.value;
     info.current_leader_epoch = current_epoch.value;
     info.log_end_offset = log_end.value;
+    info.high_watermark = high_watermark.value;
     Offset end = log_end;
     for (auto entry = epochs.rbegin(); entry != epochs.rend() && info.epochs.size() < max_epochs; ++entry) {
         if (entry->start >= end) continue;
@@ -60,7 +61,8 @@ enum class RecoveryStrategy {
 };
 
 /// Returns the replica to elect, or no_broker if the partition must stay offline for now. `candidates` has
-/// one entry per replica, in assignment order; among equal logs the first active one wins.
+/// one entry per replica on a registered broker, in assignment order; among equal logs the first active one
+/// wins.
 BrokerId choose_recovery_leader(const PartitionInfo& partition, std::span<const RecoveryCandidate> candidates,
                                 RecoveryStrategy strategy);
 

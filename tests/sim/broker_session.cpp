@@ -86,7 +86,7 @@ void BrokerHost::beat() {
         if (partition.assignment.leader == base::no_broker)
             request.leaderless_logs.push_back(metadata::make_log_info(
                 key.first, base::PartitionIndex(key.second), partition.assignment.leader_epoch,
-                disk_.at(key).epochs(), disk_.at(key).log_end()));
+                disk_.at(key).epochs(), disk_.at(key).log_end(), partition.high_watermark));
     const auto next = [this](Duration pause) { world_.on(host_, world_.now() + pause, [this] { beat(); }); };
     ask(
         [this, request, next](ControllerHost& controller, const Reply& reply) {

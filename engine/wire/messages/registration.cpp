@@ -49,6 +49,8 @@ void BrokerHeartbeatRequest::ReplicaLogInfo::fields(Visitor& v) {
     v.field("current_leader_epoch", current_leader_epoch,
             {.or_else = -1, .about = "Leader epoch in which the broker saw the partition without a leader."});
     v.field("log_end_offset", log_end_offset, {.about = "End offset of the replica's log."});
+    v.field("high_watermark", high_watermark,
+            {.about = "The replica knows that the records before this offset are committed."});
     v.field("epochs", epochs, {.about = "The newest leader epochs that hold records, oldest first."});
 }
 

@@ -58,6 +58,7 @@ struct BrokerHeartbeatRequest final : MessageOf<BrokerHeartbeatRequest> {
         std::int32_t partition_index = 0;
         std::int32_t current_leader_epoch = -1;
         std::int64_t log_end_offset = 0;
+        std::int64_t high_watermark = 0;
         std::vector<EpochStart> epochs;
         void fields(Visitor& v) override;
     };

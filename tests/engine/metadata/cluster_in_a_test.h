@@ -28,6 +28,7 @@ struct TestEpoch {
 struct TestLog {
     std::vector<TestEpoch> epochs;
     Offset end{0};
+    Offset high_watermark{0};
 };
 
 class Cluster {
@@ -90,8 +91,8 @@ public:
         for (const auto& [topic, index] : image().lookup()->leaderless().sorted()) {
             const PartitionInfo& p = partition(topic->name, index.value);
             if (needs_log_info(p) && contains(p.replicas, BrokerId(id)))
-                r.leaderless_logs.push_back(
-                    make_log_info(topic->id, index, p.leader_epoch, logs[id].epochs, logs[id].end));
+                r.leaderless_logs.push_back(make_log_info(topic->id, index, p.leader_epoch, logs[id].epochs,
+                                                          logs[id].end, logs[id].high_watermark));
         }
         return commit(core.heartbeat(r, now));
     }

@@ -99,6 +99,23 @@ private slots:
         for (const int id : {1, 2, 3}) cluster.restart(id);
         QCOMPARE(cluster.leader(), 2);
     }
+    void a_backup_with_unreplicated_records_does_not_beat_committed_ones_data() {
+        QTest::addColumn<int>("high_watermark");
+        QTest::addColumn<int>("leader");
+        QTest::newRow("the later epoch was committed") << 101 << 1;
+        QTest::newRow("the later epoch may not have been committed") << 100 << 3;
+    }
+    void a_backup_with_unreplicated_records_does_not_beat_committed_ones() {
+        QFETCH(int, high_watermark);
+        QFETCH(int, leader);
+        RecoveringCluster cluster(1);
+        cluster.kill_all();
+        cluster.set_log(3, {{0, 0}}, 110);
+        for (const int id : {1, 2}) cluster.set_log(id, {{0, 0}, {1, 100}}, 1000);
+        cluster.logs[2].high_watermark = Offset(high_watermark);
+        for (const int id : {1, 2, 3}) cluster.restart(id);
+        QCOMPARE(cluster.leader(), leader);
+    }
     void two_members_of_the_last_known_elr_do_not_wait_for_a_stopped_replica() {
         RecoveringCluster cluster(2);
         cluster.kill_all();
@@ -147,7 +164,8 @@ private slots:
     void epochs_without_records_are_not_reported() {
         const std::vector<TestEpoch> epochs{
             {LeaderEpoch(1), Offset(0)}, {LeaderEpoch(4), Offset(7)}, {LeaderEpoch(5), Offset(9)}};
-        const ReplicaLogInfo info = make_log_info({}, PartitionIndex(0), LeaderEpoch(6), epochs, Offset(9));
+        const ReplicaLogInfo info =
+            make_log_info({}, PartitionIndex(0), LeaderEpoch(6), epochs, Offset(9), Offset(0));
         QCOMPARE(info.epochs.size(), std::size_t{2});
         QCOMPARE(info.epochs.back().epoch, 4);
     }
