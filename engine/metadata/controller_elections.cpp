@@ -54,6 +54,7 @@ std::vector<RecoveryCandidate> ControllerCore::recovery_candidates(TopicId topic
     const PartitionInfo& partition = *image_.partition(topic, index);
     std::vector<RecoveryCandidate> candidates;
     for (const BrokerId id : partition.replicas) {
+        if (image_.broker(id) == nullptr) continue; // An unregistered broker may never return.
         candidates.push_back({.id = id, .active = may_lead_after(image_, change, id)});
         const auto session = sessions_.find(id);
         if (session == sessions_.end()) continue;

@@ -67,14 +67,17 @@ const RecoveryCandidate* best_candidate(const PartitionInfo& partition,
     });
 }
 
-/// KIP-966 waits for the last known ELR only. With fewer than two members, one lost folder would be enough to
-/// lose everything, so all replicas are awaited then.
-bool must_wait_for(const PartitionInfo& partition, const RecoveryCandidate& candidate,
-                   RecoveryStrategy strategy) {
+/// KIP-966 waits for the last known ELR only. With fewer than two registered members, one lost folder would
+/// be enough to lose everything, so all replicas are awaited then.
+bool must_wait_for(const PartitionInfo& partition, std::span<const RecoveryCandidate> candidates,
+                   const RecoveryCandidate& candidate, RecoveryStrategy strategy) {
     if (candidate.log || strategy == RecoveryStrategy::immediate) return false;
     if (candidate.expected) return true;
+    const auto is_member = [&](const RecoveryCandidate& one) {
+        return contains(partition.last_known_elr, one.id);
+    };
     return strategy == RecoveryStrategy::balanced &&
-           (partition.last_known_elr.size() < 2 || contains(partition.last_known_elr, candidate.id));
+           (is_member(candidate) || std::ranges::count_if(candidates, is_member) < 2);
 }
 
 } // namespace
@@ -84,7 +87,7 @@ BrokerId choose_recovery_leader(const PartitionInfo& partition, std::span<const 
     const bool balanced = strategy == RecoveryStrategy::balanced;
     if (balanced && (!partition.isr.empty() || !partition.elr.empty())) return base::no_broker;
     for (const RecoveryCandidate& candidate : candidates)
-        if (must_wait_for(partition, candidate, strategy)) return base::no_broker;
+        if (must_wait_for(partition, candidates, candidate, strategy)) return base::no_broker;
     const RecoveryCandidate* best = best_candidate(partition, candidates, !balanced);
     if (best && !RIPARIUM_PLANTED(recovery_ignores_logs)) return best->active ? best->id : base::no_broker;
     const auto first_active = std::ranges::find_if(candidates, &RecoveryCandidate::active);

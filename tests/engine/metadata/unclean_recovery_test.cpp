@@ -136,6 +136,20 @@ private slots:
         cluster.commit(cluster.core.elect_leaders(request));
         QCOMPARE(cluster.leader(), 2);
     }
+    void an_unregistered_broker_is_not_awaited() {
+        for (const int min_isr : {1, 2}) {
+            RecoveringCluster cluster(min_isr);
+            cluster.kill_all();
+            cluster.set_log(2, {}, 0);
+            wire::UnregisterBrokerRequest request;
+            request.broker_id = 3;
+            cluster.commit(cluster.core.unregister_broker(request));
+            cluster.restart(2);
+            QCOMPARE(cluster.leader(), -1);
+            cluster.restart(1);
+            QCOMPARE(cluster.leader(), 1);
+        }
+    }
     void the_best_replica_is_awaited_while_it_cannot_lead() {
         RecoveringCluster cluster(2);
         cluster.kill_all();
