@@ -1,5 +1,6 @@
 // InitProducerId (API 22). Source: reference 3.2, 3.3.
 
+#include "base/hash.h"
 #include "broker/broker.h"
 #include "broker/handlers/handlers.h"
 #include "broker/handlers/transactions.h"
