@@ -295,9 +295,10 @@ void Coordinator::tick(const Now& now) {
 }
 
 Instant Coordinator::next_deadline() const {
-    Instant next = prune_at_;
-    for (const auto& [id, writing] : writing_) next = std::min(next, writing.deadline);
-    return next;
+    // Ids and deadlines grow together, so the first write that has not timed out is the next to do so.
+    for (const auto& [id, writing] : writing_)
+        if (writing.deadline != Instant::max()) return std::min(prune_at_, writing.deadline);
+    return prune_at_;
 }
 
 void Coordinator::resign() {
