@@ -170,11 +170,15 @@ base::Result<> validate_topic_configs(const ClusterImage::Configs& overrides, co
             "remote log storage.");
     ConfigLayers layers = broker;
     layers.topic = &overrides;
-    const EffectiveTopicConfig wanted = effective_topic_config(layers);
-    if (wanted.min_compaction_lag_ms > wanted.max_compaction_lag_ms)
+    const auto number = [&](std::string_view key) {
+        return parse_integer(resolve_topic_config(*find_topic_config(key), layers).value.value_or(""))
+            .value_or(0);
+    };
+    const std::int64_t min_lag = number("min.compaction.lag.ms"), max_lag = number("max.compaction.lag.ms");
+    if (min_lag > max_lag)
         return invalid(fmt::format(
-            "conflict topic config setting min.compaction.lag.ms ({}) > max.compaction.lag.ms ({})",
-            wanted.min_compaction_lag_ms, wanted.max_compaction_lag_ms));
+            "conflict topic config setting min.compaction.lag.ms ({}) > max.compaction.lag.ms ({})", min_lag,
+            max_lag));
     return {};
 }
 

@@ -165,11 +165,13 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
     created.topic_id = id;
     created.num_partitions = static_cast<std::int32_t>(assignments->size());
     created.replication_factor = static_cast<std::int16_t>(assignments->front().size());
-    if (!configs.empty()) {
-        created.configs = describe(layers(&configs));
-    } else {
-        if (!creation.defaults) creation.defaults = describe(layers(&configs));
-        created.configs = creation.defaults;
+    if (!creation.defaults) creation.defaults = describe(layers(nullptr));
+    created.configs = creation.defaults;
+    for (auto& config : *created.configs) {
+        if (!configs.contains(config.name)) continue;
+        auto resolved = resolve_topic_config(*find_topic_config(config.name), layers(&configs));
+        config.value = std::move(resolved.value);
+        config.config_source = static_cast<std::int8_t>(resolved.source);
     }
     return created;
 }
