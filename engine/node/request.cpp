@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "node/codes.h"
 #include "node/error_response.h"
+#include "node/request_limits.h"
 #include "tap/tap.h"
 #include "wire/api_table.h"
 #include "wire/limits.h"
@@ -75,7 +76,7 @@ bool Request::count_denial() const {
 
 bool Request::read(wire::Message& message) {
     if (!check_size()) return false;
-    const wire::DecodeLimits limits = caller().node ? wire::DecodeLimits() : wire::client_limits;
+    const wire::DecodeLimits limits = caller().node ? wire::DecodeLimits() : request_limits(key());
     const auto decoded = wire::decode_prefix(body_, version(), message, limits);
     if (decoded.has_value()) return true;
     const bool over_limit = decoded.error().code == kafka::ErrorCode::message_too_large;

@@ -7,11 +7,11 @@
 #include "broker/api_handlers.h"
 #include "engine/broker/access_rows.h"
 #include "measured_rig.h"
+#include "node/request_limits.h"
 #include "records/builder.h"
 #include "support/wire_json.h"
 #include "wire/api_table.h"
 #include "wire/json.h"
-#include "wire/limits.h"
 #include "wire/messages/groups.h"
 #include "wire/registry.h"
 #endif
@@ -96,7 +96,7 @@ public:
 
     /// The problems of one array field; empty when there are none.
     std::string check(const Sample& sample, const std::string& path, bool distinct) {
-        const std::size_t limit = wire::client_limits.max_elements - 10;
+        const std::size_t limit = node::request_limits(sample.key).max_elements - 10;
         const std::size_t large = full_size ? limit : 10'000;
         std::string problem;
         // Work left over from earlier requests can fall into a measurement, so only a repeated failure

@@ -14,7 +14,7 @@
 namespace test_support {
 
 struct RequestCost {
-    double cpu_ms = 0;          ///< of the loop
+    double cpu_ms = 0;          ///< CPU time of the loop
     double longest_turn_ms = 0; ///< CPU time for which the loop served no other client
     std::int64_t memory_mb = 0;
     std::vector<base::Buffer> responses; ///< cut to their first 64 KB; fewer when the connection was closed

@@ -1,0 +1,54 @@
+#include "node/request_limits.h"
+
+#include "wire/api_table.h"
+
+#include <string_view>
+#include <vector>
+
+namespace node {
+namespace {
+
+struct ElementLimit {
+    std::string_view api;
+    std::size_t max_elements;
+};
+
+/// APIs whose elements are costly, because each is validated and written to a log in one step. All of them
+/// leave room for 10,000 topics or partitions, which is also the most that Kafka's controller changes at
+/// once.
+constexpr ElementLimit element_limits[] = {
+    {"CreateTopics", 50'000},
+    {"CreatePartitions", 50'000},
+    {"AlterPartitionReassignments", 50'000},
+    {"ElectLeaders", 50'000},
+    {"DeleteTopics", 30'000},
+    {"AlterConfigs", 30'000},
+    {"IncrementalAlterConfigs", 30'000},
+    {"AlterClientQuotas", 30'000},
+    {"CreateAcls", 20'000},
+    {"DeleteAcls", 20'000},
+    {"AlterUserScramCredentials", 20'000},
+    {"WriteTxnMarkers", 20'000},
+    {"InitializeShareGroupState", 20'000},
+    {"ReadShareGroupState", 20'000},
+    {"WriteShareGroupState", 20'000},
+    {"DeleteShareGroupState", 20'000},
+};
+
+} // namespace
+
+wire::DecodeLimits request_limits(std::int16_t api_key) {
+    static const auto by_key = [] {
+        std::vector<wire::DecodeLimits> all(static_cast<std::size_t>(wire::api_table().back().api.key) + 1,
+                                            wire::client_limits);
+        for (const wire::ApiInfo& info : wire::api_table())
+            for (const ElementLimit& limit : element_limits)
+                if (limit.api == info.name)
+                    all[static_cast<std::size_t>(info.api.key)].max_elements = limit.max_elements;
+        return all;
+    }();
+    const auto index = static_cast<std::size_t>(api_key);
+    return index < by_key.size() ? by_key[index] : wire::client_limits;
+}
+
+} // namespace node
