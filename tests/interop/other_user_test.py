@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+"""Another operating-system user is not trusted as a client or as a server. Needs root, to run a process as that user."""
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+import aws
+from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
+from by_hand import Line, first_of
+from control_test import ctl
+from server import Folder
+
+NOBODY = 65534
+MADE_UP_KEYS = {'AWS_ACCESS_KEY_ID': 'test', 'AWS_SECRET_ACCESS_KEY': 'test'}
+# Forwards one connection, so that the server sees a socket of the user who runs this.
+RELAY = """
+import select, socket, sys
+listener = socket.create_server(('127.0.0.1', 0))
+listener.settimeout(60)
+print(listener.getsockname()[1], flush=True)
+ends = [listener.accept()[0], socket.create_connection((sys.argv[1], int(sys.argv[2])))]
+while (ready := select.select(ends, [], [], 60)[0]) and (data := ready[0].recv(65536)):
+    ends[ready[0] is ends[0]].sendall(data)
+"""
+CONTROL_SOCKET = """
+import socket, sys
+listener = socket.socket(socket.AF_UNIX)
+listener.settimeout(60)
+listener.bind(sys.argv[1])
+listener.listen()
+print('listening', flush=True)
+print(listener.accept()[0].recv(100), flush=True)
+"""
+
+
+@unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
+class OtherUser(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+
+    def run_as(self, uid, code, *arguments):
+        """Returns the standard output of the process."""
+        child = self.enterContext(subprocess.Popen([sys.executable, '-I', '-c', code, *map(str, arguments)], user=uid, cwd='/',
+                                                   stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True))
+        self.addCleanup(child.kill)
+        return child.stdout
+
+    def relay(self, uid, address):
+        return f'127.0.0.1:{int(self.run_as(uid, RELAY, *first_of(address)).readline())}'
+
+    def test_the_aws_endpoint_accepts_unknown_keys_only_from_the_owner(self):
+        def list_clusters(uid, keys):
+            with mock.patch.object(self.account, 'endpoint', 'http://' + self.relay(uid, self.account.endpoint.removeprefix('http://'))):
+                return self.account.client('kafka', keys).list_clusters()
+        list_clusters(0, MADE_UP_KEYS)
+        list_clusters(NOBODY, self.account.root)
+        self.assertEqual(aws.refusal(list_clusters, NOBODY, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
+
+    def test_the_iam_listener_accepts_unknown_keys_only_from_the_owner(self):
+        arn = self.account.create('iam', Provisioned=aws.provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
+        brokers = self.account.brokers(arn, 'SaslIam')
+
+        def logs_in(uid, keys):
+            with mock.patch.dict(os.environ, keys):
+                token = MSKAuthTokenProvider.generate_auth_token(aws.REGION)[0]
+            with Line(self.relay(uid, brokers), self.account.authority, 'localhost') as line:
+                return line.log_in(b'OAUTHBEARER', f'n,,\1auth=Bearer {token}\1\1'.encode())
+        self.assertTrue(logs_in(0, MADE_UP_KEYS))
+        self.assertTrue(logs_in(NOBODY, self.account.root))
+        self.assertFalse(logs_in(NOBODY, MADE_UP_KEYS))
+
+    def test_nothing_is_sent_to_the_control_socket_of_another_user(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory(dir='/tmp'))  # The other user may not reach the build folder.
+        os.chown(folder, NOBODY, NOBODY)
+        output = self.run_as(NOBODY, CONTROL_SOCKET, f'{folder}/control.sock')
+        self.assertEqual(output.readline(), 'listening\n')
+        linked = self.enterContext(Folder())
+        pathlib.Path(linked, 'control.sock').symlink_to(f'{folder}/control.sock')
+        self.assertIn('is a symbolic link', ctl(linked, 'status')[2])
+        self.assertIn('another user', ctl(folder, 'status')[2])
+        self.assertEqual(output.readline(), "b''\n")
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
