@@ -98,6 +98,54 @@ class Approvals(unittest.TestCase):
         run_ctl('approval', 'revoke', self.data)
         self.assertEqual(len(blocked(self.data)), 3)
 
+    def test_editing_or_restoring_a_blocked_alarm_does_not_approve_it(self):
+        actions = ('--command', 'true ', '--webhook', 'http://127.0.0.1:1/hook')
+        with Server('--preset', 'single', '--data-dir', self.data):
+            owner(self.data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, *actions)
+            run_ctl('approval', 'revoke', self.data)
+            owner(self.data, 'alarm', 'add', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--periods', 2, *actions)
+            owner(self.data, 'alarm', 'remove', 'foreign')
+            owner(self.data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, *actions)
+            self.assertEqual(set(blocked(self.data)), {'command', 'webhook'})
+            owner(self.data, 'alarm', 'add', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--command', 'false', *actions[2:])
+            self.assertEqual(set(blocked(self.data)), {'webhook'})
+        self.assertIn('not approved', owner(self.data, 'alarm', 'list'))  # while it is stopped
+
+    def test_links_below_an_approved_link_need_their_own_approval(self):
+        self.data.mkdir()
+        (self.data / 'security').symlink_to(self.outside)
+        (self.outside / 'back').symlink_to(self.data)
+        for link in 'security', 'back':
+            self.assertTrue(blocked(self.data)['symlink']['value'].startswith(f'{link} -> '))
+            run_ctl('approval', 'grant', self.data)
+        self.assertEqual(blocked(self.data), {})
+
+    def test_a_linked_data_folder_neither_borrows_nor_gives_a_reach_approval(self):
+        own, foreign = self.root / 'own.riparium', self.root / 'demo.riparium'
+        for document in own, foreign:
+            document.write_text(json.dumps({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
+                                            'listeners': {'reach': 'containers'}}))
+        (self.root / 'own.data').mkdir()
+        self.data.symlink_to(self.root / 'own.data')
+        run_ctl('serve', foreign, '--reach', 'containers')
+        self.assertEqual(set(blocked(own)), {'reach'})
+        run_ctl('approval', 'grant', own)
+        self.assertIn('symbolic link', run_ctl('run', '--document', foreign, '--', 'true').stderr)
+
+    def test_graduate_exports_no_setting_or_name_that_a_document_could_not_have(self):
+        with Server('--preset', 'single', '--data-dir', self.data):
+            pass
+        nodes = self.data / 'nodes.json'
+        original = nodes.read_text()
+        for change in (lambda content: content['settings'].update({'log.dirs': str(self.outside)}),
+                       lambda content: content['settings'].update({'listener.name.a.b=x\nlisteners': 'PLAINTEXT://:9092'}),
+                       lambda content: content.update(cluster='x\nmetadata.log.dir=/tmp')):
+            edit_json(nodes, change)
+            self.assertIn('cannot be exported', run_ctl('graduate', '--data-dir', self.data).stderr)
+            self.assertFalse((self.data / 'kafka').exists())
+            nodes.write_text(original)
+        self.assertEqual(run_ctl('graduate', '--data-dir', self.data).returncode, 0)
+
     def test_nothing_is_written_through_an_unapproved_symbolic_link(self):
         with Server('--preset', 'single', '--data-dir', self.data):
             pass
@@ -159,6 +207,23 @@ class Approvals(unittest.TestCase):
             owner(self.data, 'topic', 'list')
         self.assertEqual((self.outside / 'thesis').read_text(), 'precious')
         self.assertFalse((self.data / 'iam.json').exists())
+
+    def test_revoking_a_cluster_disconnects_a_running_account(self):
+        arn = 'arn:aws:kafka:us-east-1:000000000000:cluster/x/1'
+        account = self.foreign_account(lambda content: content['clusters'].update({arn: {
+            'info': {'clusterArn': arn, 'clusterName': 'x', 'state': 'ACTIVE'}, 'folder': str(self.data), 'document': str(self.data), 'drawn': True}}))
+        run_ctl('approval', 'grant', account)
+
+        def attached():
+            """Whether the control socket has an accepted connection, which the kernel lists beside the listening one."""
+            return pathlib.Path('/proc/net/unix').read_text().count(f'{self.data}/control.sock') > 1
+        with Server('--preset', 'single', '--data-dir', self.data), AccountServer(account):
+            until((self.data / 'iam.json').exists, 'the account manages the cluster')
+            self.assertTrue(attached())
+            run_ctl('approval', 'revoke', account)
+            until(lambda: not attached(), 'the account has disconnected')
+            run_ctl('approval', 'grant', account)
+            until(attached, 'the account has connected again')
 
     def test_an_account_with_a_link_or_a_forged_key_does_not_open(self):
         account = self.foreign_account(lambda content: content['iam']['root'].update(keys={'AKIA': 'x\ncredential_process = evil'}))

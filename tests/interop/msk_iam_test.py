@@ -11,6 +11,7 @@ from unittest import mock
 import apache_kafka
 import aws
 import registries
+import schema
 from aws import policy
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from by_hand import Line, owner, until
@@ -184,6 +185,34 @@ class Iam(WithIam, unittest.TestCase):
         self.assertTrue(self.enter(self.alice))
         for call in kafka.describe_cluster_v2, kafka.list_topics:
             self.assertIn('explicit deny', aws.refusal(call, ClusterArn=self.arn)[2])
+
+    def test_an_import_needs_the_rights_to_create_what_it_contains(self):
+        owner(self.data_dir, 'acl', 'allow', '--principal', 'a', '--operation', 'write', '--topic', 'seen')
+        text = self.account.own('ExportCluster', clusterArn=self.arn, tool='terraform')['text']
+        for denied in 'kafka:CreateClusterV2', 'kafka-cluster:Connect', 'kafka-cluster:CreateTopic', 'kafka-cluster:AlterCluster':
+            self.give(('Allow', '*', '*'), ('Deny', denied, '*'))
+            with self.assertRaisesRegex(AssertionError, f'not authorized to perform: {denied} '):
+                self.account.own('ImportCluster', keys=self.alice, text=text)
+        self.assertEqual(len(self.kafka.list_clusters()['ClusterInfoList']), 1)
+
+    def test_a_regex_subscription_follows_a_changed_policy(self):
+        self.give(('Allow', 'kafka-cluster:*', '*'), ('Deny', 'kafka-cluster:DescribeTopic', '*'))
+        lines = [self.enter(self.alice, broker) for broker in self.brokers.split(',')]
+
+        def heartbeat(line, **values):
+            body = schema.encode('ConsumerGroupHeartbeat', 1, {'group_id': 'regex', 'member_id': 'member', **values})
+            return dict(schema.decode('ConsumerGroupHeartbeat', 1, line.ask(68, 1, body)))
+
+        def join():
+            lines[0].told('FindCoordinator', 1, 'error_code', key='regex')  # creates the offsets topic
+            for line in lines:
+                response = heartbeat(line, rebalance_timeout_ms=60000, subscribed_topic_regex='seen', topic_partitions=[])
+                if response['error_code'] == 0:
+                    return line, response
+        coordinator, joined = until(join, 'the member has joined')
+        self.assertNotIn('topic_id', joined)
+        self.give(('Allow', 'kafka-cluster:*', '*'))
+        until(lambda: 'topic_id' in heartbeat(coordinator, member_epoch=joined['member_epoch']), 'the topic is assigned')
 
     def test_a_session_token_cannot_renew_itself(self):
         self.give(('Allow', '*', '*'))

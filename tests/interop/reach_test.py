@@ -83,6 +83,22 @@ class Reach(unittest.TestCase):
         with Server(document):
             self.assertIn('scram', self.public())
 
+    def test_requesting_a_blocked_reach_approves_it_unless_the_request_fails(self):
+        document, data = f'{self.data}/demo.riparium', f'{self.data}/demo.data'
+        with open(document, 'w') as file:
+            json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
+                       'listeners': {'reach': 'containers'}}, file)
+        approved = lambda: [one['approved'] for one in json.loads(owner(data, 'approval', 'list', document, '--json'))]
+        switch = ('listeners', 'plaintext', '--reach', 'containers')
+        with Server(document):
+            self.assertIn('no bridge for containers', ctl(data, *switch)[2])
+            self.assertEqual(approved(), [False])
+            plug('docker0', BRIDGE)
+            self.addCleanup(ip, 'link delete docker0')
+            owner(data, *switch)
+            self.assertEqual(approved(), [True])
+            self.assertIn('plaintext', self.public())
+
 
 if __name__ == '__main__':
     if sys.argv[1:2] != ['--inside']:

@@ -3,6 +3,8 @@
 import json
 import os
 import pathlib
+import socket
+import ssl
 import subprocess
 import unittest
 
@@ -10,6 +12,8 @@ import confluent_kafka
 import kafka
 
 import clients
+from bad_input_test import request
+from by_hand import first_of
 from server import Folder, Server, serve
 
 RECORDS = [b'record %d' % number for number in range(2000)] + [os.urandom(300_000)]
@@ -143,6 +147,33 @@ class RequiredCertificates(unittest.TestCase):
             own = Certificates(data_dir, folder, '/CN=app')
             way.update({'ssl.certificate.location': own.certificate, 'ssl.key.location': own.key})
             self.assertEqual(len(confluent_kafka.Producer(way).list_topics(timeout=30).brokers), 3)
+
+
+class NodeCertificates(unittest.TestCase):
+    def test_a_ca_that_is_trusted_for_clients_cannot_vouch_for_a_node(self):
+        with Folder() as other, Folder() as own:
+            for folder in other, own:
+                with Server('--preset', 'single', '--data-dir', folder, '--listeners', 'mtls'):
+                    pass
+            authorities = ''.join(pathlib.Path(folder, 'security/ca.pem').read_text() for folder in (own, other))
+            trusted = pathlib.Path(own, 'security/client-cas.pem')  # as in a cluster of an account
+            trusted.touch(0o600)
+            trusted.write_text(authorities)
+            client = Certificates(other, other, '/CN=app')
+            with Server('--data-dir', own) as server:
+                def is_served(certificate, key):
+                    context = ssl.create_default_context(cafile=server.ready['ca'])
+                    context.load_cert_chain(certificate, key)
+                    address = first_of(server.ready['listeners']['mtls'])
+                    try:
+                        with context.wrap_socket(socket.create_connection(address, 60), server_hostname=address[0]) as connection:
+                            connection.sendall(request(18, 0, 1, b''))
+                            return bool(connection.recv(4))
+                    except (ConnectionError, ssl.SSLError):
+                        return False
+                self.assertTrue(is_served(client.certificate, client.key))
+                self.assertTrue(is_served(f'{own}/security/broker-1.pem', f'{own}/security/broker-1.key'))
+                self.assertFalse(is_served(f'{other}/security/broker-1.pem', f'{other}/security/broker-1.key'))
 
 
 if __name__ == '__main__':

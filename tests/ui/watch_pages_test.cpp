@@ -3,6 +3,7 @@
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "support/window_fixture.h"
+#include "ui/alarms/alarm_dialog.h"
 #include "ui/dashboards/boards.h"
 #include "ui/dashboards/dashboards_page.h"
 #include "ui/home/stat_strip.h"
@@ -187,6 +188,21 @@ private slots:
             ->findChild<QPushButton*>()
             ->click();
         QCOMPARE(f.last<view::SetAlarm>().alarm.name, "under-min-isr");
+    }
+
+    void the_alarm_dialog_submits_unedited_actions_byte_for_byte() {
+        Watching f(u"alarms"_s);
+        const view::Alarm alarm{.name = "foreign",
+                                .what = {"SumOffsetLag", view::Dimension::group},
+                                .command = "true\nfalse ",
+                                .webhook = "http://localhost:1/hook "};
+        QDialog* dialog = ui::editAlarm(f.cluster, alarm, &f.window());
+        QPushButton* save = rig::button(*dialog, u"Save"_s);
+        QVERIFY(save);
+        save->click();
+        support::settle(f);
+        QCOMPARE(f.last<view::SetAlarm>().alarm.command, alarm.command);
+        QCOMPARE(f.last<view::SetAlarm>().alarm.webhook, alarm.webhook);
     }
 
     void a_client_leads_to_its_requests_and_a_byte_to_its_field() {

@@ -129,6 +129,29 @@ private slots:
         QVERIFY(learn(watch, view::ListenerKind::tls));
     }
 
+    void a_blocked_reach_is_shown_as_loopback() {
+        view::ClusterLayout layout = *view::preset("single");
+        layout.listeners.reach = view::ListenerReach::containers;
+        cluster::EmbeddedCluster session(layout, options("blocked"));
+        Watcher watch(session);
+        QVERIFY(is<view::Done>(watch.ask(view::StartCluster{})));
+        QVERIFY(watch.cluster.security.plan.reach == view::ListenerReach::machine);
+        QVERIFY(watch.cluster.layout.listeners.reach == view::ListenerReach::containers);
+    }
+
+    void a_stopped_cluster_with_an_unapproved_link_changes_no_setting() {
+        cluster::EmbeddedOptions linked = options("linked.data");
+        linked.document = linked.data_dir.parent_path() / "linked.riparium";
+        QVERIFY(cluster::save_document(linked.document, *view::preset("single")));
+        const QTemporaryDir outside;
+        std::filesystem::create_directory_symlink(outside.path().toStdString(), linked.data_dir);
+        cluster::EmbeddedCluster session(*view::preset("single"), linked);
+        Watcher watch(session);
+        QVERIFY(is<view::Failed>(watch.ask(view::SwitchListeners{{.tls = true}})));
+        QVERIFY(is<view::Failed>(watch.ask(view::WatchCommand(view::AddRecommendedAlarms{}))));
+        QVERIFY(std::filesystem::is_empty(linked.data_dir));
+    }
+
     void a_program_that_was_started_meanwhile_keeps_no_address() {
         cluster::EmbeddedCluster session(*view::preset("single"), options("inherited"));
         Watcher watch(session);

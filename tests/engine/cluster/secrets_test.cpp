@@ -84,6 +84,22 @@ private slots:
         QCOMPARE(*at.secrets.revoke("CN=app"), 1U);
     }
 
+    void joining_removes_node_keys_that_the_accounts_ca_certified() {
+        SecretsCase at;
+        const security::Identity ca{text_in(at.secrets.authority()), text_in(at.secrets.folder() / "ca.key")};
+        const Secrets::Files old = at.secrets.node("owner", names).value();
+        const fs::path exported = at.data / "kafka/broker-1.served.pem";
+        QVERIFY(storage::make_private_folder(exported.parent_path()));
+        QVERIFY(storage::write_private_file(exported, text_in(old.key) + text_in(old.certificates)));
+        at.clock.advance(day);
+        QVERIFY(at.secrets.join_account(ca));
+        for (const fs::path& file : {old.key, old.certificates, exported})
+            QVERIFY2(!fs::exists(file), file.c_str());
+        const Secrets::Files current = at.secrets.node("owner", names).value();
+        QVERIFY(at.secrets.join_account(ca));
+        QVERIFY(fs::exists(current.key));
+    }
+
     void everything_in_the_folder_is_its_owners_alone() {
         SecretsCase at;
         QVERIFY(at.secrets.node("broker-1", names));

@@ -381,6 +381,7 @@ private slots:
         QCOMPARE(validate_static_broker_configs({{"node.id", "1"}}).error().detail,
                  std::string("node.id follows from the cluster's layout and cannot be set"));
         QVERIFY(!validate_static_broker_configs({{"log.retention.hours", "a day"}}));
+        QVERIFY(!validate_static_broker_configs({{"listener.name.a.b=x\nlisteners", "PLAINTEXT://:1"}}));
         QCOMPARE(validate_static_broker_configs({{"log.retension.hours", "24"}}).error().detail,
                  std::string("Unknown broker config name: log.retension.hours"));
     }
