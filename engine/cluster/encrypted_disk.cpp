@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <climits>
 #include <fmt/format.h>
 #include <optional>
 #include <shared_mutex>
@@ -25,6 +26,11 @@ base::Result<std::vector<Byte>> head_of(storage::File& file) {
     if (!got) return got.error();
     head.resize(*got);
     return head;
+}
+
+/// LogDir shortens the topic name of a set-aside folder to fit NAME_MAX, so the original name is lost.
+bool has_shortened_name(const fs::path& folder) {
+    return is_set_aside(folder) && folder.filename().native().size() == NAME_MAX;
 }
 
 class EncryptedFile final : public storage::File {
@@ -216,6 +222,10 @@ base::Result<> EncryptedFile::truncate(std::uint64_t wanted) {
 
 } // namespace
 
+bool is_set_aside(const fs::path& folder) {
+    return folder.native().ends_with("-stray") || folder.native().ends_with("-delete");
+}
+
 std::pair<std::uint32_t, SharedKeyring::Key> SharedKeyring::current() const {
     const std::lock_guard lock(mutex_);
     return {ring_.current(), *ring_.key(ring_.current())};
@@ -246,8 +256,8 @@ base::Result<std::shared_ptr<storage::File>> EncryptedDisk::open(const fs::path&
     // Without its head no page of the file can be decrypted, so it starts again.
     if (mode != storage::OpenMode::read && !head->empty() && SealedBlocks::is_unwritten(*head))
         if (const auto emptied = (*file)->truncate(0); !emptied) return emptied.error();
-    auto encrypted =
-        std::make_shared<EncryptedFile>(std::move(*file), keys_, path, recorded_name(path), !any_file);
+    auto encrypted = std::make_shared<EncryptedFile>(std::move(*file), keys_, path, recorded_name(path),
+                                                     !any_file && !has_shortened_name(path.parent_path()));
     if (const auto accepted = encrypted->use_head(*head); !accepted) return accepted.error();
     return std::shared_ptr<storage::File>(std::move(encrypted));
 }
@@ -260,7 +270,9 @@ std::string EncryptedDisk::recorded_name(const fs::path& path) const {
         if (file.ends_with(suffix)) file.resize(file.size() - suffix.size());
     if (path.parent_path().parent_path() == data_dir_) return file;
     std::string folder = path.parent_path().filename().string();
-    if (folder.ends_with("-stray") || folder.ends_with("-delete"))
+    // A shortened name keeps its suffix, so that an unchecked file is never rewritten under a partition's
+    // name.
+    if (is_set_aside(path.parent_path()) && !has_shortened_name(path.parent_path()))
         folder = folder.substr(0, folder.rfind('.'));
     return folder + '/' + file;
 }

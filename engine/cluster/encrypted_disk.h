@@ -14,6 +14,9 @@
 
 namespace cluster {
 
+/// Whether this is the folder of a stray or deleted partition, which no broker reads.
+bool is_set_aside(const std::filesystem::path& folder);
+
 /// The keyring for all who read and write at the same time.
 class SharedKeyring {
 public:

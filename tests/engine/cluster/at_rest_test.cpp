@@ -126,6 +126,23 @@ private slots:
         QVERIFY(!storage::read_file(disk, log));
     }
 
+    void a_set_aside_folder_with_a_shortened_name_can_be_rewritten() {
+        LockedFolder at;
+        storage::PosixDisk plain;
+        EncryptedDisk disk(plain);
+        disk.use(std::make_shared<SharedKeyring>(*at.at_rest.open_and_encrypt()), at.data);
+        const fs::path folder = at.data / "broker-1" / (std::string(249, 't') + "-0");
+        fs::create_directory(folder);
+        QVERIFY(storage::write_new_file(disk, folder / "0.log", base::as_bytes("kept")));
+        const std::string suffix = "-0." + std::string(32, 'a') + "-stray";
+        const fs::path stray = at.data / "broker-1" / (std::string(255 - suffix.size(), 't') + suffix);
+        fs::rename(folder, stray);
+        QVERIFY(at.at_rest.change_key(key_change(view::KeyDeed::rotate)));
+        QVERIFY(at.at_rest.change_key(key_change(view::KeyDeed::re_encrypt)));
+        QVERIFY(decrypt_cluster(at.data, at.at_rest));
+        QCOMPARE(fs::file_size(stray / "0.log"), 4U);
+    }
+
     void no_operation_makes_a_plain_file_look_genuine() {
         LockedFolder at;
         QVERIFY(at.at_rest.open_and_encrypt());
