@@ -1,5 +1,6 @@
 #include "cluster/at_rest.h"
 
+#include "base/log.h"
 #include "cluster/data_dir.h"
 #include "security/sealed_blocks.h"
 #include "storage/posix_disk.h"
@@ -198,6 +199,19 @@ base::Result<> rewrite_file(storage::Disk& source, storage::Disk& target, const 
     return target.rename(beside, path);
 }
 
+/// Fails unless every byte of the file can be read.
+base::Result<> read_to_end(storage::Disk& disk, const fs::path& path) {
+    const auto file = disk.open(path, storage::OpenMode::read);
+    if (!file) return file.error();
+    std::vector<base::Byte> bytes(1U << 20U);
+    for (std::uint64_t at = 0;;) {
+        const auto got = (*file)->pread(bytes, at);
+        if (!got) return got.error();
+        if (*got == 0) return {};
+        at += *got;
+    }
+}
+
 base::Result<std::vector<base::Byte>> read_head(storage::Disk& plain, const fs::path& path) {
     const auto file = plain.open(path, storage::OpenMode::read);
     std::vector<base::Byte> head(security::SealedBlocks::head);
@@ -221,6 +235,7 @@ class Rewriting {
 public:
     enum class Goal {
         encrypt, ///< With the current key.
+        convert, ///< Like encrypt, but leaves unreadable files as they are.
         verify,  ///< Only opens each file.
         decrypt,
     };
@@ -243,10 +258,22 @@ public:
         return count_;
     }
 
+    /// Whether a file that a node may need was left unconverted.
+    bool incomplete() const { return incomplete_; }
+
 private:
+    base::Result<> unreadable(const fs::path& folder, const Error& error) {
+        if (goal_ != Goal::convert) return error;
+        base::log::warn(
+            "storage",
+            "an unreadable file was not converted to the current encrypted format; restore or remove it: {}",
+            error.detail);
+        incomplete_ = incomplete_ || !is_set_aside(folder);
+        return {};
+    }
     base::Result<> folder(const fs::path& path) {
         const auto entries = plain_.list(path);
-        if (!entries) return entries.error();
+        if (!entries) return unreadable(path, entries.error());
         for (const storage::DirectoryEntry& entry : *entries)
             if (auto done = entry.directory ? folder(path / entry.name) : file(path / entry.name, entry.size);
                 !done)
@@ -261,13 +288,21 @@ private:
             return opened ? base::Result<>() : opened.error();
         }
         const auto head = read_head(plain_, path);
-        if (!head) return head.error();
+        if (!head) return unreadable(path.parent_path(), head.error());
         const auto key = security::SealedBlocks::key_id(*head);
         if (goal_ == Goal::decrypt ? !key : key == current_key_ && !security::SealedBlocks::is_unnamed(*head))
             return {};
         ++count_;
-        return goal_ == Goal::decrypt ? rewrite_file(encrypted_, plain_, path)
-                                      : rewrite_file(encrypted_, encrypted_, path);
+        const auto rewritten = goal_ == Goal::decrypt ? rewrite_file(encrypted_, plain_, path)
+                                                      : rewrite_file(encrypted_, encrypted_, path);
+        if (rewritten) return {};
+        (void)plain_.remove(fs::path(path) += rewritten_suffix); // The partial copy may fill the disk.
+        if (const auto readable = read_to_end(encrypted_, path); !readable)
+            return unreadable(path.parent_path(), readable.error());
+        return Error(rewritten.error().code,
+                     fmt::format("Cannot {} {}, which needs {} bytes of free disk space for a copy: {}",
+                                 goal_ == Goal::decrypt ? "decrypt" : "encrypt", path.string(), size,
+                                 rewritten.error().detail));
     }
 
     const fs::path data_dir_;
@@ -276,6 +311,7 @@ private:
     storage::PosixDisk plain_;
     EncryptedDisk encrypted_;
     std::size_t count_ = 0;
+    bool incomplete_ = false;
 };
 
 base::Result<> set_enforced(const AtRest& keys, bool enforced) {
@@ -298,8 +334,10 @@ base::Result<security::Keyring> AtRest::open_and_encrypt() const {
     // A copy does not make the entry in the desktop's keyring forgotten. A full disk does not keep it locked.
     if (const auto known = row(); known && known->master.entry.empty()) (void)note_place();
     if (ring->enforced()) return ring;
-    if (const auto done = Rewriting(data_dir_, *ring, Rewriting::Goal::encrypt).run(); !done)
-        return done.error();
+    Rewriting conversion(data_dir_, *ring, Rewriting::Goal::convert);
+    if (const auto done = conversion.run(); !done) return done.error();
+    // Enforcing now would refuse that file for ever, also after it was restored or its key was enabled.
+    if (conversion.incomplete()) return ring;
     if (const auto saved = set_enforced(*this, true); !saved) return saved.error();
     return read();
 }

@@ -126,6 +126,47 @@ private slots:
         QVERIFY(!storage::read_file(disk, log));
     }
 
+    void an_unreadable_file_does_not_stop_the_conversion_data() {
+        QTest::addColumn<QString>("folder");
+        QTest::addColumn<bool>("enforced");
+        QTest::newRow("stray") << "orders-0.1234-stray" << true;
+        QTest::newRow("in use") << "orders-0" << false;
+    }
+    void an_unreadable_file_does_not_stop_the_conversion() {
+        QFETCH(QString, folder);
+        QFETCH(bool, enforced);
+        LockedFolder at;
+        const fs::path damaged = at.data / "broker-1" / folder.toStdString() / "0.log";
+        const fs::path intact = damaged.parent_path() / "1.log";
+        fs::create_directory(damaged.parent_path());
+        for (const fs::path& path : {damaged, intact}) write_unnamed_file(path, *at.at_rest.open(), "kept");
+        storage::PosixDisk plain;
+        auto stored = *storage::read_file(plain, damaged);
+        stored.back() ^= 1U;
+        QVERIFY(storage::replace_file(plain, damaged, stored, false));
+
+        const auto ring = at.at_rest.open_and_encrypt();
+        QVERIFY(ring);
+        QCOMPARE(ring->enforced(), enforced);
+        QVERIFY(*storage::read_file(plain, damaged) == stored);
+        QVERIFY(!fs::exists(damaged.string() + ".rewritten"));
+        EncryptedDisk disk(plain);
+        disk.use(std::make_shared<SharedKeyring>(*ring), at.data);
+        QVERIFY(storage::read_file(disk, intact));
+        fs::remove(damaged);
+        QVERIFY(at.at_rest.open_and_encrypt()->enforced());
+    }
+
+    void a_conversion_that_cannot_write_names_the_space_that_it_needs() {
+        LockedFolder at;
+        const fs::path log = at.data / "broker-1" / "0.log";
+        write_unnamed_file(log, *at.at_rest.open(), "kept");
+        fs::create_directories(log.string() + ".rewritten"); // The copy cannot be created.
+        const QString message = refusal_of(at.at_rest.open_and_encrypt());
+        QVERIFY(message.contains(QString("needs %1 bytes of free disk space").arg(fs::file_size(log))));
+        QVERIFY(!at.at_rest.open()->enforced());
+    }
+
     void a_set_aside_folder_with_a_shortened_name_can_be_rewritten() {
         LockedFolder at;
         storage::PosixDisk plain;
