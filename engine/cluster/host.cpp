@@ -364,8 +364,8 @@ void EmbeddedCluster::Host::each_second() {
     if (show_network_rules()) feed_.put(row_);
     const std::int32_t overload = overload_.sample(clock_.now(), control_.liveness_clock()->stalled());
     if (std::exchange(row_.overload_percent, overload) != overload) feed_.put(row_);
-    waits_
-        .poke(); // A lifted fault does not always make a node report, but a rolling restart may wait for it.
+    // A lifted fault does not always make a node report, but a rolling restart may wait for it.
+    waits_.poke();
     follow_certificates();
     follow_keys();
     if (control_.turn_time() >= next_look_) look_for_hanging();

@@ -92,8 +92,8 @@ Decoded as_structure(Format format, Bytes bytes, std::size_t limit, Read read) {
     ByteReader in(bytes);
     // Five bytes of Avro can announce billions of nulls, so the text is also limited by the size of the
     // input.
-    constexpr std::size_t least_limit = 1 << 20, max_expansion = 1024;
-    JsonWriter out(std::min(limit, least_limit + max_expansion * bytes.size()));
+    constexpr std::size_t min_limit = 1 << 20, max_expansion = 1024;
+    JsonWriter out(std::min(limit, min_limit + max_expansion * bytes.size()));
     read(in, out);
     const bool cut = out.full();
     if (!cut && in.left() > 0) in.fail(Why::trailing);

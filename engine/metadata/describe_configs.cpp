@@ -162,7 +162,8 @@ private:
     const wire::DescribeConfigsRequest& request_;
     BrokerId own_;
     const StaticConfig& static_;
-    std::unordered_set<std::string_view> keys_; ///< that are requested of the current resource; empty: all
+    /// The requested keys of the current resource. Empty means all keys.
+    std::unordered_set<std::string_view> keys_;
 };
 
 } // namespace

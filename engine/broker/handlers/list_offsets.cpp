@@ -153,7 +153,7 @@ private:
     /// How often the request names each partition.
     std::map<std::string_view, std::map<std::int32_t, std::int32_t>> counts_;
     ErrorCode topic_error_ = ErrorCode::none;
-    std::shared_ptr<records::TimestampSearch> batches_; ///< of the current partition
+    std::shared_ptr<records::TimestampSearch> batches_; ///< The search in the current partition.
 };
 
 } // namespace
