@@ -388,6 +388,14 @@ private slots:
         }));
     }
 
+    void a_producer_epoch_is_not_handed_out_when_the_sync_fails() {
+        TransactionRig rig(1, one_replica);
+        rig.create_topic(1);
+        IS_SOON(rig.init("copy"), ErrorCode::none);
+        rig.set_disk(1, {.sync_fails = true});
+        QCOMPARE(rig.init("copy"), ErrorCode::coordinator_not_available);
+    }
+
     void transactions_are_listed_by_a_pattern_of_their_ids() {
         TransactionRig rig(1, one_replica);
         rig.create_topic(1);
@@ -408,6 +416,8 @@ private slots:
         QCOMPARE(listed("copy"), ""); // the whole id
         QCOMPARE(listed(std::nullopt), "copy-1 copy-2 other");
         QCOMPARE(listed("("), QString::number(static_cast<int>(ErrorCode::invalid_regular_expression)));
+        IS_SOON(rig.init(std::string(32'000, 'a')), ErrorCode::none);
+        QCOMPARE(listed(".*a[a-z]{900}"), QString::number(static_cast<int>(ErrorCode::request_timed_out)));
     }
 
     void offsets_count_with_the_transaction_that_they_belong_to() {

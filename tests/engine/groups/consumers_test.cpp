@@ -270,6 +270,37 @@ private slots:
         QCOMPARE(world.beat(a), ErrorCode::none);
     }
 
+    void an_ordinary_regex_is_resolved_in_one_heartbeat_with_many_topics() {
+        GroupWorld world;
+        world.topics.make("orders-1", 2);
+        for (int i = 0; i < 10'000; ++i) world.topics.make(std::string(35, 'a') + std::to_string(i), 1);
+        ConsumerClient a{.id = "a", .topics = {}, .pattern = "orders-.*"};
+        QCOMPARE(world.beat(a), ErrorCode::none);
+        QCOMPARE(a.count(), std::size_t{2});
+    }
+
+    void a_costly_regex_is_resolved_over_several_heartbeats_while_topics_change() {
+        GroupWorld world;
+        world.topics.make("0-log", 2);
+        world.topics.make("z-log", 3);
+        for (int i = 0; i < 500; ++i) world.topics.make(std::string(200, 'a') + std::to_string(i), 1);
+        ConsumerClient a{.id = "a", .topics = {}, .pattern = ".-log|b[a-z]{900}"};
+        int heartbeats = 0;
+        for (; a.count() == 0 && heartbeats < 100; ++heartbeats) {
+            QCOMPARE(world.beat(a), ErrorCode::none);
+            if (heartbeats % 2 == 0) world.topics.make("new" + std::to_string(heartbeats), 1);
+        }
+        QVERIFY(heartbeats > 5);
+        QCOMPARE(a.count(), std::size_t{5});
+
+        // A new subscriber's permissions do not wait for the next scan.
+        world.topic_access["eve"] = {"User:eve", [](std::string_view topic) { return topic == "0-log"; }};
+        ConsumerClient eve{.id = "eve", .topics = {}, .pattern = a.pattern};
+        QCOMPARE(world.beat(eve), ErrorCode::none);
+        QCOMPARE(world.beat(a), ErrorCode::none);
+        QVERIFY(a.count() <= 2);
+    }
+
     void a_regex_matches_only_topics_that_all_its_subscribers_may_describe() {
         GroupWorld world;
         world.topics.make("log-public", 2);

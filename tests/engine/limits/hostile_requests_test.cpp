@@ -4,6 +4,7 @@
 #include "records/builder.h"
 #include "wire/limits.h"
 #include "wire/messages/configs.h"
+#include "wire/messages/consumer_groups.h"
 #include "wire/messages/group_offsets.h"
 #include "wire/messages/groups.h"
 #include "wire/messages/list_offsets.h"
@@ -182,6 +183,54 @@ private slots:
         base::store_be(frame.data(), static_cast<std::int32_t>(frame.size() - 4));
         const RequestCost cost = rig_->measure(frame);
         QVERIFY(cost.responses.empty());
+        QCOMPARE(cost.violation(), std::string());
+    }
+
+    void pipelined_large_responses_are_built_one_at_a_time() {
+        wire::DescribeConfigsRequest request;
+        auto& resource = request.resources.emplace_back();
+        resource.resource_type = 2;
+        resource.resource_name = "orders";
+        request.resources.resize(2000, request.resources[0]);
+        const auto frame = frame_of(request, 4);
+        const RequestCost one = rig_->measure(frame);
+        std::vector<base::Byte> frames;
+        constexpr std::size_t count = 24;
+        for (std::size_t i = 0; i < count; ++i) frames.insert(frames.end(), frame.begin(), frame.end());
+        const RequestCost all = rig_->measure(frames, count);
+        QCOMPARE(all.responses.size(), count);
+        QCOMPARE(all.violation(), std::string());
+        QVERIFY(all.memory_mb < 3 * one.memory_mb + 32 || !resource_usage_is_meaningful);
+    }
+
+    void a_costly_regex_subscription_lets_other_clients_in() {
+        // Irregular names make RE2 give up its cache of DFA states.
+        base::Rng rng(1);
+        wire::CreateTopicsRequest topics;
+        topics.timeout_ms = 60'000;
+        for (int i = 0; i < 500; ++i) {
+            auto& topic = topics.topics.emplace_back();
+            topic.num_partitions = topic.replication_factor = 1;
+            while (topic.name.size() < 240) topic.name += rng.below(8) == 0 ? 'b' : 'a';
+        }
+        rig_->measure(frame_of(topics, 5));
+        QTRY_COMPARE(rig_->leader(topics.topics.back().name, 0), 1);
+        wire::ConsumerGroupHeartbeatRequest request;
+        request.group_id = request.member_id = "billing";
+        request.rebalance_timeout_ms = 60'000;
+        request.topic_partitions.emplace();
+        std::string& regex = request.subscribed_topic_regex.emplace("c");
+        for (int i = 0; i < 50; ++i)
+            regex += fmt::format("|[a-{}]*a[a-z]{{{}}}c", char('b' + i % 20), 30 + i);
+        RequestCost cost;
+        const auto join = [&] {
+            cost = rig_->measure(frame_of(request, 1));
+            return decoded_response<wire::ConsumerGroupHeartbeatResponse>(cost.responses.at(0), 1)
+                       .error_code == 0;
+        };
+        bool joined = false;
+        QTRY_VERIFY(joined = joined || join());
+        qInfo("longest turn %.0f ms", cost.longest_turn_ms);
         QCOMPARE(cost.violation(), std::string());
     }
 
