@@ -8,8 +8,10 @@
 #include "support/test_program.h"
 #include "support/wire_json.h"
 #include "wire/json.h"
+#include "wire/limits.h"
 #include "wire/messages/acls.h"
 #include "wire/messages/cluster.h"
+#include "wire/messages/delegation_tokens.h"
 #include "wire/messages/group_admin.h"
 #include "wire/messages/metadata.h"
 #include "wire/registry.h"
@@ -293,6 +295,18 @@ private slots:
         each(controller_rows(), "c", [&](const AccessRow& row, const Askers& askers, std::int16_t version) {
             check_row(row, askers, version, [&](auto&&... asked) { return rig.ask_controller(asked...); });
         });
+    }
+
+    void an_oversized_token_request_is_not_forwarded() {
+        AccessRig rig;
+        QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), access_patience_ms);
+        base::Buffers parts = wire::encode_request(1, "test", wire::CreateDelegationTokenRequest(), 3);
+        parts.push_back(base::Buffer::of(std::vector<base::Byte>(wire::client_limits.max_expanded_bytes)));
+        const auto connection = std::make_shared<Pretender>("mallory", false);
+        QVERIFY(rig.on_loop([&] {
+            node::dispatch(rig.broker(1), broker::broker_apis(), net::Exchange(connection, 0), joined(parts));
+            return !connection->open();
+        }));
     }
 
     void whether_something_is_there_is_told_to_who_may_see_it() {

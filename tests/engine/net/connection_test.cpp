@@ -5,6 +5,7 @@
 
 #include <QTemporaryFile>
 #include <algorithm>
+#include <atomic>
 #include <future>
 
 using namespace net_test;
@@ -247,6 +248,51 @@ private slots:
         QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
         for (const char* body : {"1", "2", "3"}) QCOMPARE(client.receive_frame(), std::string(body));
         QVERIFY(std::chrono::steady_clock::now() - start >= 60ms);
+    }
+
+    void a_muting_exchange_holds_back_later_requests_until_it_is_answered() {
+        std::vector<net::Exchange> waiting;
+        Server server([&](net::Exchange exchange, const base::Buffer&) {
+            if (waiting.size() == 1) exchange.mute_until_answered();
+            waiting.push_back(std::move(exchange));
+        });
+        const auto handed_out = [&] {
+            std::size_t count = 0;
+            server.loop().run([&] { count = waiting.size(); });
+            return count;
+        };
+        RawClient client(server.endpoint());
+        QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
+        QTRY_VERIFY(handed_out() >= 2);
+        QCOMPARE(handed_out(), std::size_t{2});
+        server.loop().run([&] { waiting[1].answer(buffers_of("2")); }); // The first is still unanswered.
+        QTRY_COMPARE(handed_out(), std::size_t{3});
+        server.loop().run([&] { waiting.clear(); });
+    }
+
+    void responses_that_wait_for_an_earlier_one_count_as_unsent() {
+        net::ListenerConfig config;
+        config.max_unsent_bytes = 1000;
+        net::Exchange first;
+        std::atomic<int> handed_out = 0;
+        Server server(
+            [&](net::Exchange exchange, const base::Buffer&) {
+                if (++handed_out == 1)
+                    first = std::move(exchange);
+                else
+                    exchange.answer(buffers_of(std::string(2000, 'x')));
+            },
+            config);
+        RawClient client(server.endpoint());
+        QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
+        QTRY_VERIFY(handed_out >= 2);
+        int seen = 0;
+        server.loop().run([&] {
+            seen = handed_out;
+            first.answer(buffers_of("1"));
+        });
+        QCOMPARE(seen, 2);
+        QTRY_COMPARE(handed_out.load(), 3);
     }
 
     void reading_stops_while_too_much_is_unanswered() {
