@@ -1,10 +1,11 @@
-// Every array field of every API that a broker serves is made large, with distinct and with repeated
-// elements, for a client with all rights and for one with none. The CPU time must grow linearly, and the
-// request must keep the limits of decision 0051. RIPARIUM_FULL_SIZE=1 uses the largest arrays that are
+// Every array field of every API that a broker or a controller serves is made large, with distinct and with
+// repeated elements, for a client with all rights and for one with none. The CPU time must grow linearly, and
+// the request must keep the limits of decision 0051. RIPARIUM_FULL_SIZE=1 uses the largest arrays that are
 // accepted.
 #ifndef Q_MOC_RUN
 #include "array_grower.h"
 #include "broker/api_handlers.h"
+#include "controller/api_handlers.h"
 #include "engine/broker/access_rows.h"
 #include "measured_rig.h"
 #include "node/request_limits.h"
@@ -28,7 +29,13 @@ struct Sample {
     std::int16_t key;
     wire::Versions versions;
     std::string_view json;
+    std::int32_t node = 1; ///< The node that gets the request.
 };
+
+/// APIs in which a short name stands for a large row. The limit on the response bounds their cost, not the
+/// size of the request, and they close the connection at that limit.
+const std::set<std::string_view> apis_with_large_rows{"Metadata", "OffsetFetch", "DescribeGroups",
+                                                      "DescribeConfigs"};
 
 /// The requests of access_rows.h are the samples. These replace the ones that stop at the first check.
 /// "@n" is a new number in each request, and "@batch" is a record batch.
@@ -65,6 +72,15 @@ std::vector<Sample> samples_of(std::int16_t key) {
     return samples;
 }
 
+std::vector<Sample> controller_samples_of(std::int16_t key) {
+    std::vector<Sample> samples;
+    for (const AccessRow& row : controller_rows())
+        if (row.key == key) samples.push_back({key, row.versions, row.json});
+    if (samples.empty()) samples = samples_of(key);
+    for (Sample& sample : samples) sample.node = NodeRig::controller_id;
+    return samples;
+}
+
 class ArrayRig : public MeasuredRig {
 public:
     explicit ArrayRig(bool allowed)
@@ -98,6 +114,8 @@ public:
     std::string check(const Sample& sample, const std::string& path, bool distinct) {
         const std::size_t limit = node::request_limits(sample.key).max_elements - 10;
         const std::size_t large = full_size ? limit : 10'000;
+        const bool large_rows = apis_with_large_rows.contains(wire::api_name(sample.key));
+        const double share = large_rows ? 1 : static_cast<double>(large) / static_cast<double>(limit);
         std::string problem;
         // Work left over from earlier requests can fall into a measurement, so only a repeated failure
         // counts.
@@ -107,14 +125,15 @@ public:
             if (whole.longest_turn_ms > 100)
                 qInfo("%s, %s: longest turn %.0f ms", path.c_str(), distinct ? "distinct" : "repeated",
                       whole.longest_turn_ms);
-            problem = whole.violation();
+            problem = whole.violation(share);
             // Four times the elements take four times as long when the work is linear, and 16 times when
             // quadratic.
             if (resource_usage_is_meaningful && whole.cpu_ms > 9 * quarter.cpu_ms + 40)
                 problem = fmt::format("the time grew from {:.0f} to {:.0f} ms", quarter.cpu_ms, whole.cpu_ms);
             if (resource_usage_is_meaningful && whole.memory_mb > 9 * quarter.memory_mb + 40)
                 problem = fmt::format("the memory grew from {} to {} MB", quarter.memory_mb, whole.memory_mb);
-            if (distinct && !full_size && whole.responses.empty()) problem = "it was not answered";
+            const bool may_close = large_rows && (full_size || !distinct);
+            if (!may_close && whole.responses.empty()) problem = "it was not answered";
             if (problem.empty()) return {};
         }
         return fmt::format("v{} {}, {}: {}\n", sample.versions.max, path, distinct ? "distinct" : "repeated",
@@ -152,7 +171,7 @@ private:
         request->fields(grower);
         const auto frame = frame_of(*request, version);
         request.reset();
-        return measure(frame);
+        return measure(frame, 1, sample.node);
     }
 
     std::string topic_id_ = base::Uuid().text();
@@ -178,12 +197,16 @@ private slots:
 
     void every_array_costs_linear_time_and_bounded_memory_data() {
         QTest::addColumn<std::int16_t>("key");
+        QTest::addColumn<bool>("to_controller");
         for (const auto& api : broker::broker_apis())
-            QTest::newRow(std::string(wire::api_name(api.key)).c_str()) << api.key;
+            QTest::newRow(std::string(wire::api_name(api.key)).c_str()) << api.key << false;
+        for (const auto& api : controller::controller_apis())
+            QTest::newRow(fmt::format("controller {}", wire::api_name(api.key)).c_str()) << api.key << true;
     }
     void every_array_costs_linear_time_and_bounded_memory() {
         QFETCH(std::int16_t, key);
-        const std::vector<Sample> samples = samples_of(key);
+        QFETCH(bool, to_controller);
+        const std::vector<Sample> samples = to_controller ? controller_samples_of(key) : samples_of(key);
         QVERIFY(!samples.empty());
         std::string problems;
         for (const Sample& sample : samples) {

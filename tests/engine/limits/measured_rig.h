@@ -19,11 +19,13 @@ struct RequestCost {
     std::int64_t memory_mb = 0;
     std::vector<base::Buffer> responses; ///< cut to their first 64 KB; fewer when the connection was closed
 
-    /// Empty when the request kept the limits of decision 0051.
-    std::string violation() const {
+    /// Empty when the request kept the limits of decision 0051. A request that has only `share` of the
+    /// largest accepted size gets that share of the limits, plus an allowance for time slices and buffers.
+    std::string violation(double share = 1) const {
         if (!resource_usage_is_meaningful) return {};
-        if (longest_turn_ms > 250) return fmt::format("other clients waited {:.0f} ms", longest_turn_ms);
-        if (memory_mb > 256) return fmt::format("it took {} MB", memory_mb);
+        if (longest_turn_ms > 25 + 225 * share)
+            return fmt::format("other clients waited {:.0f} ms", longest_turn_ms);
+        if (static_cast<double>(memory_mb) > 8 + 248 * share) return fmt::format("it took {} MB", memory_mb);
         return {};
     }
 };
@@ -52,7 +54,7 @@ public:
     }
 
     /// Sends `frames` on a new connection and waits for `count` responses.
-    RequestCost measure(const std::vector<base::Byte>& frames, std::size_t count = 1) {
+    RequestCost measure(const std::vector<base::Byte>& frames, std::size_t count = 1, std::int32_t node = 1) {
         RequestCost cost;
         const PeakMemory memory;
         std::optional<net::Timer> timer;
@@ -71,7 +73,7 @@ public:
             timer.emplace(loop());
             tick();
         });
-        cost.responses = exchange(frames, count);
+        cost.responses = exchange(frames, count, node);
         loop().run([&] {
             sample();
             cost.cpu_ms = last - start;
@@ -94,11 +96,14 @@ private:
         return settings;
     }
 
-    std::vector<base::Buffer> exchange(const std::vector<base::Byte>& frames, std::size_t count) {
+    std::vector<base::Buffer> exchange(const std::vector<base::Byte>& frames, std::size_t count,
+                                       std::int32_t node) {
         namespace asio = boost::asio;
         constexpr std::size_t kept = 64 << 10;
         asio::ip::tcp::socket socket(client_context());
-        socket.connect({asio::ip::make_address(endpoint(1).host), endpoint(1).port});
+        const net::Endpoint to =
+            node == controller_id ? config(1).controllers.at(0).endpoint : endpoint(node);
+        socket.connect({asio::ip::make_address(to.host), to.port});
         boost::system::error_code error;
         asio::write(socket, asio::buffer(frames), error);
         std::vector<base::Buffer> responses;
