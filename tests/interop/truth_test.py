@@ -132,6 +132,31 @@ class Truth(unittest.TestCase):
                     survivor.do(self, self.folder, 'heal')
                     survivor.await_whole(self, self.folder)
 
+    def await_status(self, condition):
+        deadline = time.monotonic() + PATIENCE
+        while not condition(rows := self.rows()):
+            self.assertLess(time.monotonic(), deadline, rows)
+
+    def test_a_broker_that_cannot_register_without_a_controller_has_its_partitions_offline(self):
+        with Server('--preset', 'ha', '--data-dir', self.folder) as running:
+            survivor.create(running, 'orders', PARTITIONS, 3)
+            # All controllers keep running, but none can win an election.
+            for link in ('ab', 'bc', 'ac'):
+                survivor.do(self, self.folder, 'link', 'set', *link, '--cut')
+            self.await_status(lambda rows: not any(row['active'] for row in rows['controllers']))
+            survivor.do(self, self.folder, 'broker', 'kill', '2')
+            with concurrent.futures.ThreadPoolExecutor() as pool:
+                pool.submit(ctl, self.folder, 'broker', 'start', '2')
+                try:
+                    self.await_status(lambda rows: all(fault['kind'] == 'link' for fault in rows['faults']))
+                    led = sum(row['leader'] == 2 for row in self.rows()['each_partition'])
+                    _, text, _ = ctl(self.folder, 'status')
+                finally:
+                    survivor.do(self, self.folder, 'link', 'heal')
+            self.assertGreater(led, 0)
+            self.assertIn(f': {led} offline', text)
+            self.assertIn('2 of 3 brokers online, 3 of 3 controllers running, no active controller', text)
+
     def test_what_a_loss_of_power_takes_is_told_with_its_partitions(self):
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:
             survivor.create(running, 'orders', PARTITIONS, 3)
