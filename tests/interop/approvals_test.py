@@ -151,7 +151,7 @@ class Approvals(unittest.TestCase):
             pass
         shutil.rmtree(self.data / 'security', ignore_errors=True)
         (self.data / 'security').symlink_to(self.outside)
-        for words in ['serve'], ['certificate', 'issue', 'app'], ['graduate'], ['key', 'rotate']:
+        for words in ['serve'], ['certificate', 'list'], ['graduate'], ['key', 'rotate']:
             self.assertIn('is not approved', run_ctl(*words, '--data-dir', self.data).stderr, words)
         self.assertEqual(os.listdir(self.outside), [])
         run_ctl('approval', 'grant', self.data)

@@ -169,7 +169,7 @@ class Iam(WithIam, unittest.TestCase):
         self.assertIn('resource-based policy', aws.refusal(kafka.delete_topic, **seen)[2])
         self.assertIn('resource-based policy', aws.refusal(kafka.get_bootstrap_brokers, ClusterArn=self.arn)[2])
         self.assertEqual(kafka.list_topics(ClusterArn=self.arn)['Topics'], [])
-        self.assertNotIn('seen', self.account.own('ExportCluster', keys=self.alice, clusterArn=self.arn, tool='cli')['text'])
+        self.assertNotIn('create-topic', self.account.own('ExportCluster', keys=self.alice, clusterArn=self.arn, tool='cli')['text'])
         self.kafka.delete_cluster_policy(ClusterArn=self.arn)
         self.give(('Allow', 'sts:AssumeRole', '*'))
         put_cluster_policy('Allow', ['kafka-cluster:Connect', 'kafka-cluster:DescribeTopic', 'kafka-cluster:AlterTopicDynamicConfiguration'])

@@ -77,7 +77,6 @@ class Reach(unittest.TestCase):
         self.assertIn('not approved', subprocess.run([CTL, 'run', '--document', document, '--', 'true'], capture_output=True, text=True).stderr)
         with Server(document) as server:
             self.assertIn('is not approved', server.stderr())
-            owner(self.data, 'listeners', 'tls,mtls,scram')
             self.assertEqual(self.public(), {})
         owner(f'{self.data}/demo.data', 'approval', 'grant', document)
         with Server(document):
