@@ -144,10 +144,15 @@ void Broker::apply_partition(const metadata::TopicInfo& topic, std::int32_t inde
         return;
     }
     Partition& partition = replica_of(topic, index);
-    if (info.leader == config_.id)
-        lead(partition, assignment_of(info));
+    replica::Assignment assignment = assignment_of(info);
+    // Until this process has seen its registration, the leader is its previous incarnation. The log may have
+    // lost records since, and resuming that epoch would record a wrong start offset for it.
+    if (info.leader == config_.id && !caught_up_ && !channel_->caught_up())
+        assignment.leader = base::no_broker;
+    if (assignment.leader == config_.id)
+        lead(partition, assignment);
     else
-        follow(partition, assignment_of(info));
+        follow(partition, assignment);
     reporter_->assigned(partition, info);
     if (metadata::needs_log_info(info)) {
         leaderless_.insert(key);
