@@ -994,6 +994,26 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Who, from 127.0.0.1</source>
         <translation>Ai, từ 127.0.0.1</translation>
     </message>
+    <message>
+        <source>topics without ACLs</source>
+        <translation>topic không có ACL</translation>
+    </message>
+    <message>
+        <source>groups without ACLs</source>
+        <translation>group không có ACL</translation>
+    </message>
+    <message>
+        <source>transactional IDs without ACLs</source>
+        <translation>transactional ID không có ACL</translation>
+    </message>
+    <message>
+        <source>everything, by default</source>
+        <translation>mọi thao tác, theo mặc định</translation>
+    </message>
+    <message>
+        <source>denied by default</source>
+        <translation>mặc định bị từ chối</translation>
+    </message>
 </context>
 <context>
     <name>ui::AccessTest</name>
@@ -1063,14 +1083,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Access rules</source>
         <translation>Quy tắc truy cập</translation>
-    </message>
-    <message>
-        <source>No access rules yet</source>
-        <translation>Chưa có quy tắc truy cập</translation>
-    </message>
-    <message>
-        <source>Without a rule for it, a topic or group is open to everybody who gets in. The first rule closes it to all who have none.</source>
-        <translation>Khi chưa có quy tắc, một topic hay group mở cho mọi người vào được cụm. Quy tắc đầu tiên đóng nó với tất cả những ai không có quy tắc.</translation>
     </message>
     <message>
         <source>Allow access…</source>
@@ -1203,6 +1215,18 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Whoever gets in may change these rules, and passwords, until there is a rule for the cluster: allow somebody to administer it.</source>
         <translation>Ai vào được đều có thể đổi các quy tắc này và mật khẩu, cho đến khi có quy tắc cho cụm: hãy cho phép ai đó quản trị cụm.</translation>
+    </message>
+    <message>
+        <source>No ACLs</source>
+        <translation>Không có ACL</translation>
+    </message>
+    <message>
+        <source>A topic or group without an ACL is open to every authenticated client. Its first ACL restricts it to the clients that an ACL allows.</source>
+        <translation>Topic hoặc group không có ACL được mở cho mọi client đã xác thực. ACL đầu tiên sẽ giới hạn nó cho những client được ACL cho phép.</translation>
+    </message>
+    <message>
+        <source>Access is denied by default. Clients can use nothing until an ACL allows it.</source>
+        <translation>Truy cập bị từ chối theo mặc định. Client không dùng được gì cho đến khi có ACL cho phép.</translation>
     </message>
 </context>
 <context>
@@ -1365,6 +1389,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Asking the cluster…</source>
         <translation>Đang hỏi cụm…</translation>
+    </message>
+    <message>
+        <source>Evaluated value (%1 over %2): %3</source>
+        <translation>Giá trị được đánh giá (%1 trong %2): %3</translation>
     </message>
 </context>
 <context>
@@ -1725,6 +1753,64 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Failed, lost</source>
         <translation>Lỗi, mất</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApprovalBanner</name>
+    <message>
+        <source>This cluster&apos;s files ask for actions that are blocked until you approve them.</source>
+        <translation>Các tệp của cụm này yêu cầu những hành động đang bị chặn cho đến khi bạn phê duyệt.</translation>
+    </message>
+    <message>
+        <source>Review…</source>
+        <translation>Xem xét…</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>Phê duyệt</translation>
+    </message>
+    <message>
+        <source>Nothing in this cluster&apos;s files needs approval.</source>
+        <translation>Không có gì trong các tệp của cụm này cần phê duyệt.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApprovalDialog</name>
+    <message>
+        <source>Run this shell command when an alarm changes state</source>
+        <translation>Chạy lệnh shell này khi cảnh báo đổi trạng thái</translation>
+    </message>
+    <message>
+        <source>Call this webhook when an alarm changes state</source>
+        <translation>Gọi webhook này khi cảnh báo đổi trạng thái</translation>
+    </message>
+    <message>
+        <source>Write broker logs to this folder</source>
+        <translation>Ghi nhật ký của broker vào thư mục này</translation>
+    </message>
+    <message>
+        <source>Listen beyond loopback, from the next start</source>
+        <translation>Lắng nghe ngoài loopback, từ lần khởi động sau</translation>
+    </message>
+    <message>
+        <source>Write through this symbolic link (needed to start)</source>
+        <translation>Ghi qua liên kết tượng trưng này (cần để khởi động)</translation>
+    </message>
+    <message>
+        <source>Let the account manage the cluster in this folder</source>
+        <translation>Cho phép tài khoản quản lý cụm trong thư mục này</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>Phê duyệt</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s files ask for these actions, which run with your user&apos;s rights. Check only those that you trust. An action is blocked again when its value changes.</source>
+        <translation>Các tệp của cụm yêu cầu những hành động này, chạy với quyền người dùng của bạn. Chỉ chọn những hành động bạn tin cậy. Hành động sẽ bị chặn lại khi giá trị của nó thay đổi.</translation>
+    </message>
+    <message>
+        <source>Save approvals</source>
+        <translation>Lưu phê duyệt</translation>
     </message>
 </context>
 <context>
@@ -2261,6 +2347,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Riparium itself</source>
         <translation>Chính Riparium</translation>
     </message>
+    <message>
+        <source>no response</source>
+        <translation>không phản hồi</translation>
+    </message>
+    <message>
+        <source>Its brokers in this AZ are unreachable, so its requests time out.</source>
+        <translation>Không kết nối được các broker của nó trong AZ này, nên các yêu cầu bị hết thời gian chờ.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClientsCard</name>
@@ -2422,6 +2516,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>It commits every 5 s while group %1 is %2 records behind. If that is enable.auto.commit, a crash has work done twice or never: commit what has been processed.</source>
         <translation>Nó commit mỗi 5 s trong khi nhóm %1 còn chậm %2 bản ghi. Nếu đó là enable.auto.commit, một sự cố sẽ khiến công việc bị làm hai lần hoặc bị bỏ sót: hãy commit những gì đã xử lý.</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>không</translation>
+    </message>
+    <message>
+        <source>Unreachable brokers: %1. Requests to them time out.</source>
+        <translation>Broker không kết nối được: %1. Yêu cầu gửi đến chúng bị hết thời gian chờ.</translation>
     </message>
 </context>
 <context>
@@ -3737,6 +3839,65 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::DefaultAccessBar</name>
+    <message>
+        <source>Deny by default</source>
+        <translation>Mặc định từ chối</translation>
+    </message>
+    <message>
+        <source>Every client can use any topic, group or transactional ID that has no ACL.</source>
+        <translation>Mọi client đều dùng được bất kỳ topic, group hoặc transactional ID nào không có ACL.</translation>
+    </message>
+    <message>
+        <source>Only super users can use a resource that has no ACL.</source>
+        <translation>Chỉ super user mới dùng được tài nguyên không có ACL.</translation>
+    </message>
+    <message>
+        <source>A rolling restart is in progress.</source>
+        <translation>Đang khởi động lại cuốn chiếu.</translation>
+    </message>
+    <message>
+        <source>Sets allow.everyone.if.no.acl.found to false. IAM clients are not affected.</source>
+        <translation>Đặt allow.everyone.if.no.acl.found thành false. Client IAM không bị ảnh hưởng.</translation>
+    </message>
+    <message>
+        <source>Clients lose access to every topic, group and transactional ID that no ACL allows them to use. Consumers also need an ACL for their group.</source>
+        <translation>Client mất quyền truy cập mọi topic, group và transactional ID mà không ACL nào cho phép chúng dùng. Consumer còn cần ACL cho group của mình.</translation>
+    </message>
+    <message>
+        <source>Every client gains full access to all resources that have no ACL.</source>
+        <translation>Mọi client có toàn quyền trên tất cả tài nguyên không có ACL.</translation>
+    </message>
+    <message>
+        <source>Deny access by default?</source>
+        <translation>Từ chối truy cập theo mặc định?</translation>
+    </message>
+    <message>
+        <source>Allow access by default?</source>
+        <translation>Cho phép truy cập theo mặc định?</translation>
+    </message>
+    <message>
+        <source>The change is applied by a rolling restart.</source>
+        <translation>Thay đổi được áp dụng bằng cách khởi động lại cuốn chiếu.</translation>
+    </message>
+    <message>
+        <source>Apply and restart</source>
+        <translation>Áp dụng và khởi động lại</translation>
+    </message>
+    <message>
+        <source>Restarting the nodes one at a time…</source>
+        <translation>Đang khởi động lại lần lượt từng nút…</translation>
+    </message>
+    <message>
+        <source>Access is now denied by default.</source>
+        <translation>Truy cập hiện bị từ chối theo mặc định.</translation>
+    </message>
+    <message>
+        <source>Access is now allowed by default.</source>
+        <translation>Truy cập hiện được cho phép theo mặc định.</translation>
+    </message>
+</context>
+<context>
     <name>ui::DeleteRecordsDialog</name>
     <message>
         <source>Partition</source>
@@ -4814,12 +4975,16 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Xem bảng theo dõi của nó</translation>
     </message>
     <message>
-        <source>%1, without retention</source>
-        <translation>%1, chưa tính thời hạn lưu giữ</translation>
+        <source>limited by retention</source>
+        <translation>bị giới hạn bởi thời hạn giữ</translation>
     </message>
     <message>
-        <source>%1 of %2 used. The forecast uses the growth of the last minute, and ignores retention.</source>
-        <translation>Đã dùng %1 trên %2. Dự báo dựa trên mức tăng trong phút vừa qua và không tính thời hạn lưu giữ.</translation>
+        <source>not full within a year</source>
+        <translation>không đầy trong vòng một năm</translation>
+    </message>
+    <message>
+        <source>%1 of %2 used. The forecast uses the current produce rate and each topic&apos;s retention.</source>
+        <translation>Đã dùng %1 trên %2. Dự báo dựa vào tốc độ ghi hiện tại và thời hạn giữ của từng topic.</translation>
     </message>
 </context>
 <context>
@@ -4932,10 +5097,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Cổng IAM của cụm này đang đóng: hãy mở ở trang Bảo mật.</translation>
     </message>
     <message>
-        <source>Policies hold for these identities. Any other credentials may do everything, until that is switched off under Amazon MSK, Account.</source>
-        <translation>Chính sách áp dụng cho các danh tính này. Mọi thông tin đăng nhập khác được làm tất cả, cho đến khi tắt điều đó ở Amazon MSK, Tài khoản.</translation>
-    </message>
-    <message>
         <source>Only these identities get in by IAM.</source>
         <translation>Chỉ các danh tính này vào được bằng IAM.</translation>
     </message>
@@ -5026,6 +5187,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>It has no inline policy. Attached are: %1.</source>
         <translation>Nó không có chính sách nội tuyến. Các chính sách được gắn: %1.</translation>
+    </message>
+    <message>
+        <source>Policies apply to these identities. Unknown access keys from your own operating-system user act as the root, unless you turn that off under Amazon MSK, Account.</source>
+        <translation>Chính sách áp dụng cho các danh tính này. Access key lạ đến từ chính người dùng hệ điều hành của bạn được coi là root, trừ khi bạn tắt điều đó trong Amazon MSK, Tài khoản.</translation>
+    </message>
+    <message>
+        <source>The AWS endpoint is off, so this profile works for Kafka clients only. Enable the endpoint under Amazon MSK to use it with the AWS CLI.</source>
+        <translation>AWS endpoint đang tắt, nên profile này chỉ dùng được cho client Kafka. Hãy bật endpoint trong Amazon MSK để dùng với AWS CLI.</translation>
     </message>
 </context>
 <context>
@@ -5734,8 +5903,12 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>SCRAM, IAM và chứng chỉ máy khách cần cả TLS giữa các broker.</translation>
     </message>
     <message>
-        <source>With SCRAM or IAM there is no plaintext listener: clients speak TLS only.</source>
-        <translation>Với SCRAM hoặc IAM thì không có cổng plaintext: máy khách chỉ dùng TLS.</translation>
+        <source>Public access requires authentication on every listener.</source>
+        <translation>Truy cập công khai yêu cầu xác thực trên mọi listener.</translation>
+    </message>
+    <message>
+        <source>Public access with SCRAM or client certificates requires “Deny by default”. Turn it on in the tab with the ACLs.</source>
+        <translation>Truy cập công khai bằng SCRAM hoặc chứng chỉ client yêu cầu “Mặc định từ chối”. Hãy bật nó trong thẻ ACL.</translation>
     </message>
 </context>
 <context>
@@ -6551,10 +6724,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Nhận mọi khóa truy cập</translation>
     </message>
     <message>
-        <source>Who shows a key that is not known here may do everything.</source>
-        <translation>Ai đưa ra khóa lạ thì được làm tất cả.</translation>
-    </message>
-    <message>
         <source>Strict</source>
         <translation>Nghiêm ngặt</translation>
     </message>
@@ -6641,6 +6810,30 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>AWS would refuse this cluster as it is drawn: %1</source>
         <translation>AWS sẽ từ chối cụm như đang vẽ: %1</translation>
+    </message>
+    <message>
+        <source>The AWS endpoint is off. The AWS CLI and SDKs need it; this page does not.</source>
+        <translation>AWS endpoint đang tắt. AWS CLI và các SDK cần nó; trang này thì không.</translation>
+    </message>
+    <message>
+        <source>Unknown access keys act as the root, but only for your own operating-system user.</source>
+        <translation>Access key lạ được coi là root, nhưng chỉ với người dùng hệ điều hành của chính bạn.</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Tắt</translation>
+    </message>
+    <message>
+        <source>Enable the AWS endpoint</source>
+        <translation>Bật AWS endpoint</translation>
+    </message>
+    <message>
+        <source>Close the AWS endpoint. Clusters keep running.</source>
+        <translation>Đóng AWS endpoint. Các cụm vẫn tiếp tục chạy.</translation>
+    </message>
+    <message>
+        <source>Serve the AWS API on loopback, now and at every later launch. Callers with account credentials can manage every cluster in this window.</source>
+        <translation>Cung cấp AWS API trên loopback, bây giờ và ở mọi lần mở sau. Bên gọi có thông tin xác thực của tài khoản có thể quản lý mọi cụm trong cửa sổ này.</translation>
     </message>
 </context>
 <context>
@@ -7963,6 +8156,14 @@ không thể bớt partition đi. Số mới:</translation>
         <source>grow its storage, or shorten retention; unlike on MSK it goes on taking records</source>
         <translation>hãy tăng dung lượng hoặc rút ngắn thời gian lưu giữ; khác với MSK, nó vẫn nhận bản ghi</translation>
     </message>
+    <message>
+        <source>The machine is overloaded</source>
+        <translation>Máy đang quá tải</translation>
+    </message>
+    <message>
+        <source>nodes waited for the CPU or the disk %1 % of the time, so requests and failure detection are slower. Stop other programs or reduce the load.</source>
+        <translation>các nút phải chờ CPU hoặc đĩa %1 % thời gian, nên yêu cầu và việc phát hiện sự cố chậm hơn. Hãy dừng chương trình khác hoặc giảm tải.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ProblemsDock</name>
@@ -8029,10 +8230,6 @@ không thể bớt partition đi. Số mới:</translation>
         <translation>xong %1 trên %2 broker</translation>
     </message>
     <message>
-        <source>Waits until every replica is in sync</source>
-        <translation>Chờ đến khi mọi bản sao đồng bộ</translation>
-    </message>
-    <message>
         <source>%1 in ALARM</source>
         <translation>%1 đang ALARM</translation>
     </message>
@@ -8043,6 +8240,10 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>Every partition is led and in sync, but clients may still notice it.</source>
         <translation>Mọi partition đều có leader và đồng bộ, nhưng máy khách vẫn có thể bị ảnh hưởng.</translation>
+    </message>
+    <message>
+        <source>Waiting until the cluster is healthy</source>
+        <translation>Đang chờ cụm ổn định</translation>
     </message>
 </context>
 <context>
@@ -9652,6 +9853,22 @@ không thể bớt partition đi. Số mới:</translation>
     <message>
         <source>Text is looked for in the bytes; decoded fields are found by a filter such as $.total &gt; 10.</source>
         <translation>Văn bản được tìm trong các byte; trường đã giải mã được tìm bằng bộ lọc như $.total &gt; 10.</translation>
+    </message>
+    <message>
+        <source>previous result</source>
+        <translation>kết quả trước</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>tại thời điểm %1</translation>
+    </message>
+    <message>
+        <source>Records were deleted: read again</source>
+        <translation>Bản ghi đã bị xóa: hãy đọc lại</translation>
+    </message>
+    <message>
+        <source>Nothing was read</source>
+        <translation>Chưa đọc được gì</translation>
     </message>
 </context>
 <context>
@@ -12784,12 +13001,24 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cả key,
         <translation>Nhập CloudFormation hoặc Terraform…</translation>
     </message>
     <message>
-        <source>Scripts and the AWS CLI reach this window with AWS_ENDPOINT_URL=%1; their clusters rise here.</source>
-        <translation>Tập lệnh và AWS CLI gọi tới cửa sổ này qua AWS_ENDPOINT_URL=%1; các cụm chúng tạo sẽ hiện ở đây.</translation>
+        <source>The AWS endpoint is on. Point the AWS CLI and SDKs at it with AWS_ENDPOINT_URL=%1</source>
+        <translation>AWS endpoint đang bật. Hãy trỏ AWS CLI và các SDK đến nó bằng AWS_ENDPOINT_URL=%1</translation>
     </message>
     <message>
-        <source>Answer as Amazon MSK</source>
-        <translation>Trả lời như Amazon MSK</translation>
+        <source>The AWS endpoint is off.</source>
+        <translation>AWS endpoint đang tắt.</translation>
+    </message>
+    <message>
+        <source>Enable the AWS endpoint</source>
+        <translation>Bật AWS endpoint</translation>
+    </message>
+    <message>
+        <source>Disable the AWS endpoint</source>
+        <translation>Tắt AWS endpoint</translation>
+    </message>
+    <message>
+        <source>Review approvals…</source>
+        <translation>Xem xét phê duyệt…</translation>
     </message>
 </context>
 <context>
