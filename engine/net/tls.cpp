@@ -1,9 +1,14 @@
 #include "net/tls.h"
 
+#include "security/certificates.h"
+#include "security/parsed_pem.h"
+
 #include <fmt/format.h>
+#include <fstream>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509_vfy.h>
+#include <sstream>
 
 namespace net {
 namespace {
@@ -34,8 +39,38 @@ Error wrong_file(const char* what, const fs::path& file) {
             fmt::format("{} in {} cannot be used: {}.", what, file.string(), why)};
 }
 
+/// Empty if the file cannot be read.
+std::string pem_text(const fs::path& file) {
+    std::ostringstream text;
+    text << std::ifstream(file).rdbuf();
+    return text.str();
+}
+
+/// Parses `file` through the cache of security/parsed_pem.h. Empty unless it holds only valid certificates;
+/// OpenSSL's own file loaders then handle the other content, or report the error.
+std::vector<std::shared_ptr<X509>> only_certificates(const fs::path& file) {
+    const std::string text = pem_text(file);
+    auto certificates = security::parse_certificates(text);
+    std::size_t blocks = 0;
+    for (std::size_t at = 0; (at = text.find("-----BEGIN", at)) != std::string::npos; ++at) ++blocks;
+    if (blocks != certificates.size()) certificates.clear();
+    ERR_clear_error();
+    return certificates;
+}
+
+bool use_cached_identity(SSL_CTX* context, const TlsFiles& files) {
+    const auto certificates = only_certificates(files.certificates);
+    const auto key = security::parse_private_key(pem_text(files.key));
+    bool used = key && !certificates.empty() &&
+                SSL_CTX_use_cert_and_key(context, certificates[0].get(), key.get(), nullptr, 1) == 1;
+    for (std::size_t i = 1; used && i < certificates.size(); ++i)
+        used = SSL_CTX_add1_chain_cert(context, certificates[i].get()) == 1;
+    ERR_clear_error();
+    return used;
+}
+
 Result<> show_identity(SSL_CTX* context, const TlsFiles& files) {
-    if (files.certificates.empty()) return {};
+    if (files.certificates.empty() || use_cached_identity(context, files)) return {};
     if (SSL_CTX_use_certificate_chain_file(context, files.certificates.c_str()) != 1)
         return wrong_file("The certificate", files.certificates);
     if (SSL_CTX_use_PrivateKey_file(context, files.key.c_str(), SSL_FILETYPE_PEM) != 1)
@@ -46,6 +81,11 @@ Result<> show_identity(SSL_CTX* context, const TlsFiles& files) {
 Result<> trust(SSL_CTX* context, const TlsFiles& files, bool server) {
     if (files.authorities.empty()) {
         SSL_CTX_set_default_verify_paths(context);
+    } else if (const auto authorities = only_certificates(files.authorities); !authorities.empty()) {
+        for (const auto& authority : authorities) {
+            X509_STORE_add_cert(SSL_CTX_get_cert_store(context), authority.get());
+            if (server) SSL_CTX_add_client_CA(context, authority.get());
+        }
     } else {
         if (SSL_CTX_load_verify_file(context, files.authorities.c_str()) != 1)
             return wrong_file("The authorities", files.authorities);
@@ -67,10 +107,31 @@ int verify_mode(bool server, ClientCertificate clients) {
     return SSL_VERIFY_NONE;
 }
 
+/// A starting cluster makes dozens of handshakes with itself, so those are made cheap (decision 0049).
+void tune_for_node(SSL_CTX* context, bool server, ClientCertificate clients) {
+    const X509* const own = SSL_CTX_get0_certificate(context);
+    if (!own || !security::describe(*own).node || (server && clients != ClientCertificate::required)) return;
+    SSL_CTX_set_mode(context, SSL_MODE_NO_AUTO_CHAIN); // The peer already has the root certificate.
+    // The caller offers the cheapest group first. The server keeps the system's list, so a policy that
+    // forbids a group still holds.
+    if (!server && SSL_CTX_set1_groups_list(context, "X25519:P-256:P-384:P-521") != 1) ERR_clear_error();
+}
+
+/// The deleter of a context also remembers the content of the files that the context was made from.
+struct ContextSource {
+    std::string content;
+    void operator()(SSL_CTX* context) const { SSL_CTX_free(context); }
+};
+
+std::string content_of(const TlsFiles& files) {
+    return fmt::format("{}|{}|{}|{}", pem_text(files.certificates), pem_text(files.key),
+                       pem_text(files.authorities), pem_text(files.revocations));
+}
+
 Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server, ClientCertificate clients) {
     ERR_clear_error();
     std::shared_ptr<SSL_CTX> context(SSL_CTX_new(server ? TLS_server_method() : TLS_client_method()),
-                                     SSL_CTX_free);
+                                     ContextSource{content_of(files)});
     if (!context) return Error(ErrorCode::unknown_server_error, "OpenSSL cannot begin: " + reason() + ".");
     SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
     SSL_CTX_set_cipher_list(context.get(), ciphers);
@@ -90,6 +151,7 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
         SSL_CTX_set_num_tickets(context.get(), 1);
         SSL_CTX_set_session_cache_mode(context.get(), SSL_SESS_CACHE_OFF);
     }
+    tune_for_node(context.get(), server, clients);
     return context;
 }
 
@@ -167,6 +229,9 @@ std::shared_ptr<TlsContext> TlsContext::client_later(TlsFiles files) {
 }
 
 Result<> TlsContext::reload(const TlsFiles& files) {
+    // Unchanged files keep the context, and with it the session tickets.
+    const auto loaded = current();
+    if (loaded && std::get_deleter<ContextSource>(loaded)->content == content_of(files)) return {};
     auto fresh = make_context(files, server_, clients_);
     if (!fresh) return fresh.error();
     const std::lock_guard lock(mutex_);

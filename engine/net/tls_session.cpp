@@ -1,6 +1,7 @@
 #include "net/tls_session.h"
 
 #include "base/assert.h"
+#include "security/certificates.h"
 #include "security/distinguished_name.h"
 
 #include <algorithm>
@@ -122,6 +123,7 @@ struct TlsSession::Ends {
     }
 
     static int verified(int good, X509_STORE_CTX* state) {
+        if (good && X509_STORE_CTX_get_error_depth(state) == 0) skip_ticket_for_node(state);
         if (good == 1) return 1;
         // A cluster cannot sign a list for its account's CA, so its own list revokes those certificates too.
         if (X509_STORE_CTX_get_error(state) == X509_V_ERR_UNABLE_TO_GET_CRL && is_listed_as_revoked(state))
@@ -142,6 +144,14 @@ struct TlsSession::Ends {
             subject, [](unsigned char c) { return c < ' '; }, '?');
         if (subject.size() <= longest) of(SSL_get_rbio(ssl)).refused_subject_ = std::move(subject);
         return 0;
+    }
+
+    /// Nodes never resume a session, so a ticket would only cost time.
+    static void skip_ticket_for_node(X509_STORE_CTX* state) {
+        auto* ssl =
+            static_cast<SSL*>(X509_STORE_CTX_get_ex_data(state, SSL_get_ex_data_X509_STORE_CTX_idx()));
+        if (SSL_is_server(ssl) && security::describe(*X509_STORE_CTX_get0_cert(state)).node)
+            SSL_set_num_tickets(ssl, 0);
     }
 
     static const BIO_METHOD* method() {
