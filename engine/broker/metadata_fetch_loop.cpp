@@ -23,6 +23,10 @@ constexpr std::int16_t metadata_fetch_version = 17;
 constexpr std::int32_t fetch_wait_ms = 2000;
 constexpr std::int32_t fetch_bytes = 8 << 20;
 constexpr auto fetch_limit = milliseconds(fetch_wait_ms + 3000);
+/// For `failover_time` after its last response, the lost leader gets little time to respond: its successor
+/// fences every broker that is still waiting for it when the session ends.
+constexpr auto failover_time = milliseconds(1500);
+constexpr auto lost_leader_timeout = milliseconds(200);
 /// After the own disk took nothing: it is asked again as long as it takes.
 constexpr auto disk_pause = milliseconds(200);
 
@@ -98,7 +102,9 @@ ControllerChannel::Awaitable<void> ControllerChannel::fetch_loop() {
 /// Fetches from `controller` until that fails, or until the channel stops.
 ControllerChannel::Awaitable<Result<>>
 ControllerChannel::connect_and_follow(node::ControllerEndpoint controller) {
-    const client::ConnectionOptions options = channel_options(config_, services_);
+    client::ConnectionOptions options = channel_options(config_, services_);
+    if (controller.id == control_to_ && services_.loop.liveness_time() < last_contact_ + failover_time)
+        options.connect_timeout = lost_leader_timeout;
     ConnectionPtr connection = std::exchange(search_connections_[controller.id], nullptr);
     // A kept connection must reveal an unreachable controller as quickly as a new connection would.
     base::Duration first_timeout = options.connect_timeout;
@@ -107,6 +113,9 @@ ControllerChannel::connect_and_follow(node::ControllerEndpoint controller) {
             co_await client::Connection::connect(services_.loop.context(), controller.endpoint, options);
         if (!connected) co_return connected.error();
         connection = *connected;
+        // A frozen controller accepts connections. ApiVersions reveals it sooner than the fetch would.
+        const auto responded = co_await connection->negotiate();
+        if (!responded || stopping_) co_return responded;
         first_timeout = fetch_limit;
         ++fetches_.connections;
     }

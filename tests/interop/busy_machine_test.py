@@ -39,11 +39,12 @@ class BusyMachine(unittest.TestCase):
                 self.assertEqual(ctl(folder, 'broker', 'freeze', '2')[0], 0)
                 until(lambda: status(folder)['brokers'][1]['state'] == 'fenced', 'the fenced broker')
 
-    def test_a_forwarded_request_is_retried_at_the_next_controller(self):
+    def test_a_forwarded_request_is_retried_at_the_next_controller_which_fences_no_broker(self):
         for fault in 'freeze', 'kill':
             with self.subTest(fault=fault), cluster() as (server, folder), Line(server.bootstrap) as line:
                 self.assertEqual(ctl(folder, 'controller', fault, str(active_controller(folder)))[0], 0)
                 self.assertEqual(create_topic(line, 'orders'), 0)
+                self.assertNotIn('fenced', [event.get('state') for event in disruptions(folder)])
 
     def test_a_forwarded_request_is_retried_when_its_controller_resigns_before_the_commit(self):
         with cluster() as (server, folder), Line(server.bootstrap) as line, concurrent.futures.ThreadPoolExecutor() as pool:
