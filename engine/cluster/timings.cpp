@@ -13,7 +13,7 @@ std::span<const TimingSetting> fast_timings() {
         {"controller.quorum.election.timeout.ms", "200"},
         {"controller.quorum.fetch.timeout.ms", "600"},
         {"leader.imbalance.check.interval.seconds", "20"},
-        {"group.initial.rebalance.delay.ms", "0"},
+        {"group.initial.rebalance.delay.ms", "300"},
         {"group.consumer.assignment.interval.ms", "0"},
         {"group.consumer.heartbeat.interval.ms", "500"},
         {"group.consumer.min.heartbeat.interval.ms", "500"},

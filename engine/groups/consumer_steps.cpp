@@ -1,5 +1,6 @@
 #include "groups/consumer_steps.h"
 
+#include "base/text.h"
 #include "groups/assignors.h"
 #include "groups/topic_pattern.h"
 
@@ -18,8 +19,8 @@ namespace {
 
 constexpr std::int16_t beat_with_own_id = 1; ///< its client names the member
 
-bool is_empty(const std::optional<std::string>& text) {
-    return text && text->empty();
+bool is_blank(const std::optional<std::string>& text) {
+    return text && base::trimmed(*text).empty();
 }
 
 /// Null: as it was.
@@ -69,12 +70,20 @@ void tell_assignment(ConsumerHeartbeatAnswer& answer, const HeldPartitions& part
 Result<> check_heartbeat(const ConsumerHeartbeat& request, std::int16_t version, const Settings& settings) {
     const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
     const std::int32_t epoch = request.member_epoch;
-    if (request.member_id.empty() && (version >= beat_with_own_id || epoch > 0 || epoch == leaving_epoch))
+    if (is_blank(request.member_id) && (version >= beat_with_own_id || epoch > 0 || epoch == leaving_epoch))
         return invalid("MemberId can't be empty.");
-    if (request.group_id.empty()) return invalid("GroupId can't be empty.");
-    if (is_empty(request.instance_id)) return invalid("InstanceId can't be empty.");
-    if (is_empty(request.rack_id)) return invalid("RackId can't be empty.");
+    if (is_blank(request.group_id)) return invalid("GroupId can't be empty.");
+    if (is_blank(request.instance_id)) return invalid("InstanceId can't be empty.");
+    if (is_blank(request.rack_id)) return invalid("RackId can't be empty.");
     if (epoch == 0) {
+        // librdkafka sends this when a heartbeat falls due between resubscribing and revoking its partitions,
+        // and treats INVALID_REQUEST as fatal. Short intervals provoke it, so they make it rejoin (decision
+        // 0045).
+        const bool short_interval =
+            settings.consumer_heartbeat_interval_ms < Settings().consumer_heartbeat_interval_ms;
+        if (short_interval && request.rebalance_timeout_ms == -1 && !request.topic_partitions)
+            return Error(ErrorCode::unknown_member_id,
+                         "The member has left. It must rejoin with a full request.");
         if (request.rebalance_timeout_ms == -1)
             return invalid("RebalanceTimeoutMs must be provided in first request.");
         if (!request.topic_partitions || !request.topic_partitions->empty())

@@ -1,5 +1,6 @@
 #include "groups/share_steps.h"
 
+#include "base/text.h"
 #include "groups/assignors.h"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 // Members of groups whose broker assigns (KIP-848).
 #ifndef Q_MOC_RUN
 #include "engine/groups/group_world.h"
+#include "groups/consumer_steps.h"
 #include "support/test_program.h"
 #endif
 
@@ -51,6 +52,19 @@ private slots:
         QCOMPARE(world.state(), std::string("Stable"));
         const auto steady = *world.answer<groups::ConsumerHeartbeatAnswer>(world.ask(only.request()));
         QVERIFY(!steady.assignment); // nothing new
+    }
+
+    void an_incomplete_join_is_told_to_rejoin_only_with_a_short_heartbeat_interval() {
+        for (const std::int32_t interval : {500, 5000}) {
+            groups::Settings settings;
+            settings.consumer_heartbeat_interval_ms = interval;
+            groups::ConsumerHeartbeat request;
+            request.group_id = "orders";
+            request.member_id = "a";
+            request.subscribed_topic_names = {"t"};
+            QCOMPARE(groups::check_heartbeat(request, 1, settings).error().code,
+                     interval == 500 ? ErrorCode::unknown_member_id : ErrorCode::invalid_request);
+        }
     }
 
     void a_group_may_have_a_session_and_heartbeats_of_its_own() {
