@@ -24,6 +24,7 @@ ErrorCode told_to_producer(ErrorCode code, std::int16_t produce_version) {
     case ErrorCode::none:
     case ErrorCode::invalid_producer_id_mapping:
     case ErrorCode::invalid_producer_epoch:
+    case ErrorCode::invalid_request: // The transactional id is empty, so a retry cannot help.
         return code;
     case ErrorCode::invalid_txn_state:
     case ErrorCode::transaction_abortable:

@@ -56,9 +56,9 @@ wire::DescribeGroupsResponse::DescribedGroup Coordinator::describe(const std::st
         described.group_instance_id = member.instance_id;
         described.client_id = member.client_id;
         described.client_host = member.client_host;
+        described.member_assignment = member.assignment;
         if (!stable) continue; // what is agreed is on its way
         if (const auto* metadata = member.metadata(row.protocol_data)) described.member_metadata = *metadata;
-        described.member_assignment = member.assignment;
     }
     return row;
 }

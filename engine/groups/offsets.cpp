@@ -29,6 +29,7 @@ ErrorCode Coordinator::check_commit(const Now& now, const Caller& caller,
                                     bool transactional) {
     const std::int32_t generation = request.generation_id_or_member_epoch;
     if (!group) {
+        if (taken_(request.group_id) && !transactional) return ErrorCode::group_id_not_found;
         if (generation < 0 && !taken_(request.group_id)) return ErrorCode::none;
         const bool newer = !transactional && caller.version >= commit_with_epoch;
         return newer ? ErrorCode::group_id_not_found : ErrorCode::illegal_generation;

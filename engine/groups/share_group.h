@@ -85,7 +85,7 @@ private:
               const std::optional<wire::ShareGroupCurrentMemberAssignmentValue>& value);
     void take(const std::string&, const std::optional<wire::ShareGroupStatePartitionMetadataValue>& value);
 
-    std::int32_t epoch_ = 0;
+    std::int32_t epoch_ = 1; ///< The first change makes it 2, as in Kafka.
     std::int64_t metadata_hash_ = 0;
     std::int32_t assignment_epoch_ = 0;
     base::TimestampMs assigned_at_ = 0;

@@ -126,13 +126,13 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
                 refuse_row(row, ErrorCode::unknown_topic_or_partition);
                 continue;
             }
-            row.topic_id = topic->id;
             const auto partitions = to_end(steps.group().progress(), *topic);
             if (partitions.empty()) {
                 refuse_row(row, ErrorCode::unknown_topic_or_partition);
                 row.error_message = "There is no offset information to delete.";
                 continue;
             }
+            row.topic_id = topic->id;
             std::ranges::copy(partitions, std::back_inserter(call.partitions));
             steps.end(topic->id);
         }

@@ -60,9 +60,9 @@ Error unknown_member(const std::string& member, const std::string& group) {
 
 Result<> check_heartbeat(const ShareHeartbeat& request) {
     const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
-    if (request.member_id.empty()) return invalid("MemberId can't be empty.");
-    if (request.group_id.empty()) return invalid("GroupId can't be empty.");
-    if (request.rack_id && request.rack_id->empty()) return invalid("RackId can't be empty.");
+    if (base::trimmed(request.member_id).empty()) return invalid("MemberId can't be empty.");
+    if (base::trimmed(request.group_id).empty()) return invalid("GroupId can't be empty.");
+    if (request.rack_id && base::trimmed(*request.rack_id).empty()) return invalid("RackId can't be empty.");
     if (request.member_epoch < leaving_epoch) return invalid("MemberEpoch is invalid.");
     const auto& names = request.subscribed_topic_names;
     if (request.member_epoch == 0 && (!names || names->empty()))

@@ -88,6 +88,10 @@ private:
         Topic& topic = answer_.response.topics.emplace_back();
         topic.error_code = number(code);
         topic.is_internal = name && is_internal_topic(*name);
+        const bool visible =
+            code != ErrorCode::topic_authorization_failed && code != ErrorCode::invalid_request;
+        if (name && visible && version_ >= 8 && request_.include_topic_authorized_operations)
+            topic.topic_authorized_operations = asked_.operations_on(*name);
         topic.name = std::move(name);
         topic.topic_id = id;
         return topic;
@@ -95,8 +99,6 @@ private:
 
     void known(const TopicInfo& info) {
         Topic& topic = add(ErrorCode::none, info.name, info.id);
-        if (version_ >= 8 && request_.include_topic_authorized_operations)
-            topic.topic_authorized_operations = asked_.operations_on(info.name);
         topic.partitions.resize(info.partitions.size());
         for (std::size_t i = 0; i < info.partitions.size(); ++i)
             describe_partition(image_, info.partitions[i], i, asked_.listener, version_ >= 6,
@@ -230,7 +232,9 @@ MetadataAnswer metadata_response(const ClusterImage& image, const wire::Metadata
 wire::DescribeTopicPartitionsResponse
 describe_topic_partitions(const ClusterImage& image, const wire::DescribeTopicPartitionsRequest& request,
                           const Asked& asked) {
-    if (request.cursor && request.cursor->partition_index < 0) {
+    const auto is_at_cursor = [&](const auto& topic) { return topic.name == request.cursor->topic_name; };
+    if (request.cursor && (request.cursor->partition_index < 0 ||
+                           (!request.topics.empty() && std::ranges::none_of(request.topics, is_at_cursor)))) {
         wire::DescribeTopicPartitionsResponse refused;
         for (const auto& wanted : request.topics) {
             PageTopic& topic = refused.topics.emplace_back();

@@ -142,6 +142,7 @@ void Coordinator::initialize(const Now& now, Token token, const ShareKey& key, s
                           fresh.snapshot_epoch = entry.state ? entry.state->snapshot_epoch + 1 : 0;
                           fresh.state_epoch = state_epoch;
                           fresh.start_offset = start;
+                          if (start >= 0) fresh.delivery_complete_count = 0;
                           fresh.create_timestamp = fresh.write_timestamp = at.wall;
                           return {result_of(of), StateRecord{of, std::move(fresh)}};
                       }});

@@ -91,9 +91,14 @@ void handle_sync_group(Broker& broker, node::Request request) {
     wire::SyncGroupRequest body;
     if (!request.read(body)) return;
     const auto shard = named_group(broker, request, Operation::read, body.group_id);
-    if (!shard) {
+    constexpr std::int16_t first_with_protocol =
+        5; // From this version on, type and name are mandatory (KIP-559).
+    const bool incomplete =
+        request.version() >= first_with_protocol && (!body.protocol_type || !body.protocol_name);
+    if (!shard || incomplete) {
         wire::SyncGroupResponse refused;
-        refused.error_code = node::to_wire(shard.error().code);
+        refused.error_code =
+            node::to_wire(shard ? kafka::ErrorCode::inconsistent_group_protocol : shard.error().code);
         return request.reply(refused);
     }
     const auto waiting = std::make_shared<std::optional<node::Request>>();

@@ -256,6 +256,20 @@ struct OffsetsInTransaction {
     }
 };
 
+constexpr std::int16_t first_abortable_commit = 4; ///< The first TxnOffsetCommit with TRANSACTION_ABORTABLE.
+
+bool has_partition(const Broker& broker, const std::string& topic, std::int32_t partition) {
+    const metadata::TopicInfo* known = broker.image().topic(topic);
+    return known && partition >= 0 && partition < std::ssize(known->partitions);
+}
+
+bool names_a_partition(const Broker& broker, const wire::OffsetCommitRequest& commit) {
+    for (const auto& topic : commit.topics)
+        for (const auto& partition : topic.partitions)
+            if (has_partition(broker, topic.name, partition.partition_index)) return true;
+    return false;
+}
+
 /// Where the group's offsets are written.
 base::Result<Partition*> partition_of_group(Broker& broker, const std::string& group) {
     const metadata::TopicInfo* offsets = broker.image().topic(metadata::consumer_offsets_topic);
@@ -295,7 +309,8 @@ void handle_txn_offset_commit(Broker& broker, node::Request request) {
     const auto shard = group_for(broker, of->request, Operation::read, of->plain.group_id);
     if (!shard) return of->refuse(shard.error().code);
     of->refused = take_refused_commits(broker, of->request, of->plain);
-    if (!of->refused.empty() && of->plain.topics.empty()) return of->reply({});
+    // A commit of nothing must not add the group to the transaction.
+    if (!names_a_partition(broker, of->plain)) return of->refuse(ErrorCode::unknown_topic_or_partition);
     const auto partition = partition_of_group(broker, of->plain.group_id);
     if (!partition) return of->refuse(ErrorCode::not_coordinator);
     const transactions::Producer producer{base::ProducerId(of->asked.producer_id), of->asked.producer_epoch};
@@ -305,7 +320,15 @@ void handle_txn_offset_commit(Broker& broker, node::Request request) {
         return commit_in_transaction(broker, of);
     const auto passed = [&broker, of](ErrorCode code) {
         if (code == ErrorCode::none) return commit_in_transaction(broker, of);
-        of->refuse(code == ErrorCode::not_enough_replicas ? ErrorCode::coordinator_not_available : code);
+        if (code == ErrorCode::invalid_txn_state && of->request.version() >= first_abortable_commit)
+            code = ErrorCode::transaction_abortable;
+        auto response = refused_commit(
+            of->plain, code == ErrorCode::not_enough_replicas ? ErrorCode::coordinator_not_available : code);
+        for (auto& topic : response.topics)
+            for (auto& row : topic.partitions)
+                if (!has_partition(broker, topic.name, row.partition_index))
+                    row.error_code = node::to_wire(ErrorCode::unknown_topic_or_partition);
+        of->reply(std::move(response));
     };
     const bool adds = of->request.version() >= first_that_adds && !inherited;
     broker.coordinators().gate().pass(**partition, {of->asked.transactional_id, producer, 0, adds}, passed);

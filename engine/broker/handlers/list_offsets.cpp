@@ -76,14 +76,17 @@ bool too_new(std::int64_t timestamp, std::int16_t version) {
 
 void list_partition(Broker& broker, const std::string& topic, const Asked& asked, std::int16_t version,
                     bool committed, records::TimestampSearch& batches, Answer& answer) {
+    if (too_new(asked.timestamp, version)) {
+        answer.error_code = node::to_wire(ErrorCode::unsupported_version);
+        return;
+    }
     const auto found = broker.leader_of(topic, asked.partition_index);
     if (!found) {
         answer.error_code = node::to_wire(found.error().code);
         return;
     }
     Partition& partition = **found;
-    ErrorCode code = fence(partition, asked.current_leader_epoch);
-    if (code == ErrorCode::none && too_new(asked.timestamp, version)) code = ErrorCode::unsupported_version;
+    const ErrorCode code = fence(partition, asked.current_leader_epoch);
     if (code != ErrorCode::none) {
         answer.error_code = node::to_wire(code);
         return;
