@@ -286,7 +286,7 @@ void Group::forget_offset(const std::string& topic, std::int32_t partition) {
 
 bool Group::blank() const {
     return members_.empty() && promised.empty() && offsets.empty() && unfinished.empty() &&
-           generation_ == 0 && writing == 0 && !removing &&
+           generation_ == 0 && writing == 0 && !removing && !lost_offsets &&
            (!consumers || (!consumers->busy() && consumers->state.unwritten()));
 }
 

@@ -137,6 +137,8 @@ public:
     bool removing = false;
     /// Commits that are being written.
     std::int32_t writing = 0;
+    /// It stays listed after losing its last offset, until the next retention check removes it, as in Kafka.
+    bool lost_offsets = false;
     /// It has nothing that anybody could miss.
     bool blank() const;
 

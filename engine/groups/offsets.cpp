@@ -139,6 +139,7 @@ void Coordinator::transaction_ended(std::int64_t producer, bool committed) {
         Group& group = *at->second;
         if (auto ended = group.unfinished.extract(producer); !ended.empty()) {
             note(group.id());
+            group.lost_offsets |= !committed;
             if (committed || RIPARIUM_PLANTED(aborted_offsets_count))
                 for (const auto& [topic, partitions] : ended.mapped())
                     for (const auto& [index, offset] : partitions)
@@ -209,7 +210,7 @@ Coordinator::OnStored Coordinator::forget(const std::string& group_id, std::vect
         if (!group || code != ErrorCode::none) return;
         note(group_id);
         for (const OffsetKey& key : gone) group->forget_offset(key.topic, key.partition);
-        drop_if_blank(group_id);
+        group->lost_offsets = true;
     };
 }
 

@@ -47,7 +47,8 @@ base::Result<> check_quota_value(const std::string& key, double value, bool for_
     if (whole && std::abs(value - std::round(value)) > tolerated)
         return bad_quota(fmt::format("{} cannot be a fractional value.", key));
     constexpr double most_connections = 2147483647;
-    if (key == connection_creation_rate && value > most_connections)
+    constexpr double max_long = 0x1p63;
+    if (whole && value > (key == connection_creation_rate ? most_connections : max_long))
         return bad_quota(fmt::format("Proposed value for {} is too large.", key));
     return {};
 }

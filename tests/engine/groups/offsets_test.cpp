@@ -154,6 +154,16 @@ private slots:
         QVERIFY(world.coordinator->groups().empty());
     }
 
+    void a_group_outlives_its_last_offset_until_the_retention_check() {
+        GroupWorld world;
+        world.commit(5);
+        world.coordinator->topic_deleted(world.now, "t");
+        world.perform();
+        QCOMPARE(world.coordinator->groups().size(), std::size_t{1});
+        world.wait(groups::Settings().retention_check);
+        QVERIFY(world.coordinator->groups().empty());
+    }
+
     void a_deleted_topic_takes_its_offsets_along() {
         GroupWorld world;
         world.commit(5);
