@@ -13,10 +13,16 @@ struct ElementLimit {
     std::size_t max_elements;
 };
 
-/// APIs whose elements are costly, because each is validated and written to a log in one step. All of them
-/// leave room for 10,000 topics or partitions, which is also the most that Kafka's controller changes at
-/// once.
+/// APIs that handle costly elements in one step. All of them leave room for 10,000 topics or partitions,
+/// which is also the most that Kafka's controller changes at once.
 constexpr ElementLimit element_limits[] = {
+    {"Fetch", 60'000},
+    {"Metadata", 60'000},
+    {"OffsetCommit", 60'000},
+    {"TxnOffsetCommit", 60'000},
+    {"DeleteGroups", 60'000},
+    {"ShareFetch", 60'000},
+    {"ShareAcknowledge", 60'000},
     {"CreateTopics", 50'000},
     {"CreatePartitions", 50'000},
     {"AlterPartitionReassignments", 50'000},
