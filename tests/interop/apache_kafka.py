@@ -1,17 +1,22 @@
 #!/usr/bin/env python3
 """Apache Kafka's jars, from Maven Central through Maven, kept under build/. Run alone it prints their folder."""
 import atexit
+import contextlib
 import os
 import pathlib
 import shutil
+import socket
 import subprocess
 import sys
+import time
 from urllib.parse import quote_plus, unquote_plus
 
 from peer import Peer
+from server import Folder, die_with_parent
 
 VERSION = '4.3.1'
 OLDER = '3.9.2'
+NEWEST_CLIENT = '4.4.0'
 PEERS = pathlib.Path(__file__).resolve().parent / 'peers'
 FOLDER = PEERS.parents[2] / 'build/apache-kafka'
 JARS = FOLDER / VERSION
@@ -20,9 +25,11 @@ AWS = 'aws'
 WANTED = {  # folder: what it holds beside that which those need
     VERSION: [f'org.apache.kafka:{part}:{VERSION}' for part in ('kafka_2.13', 'kafka-tools', 'kafka-streams', 'connect-runtime', 'connect-file')],
     OLDER: [f'org.apache.kafka:kafka-clients:{OLDER}'],
+    NEWEST_CLIENT: [f'org.apache.kafka:kafka-clients:{NEWEST_CLIENT}'],
     AWS: ['software.amazon.msk:aws-msk-iam-auth:2.4.0', 'software.amazon.awssdk:kafka:2.50.2'],
     JUNIT: ['org.junit.platform:junit-platform-console-standalone:1.10.2']}
 
+START_SECONDS = 180
 HOSTS = []
 
 
@@ -98,6 +105,43 @@ def tool(bootstrap, name, *words, given=''):
     if code != 0:
         raise AssertionError(f'{name} {" ".join(words)}: {code} {written[-2000:]} {complained[-2000:]}')
     return written
+
+
+def start(*words, **options):
+    """One of Kafka's programs in a JVM of its own, which ends with this process."""
+    return subprocess.Popen(['java', '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{JARS}/*', *words],
+                            preexec_fn=die_with_parent, **options)
+
+
+def is_listening(address):
+    with socket.socket() as probe:
+        return probe.connect_ex(address) == 0
+
+
+@contextlib.contextmanager
+def broker(settings, address='127.201.0.1'):
+    """Runs a single node of Apache Kafka with these settings, and yields its (host, port) once it listens."""
+    internal = ('offsets.topic', 'transaction.state.log', 'share.coordinator.state.topic')
+    with Folder() as folder, open(f'{folder}/log', 'wb') as log:
+        settings = {'process.roles': 'broker,controller', 'node.id': 1, 'controller.quorum.voters': f'1@{address}:9093',
+                    'listeners': f'PLAINTEXT://{address}:9092,CONTROLLER://{address}:9093', 'controller.listener.names': 'CONTROLLER',
+                    **{f'{topic}.replication.factor': 1 for topic in internal}, **{f'{topic}.num.partitions': 3 for topic in internal},
+                    **{f'{topic}.min.isr': 1 for topic in internal[1:]}, 'log.dirs': f'{folder}/data', **settings}
+        file = pathlib.Path(folder, 'server.properties')
+        file.write_text(''.join(f'{key}={value}\n' for key, value in settings.items()))
+        formatted = start('kafka.tools.StorageTool', 'format', '-t', 'MkU3OEVBNTcwNTJENDM2Qg', '-c', str(file), stdout=log, stderr=log)
+        assert formatted.wait(START_SECONDS) == 0, pathlib.Path(log.name).read_text()
+        kafka = start('kafka.Kafka', str(file), stdout=log, stderr=log)
+        try:
+            deadline = time.monotonic() + START_SECONDS
+            while not is_listening((address, 9092)):
+                assert kafka.poll() is None and time.monotonic() < deadline, pathlib.Path(log.name).read_text()[-3000:]
+                with contextlib.suppress(subprocess.TimeoutExpired):
+                    kafka.wait(0.1)
+            yield address, 9092
+        finally:
+            kafka.kill()
+            kafka.wait()
 
 
 def skip_or_fail(reason):

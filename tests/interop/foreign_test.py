@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """`ripariumctl` on a cluster that is not Riparium's: Apache Kafka, reached by its address alone."""
 import json
-import pathlib
 import subprocess
 import time
 import types
@@ -9,47 +8,13 @@ import unittest
 
 import apache_kafka
 from client_commands import ClientCommands
-from server import CTL, Folder, die_with_parent
-
-ADDRESS = '127.201.0.1'
-PROPERTIES = f'''process.roles=broker,controller
-node.id=1
-controller.quorum.voters=1@{ADDRESS}:9093
-listeners=PLAINTEXT://{ADDRESS}:9092,CONTROLLER://{ADDRESS}:9093
-controller.listener.names=CONTROLLER
-offsets.topic.replication.factor=1
-offsets.topic.num.partitions=3
-transaction.state.log.replication.factor=1
-transaction.state.log.min.isr=1
-transaction.state.log.num.partitions=3
-group.initial.rebalance.delay.ms=0
-'''
-READY_SECONDS = 60
-
-
-def java(*words, **options):
-    return subprocess.Popen(['java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.JARS}/*',
-                             *words], preexec_fn=die_with_parent, **options)
 
 
 class Foreign(ClientCommands, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        folder = Folder()
-        cls.addClassCleanup(folder.__exit__)
-        settings = pathlib.Path(folder.path, 'server.properties')
-        settings.write_text(PROPERTIES + f'log.dirs={folder.path}/data\n')
-        log = open(pathlib.Path(folder.path, 'log'), 'w+b')
-        cls.addClassCleanup(log.close)
-        formatted = java('kafka.tools.StorageTool', 'format', '-t', 'MkU3OEVBNTcwNTJENDM2Qg', '-c', str(settings), stdout=log, stderr=log)
-        assert formatted.wait(READY_SECONDS) == 0, pathlib.Path(folder.path, 'log').read_text()
-        kafka = java('kafka.Kafka', str(settings), stdout=log, stderr=log)
-        cls.addClassCleanup(kafka.wait)
-        cls.addClassCleanup(kafka.kill)
-        cls.server = types.SimpleNamespace(bootstrap=f'{ADDRESS}:9092')
-        deadline = time.monotonic() + READY_SECONDS
-        while subprocess.run([CTL, 'topic', 'list'], env=cls.environment(), capture_output=True, check=False).returncode != 0:
-            assert kafka.poll() is None and time.monotonic() < deadline, pathlib.Path(folder.path, 'log').read_text()[-3000:]
+        host, port = cls.enterClassContext(apache_kafka.broker({'group.initial.rebalance.delay.ms': 0}))
+        cls.server = types.SimpleNamespace(bootstrap=f'{host}:{port}')
 
     def test_topics_records_and_settings(self):
         self.ctl('topic', 'create', 'orders:3', '--config', 'retention.ms=99999999')
@@ -70,9 +35,9 @@ class Foreign(ClientCommands, unittest.TestCase):
 
     def test_a_group_of_the_newer_protocol_is_described_and_reset(self):
         self.topic_to_read('stream')
-        consumer = java('org.apache.kafka.tools.consumer.ConsoleConsumer', '--bootstrap-server', self.server.bootstrap, '--topic',
-                        'stream', '--group', 'newer', '--from-beginning', '--command-property', 'group.protocol=consumer',
-                        stdout=subprocess.PIPE)
+        consumer = apache_kafka.start('org.apache.kafka.tools.consumer.ConsoleConsumer', '--bootstrap-server', self.server.bootstrap, '--topic',
+                                      'stream', '--group', 'newer', '--from-beginning', '--command-property', 'group.protocol=consumer',
+                                      stdout=subprocess.PIPE)
         self.addCleanup(consumer.kill)
         self.assertEqual([consumer.stdout.readline() for _ in range(10)], [b'x\n'] * 10)
         group = json.loads(self.ctl('group', 'describe', 'newer', '--json'))[0]

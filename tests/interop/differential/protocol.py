@@ -1,0 +1,118 @@
+"""Kafka requests and responses as nested dicts, named as in data/wire_schema.txt. Tagged fields are left out."""
+import io
+import select
+import socket
+import struct
+
+from kafka.record.default_records import DefaultRecordBatchBuilder
+from schema import MESSAGES, NUMBERS, members
+
+CLOSED = {'connection': 'closed'}
+TIMEOUT = 30
+
+
+def encode(fields, version, flexible, values):
+    """A field that `values` lacks is null where it may be, and otherwise has its default."""
+    def length(count, form):
+        if not flexible:
+            return struct.pack(form, count)
+        count, out = count + 1, b''
+        while count > 127:
+            count, out = count >> 7, out + bytes([count & 127 | 128])
+        return out + bytes([count])
+
+    def one(field, kind, value):
+        if kind in NUMBERS:
+            default = b'' if kind == 'uuid' else int(field.default or 0)
+            return struct.pack(NUMBERS[kind], default if value is None else value)
+        form = '>h' if kind == 'string' else '>i'
+        if value is None and version >= field.nullable_since:
+            return b'\xff' if kind == 'struct' else length(-1, form)
+        if kind == 'struct':
+            return b'\1' * (field.type == 'struct' and version >= field.nullable_since) + encode(field.fields, version, flexible, value or {})
+        if kind.startswith('[]'):
+            return length(len(value or []), form) + b''.join(one(field, kind[2:], item) for item in value or [])
+        data = value.encode() if isinstance(value, str) else value or b''
+        return length(len(data), form) + data
+
+    return b''.join(one(field, field.type, values.get(field.name)) for field in members(fields, version)) + b'\0' * flexible
+
+
+class Decoder:
+    def __init__(self, data, version, flexible):
+        self.input, self.version, self.flexible = io.BytesIO(data), version, flexible
+
+    def number(self, form):
+        return struct.unpack(form, self.input.read(struct.calcsize(form)))[0]
+
+    def varint(self):
+        byte = self.number('B')
+        return byte if byte < 128 else byte - 128 + 128 * self.varint()
+
+    def skip_tags(self):
+        for _ in range(self.varint() if self.flexible else 0):
+            self.varint()
+            self.input.read(self.varint())
+
+    def value(self, field, kind):
+        if kind in NUMBERS:
+            return self.number(NUMBERS[kind])
+        if kind == 'struct':
+            nullable = field.type == 'struct' and self.version >= field.nullable_since
+            return None if nullable and self.number('b') < 0 else self.struct(field.fields)
+        length = self.varint() - 1 if self.flexible else self.number('>h' if kind == 'string' else '>i')
+        if length < 0:
+            return None
+        if kind.startswith('[]'):
+            return [self.value(field, kind[2:]) for _ in range(length)]
+        return self.input.read(length).decode() if kind == 'string' else self.input.read(length)
+
+    def struct(self, fields):
+        values = {field.name: self.value(field, field.type) for field in members(fields, self.version)}
+        self.skip_tags()
+        return values
+
+
+class Connection:
+    """Carries one request at a time."""
+
+    def __init__(self, address):
+        self.socket = socket.create_connection(address, TIMEOUT)
+        self.expected = None
+
+    def send(self, api, version, values):
+        message = MESSAGES[api + 'Request']
+        flexible = version >= message.flexible
+        header = struct.pack('>hhih4s', message.key, version, 1, 4, b'test') + b'\0' * flexible
+        frame = header + encode(message.fields, version, flexible, values)
+        self.socket.sendall(struct.pack('>i', len(frame)) + frame)
+        self.expected = MESSAGES[api + 'Response'], version
+
+    def readable(self, seconds):
+        return bool(select.select([self.socket], [], [], seconds)[0])
+
+    def receive(self):
+        """The response, or CLOSED."""
+        with self.socket.makefile('rb') as stream:
+            try:
+                size = stream.read(4)
+            except ConnectionError:
+                size = b''
+            if not size:
+                return CLOSED
+            frame = stream.read(struct.unpack('>i', size)[0])
+        message, version = self.expected
+        decoder = Decoder(frame[4:], version, version >= message.flexible)
+        if message.name != 'ApiVersionsResponse':
+            decoder.skip_tags()
+        return decoder.struct(message.fields)
+
+    def close(self):
+        self.socket.close()
+
+
+def record_batch(count, producer_id=-1, epoch=-1, sequence=-1, transactional=False):
+    builder = DefaultRecordBatchBuilder(2, 0, transactional, producer_id, epoch, sequence, 1 << 20)
+    for offset in range(count):
+        builder.append(offset, None, b'key', b'value', [])
+    return bytes(builder.build())
