@@ -4,6 +4,7 @@ import json
 import pathlib
 import shutil
 import subprocess
+import sys
 import unittest
 
 import apache_kafka
@@ -85,6 +86,17 @@ class ClientConfig(unittest.TestCase):
             producer = kafka.KafkaProducer(**config)
             self.assertGreaterEqual(producer.send(TOPIC, b'python').get(30).offset, 0)
             producer.close()
+
+    def test_the_current_python_clients(self):
+        try:
+            environment = registries.python_environment()
+        except registries.Unreachable as reason:
+            self.need(reason)
+        for language, lists in (('python', 'import kafka; print(kafka.KafkaConsumer(**config).topics())'),
+                                ('confluent', 'import confluent_kafka; print(confluent_kafka.Producer(config).list_topics(timeout=30).topics)')):
+            for path in self.configs(language):
+                done = subprocess.run([sys.executable, '-c', path.read_text() + lists], env=environment, capture_output=True, text=True, timeout=60)
+                self.assertIn(TOPIC, done.stdout, done.stderr)
 
     def java_lists(self, path):
         bootstrap = next(line.split('=')[1] for line in path.read_text().splitlines() if line.startswith('bootstrap.servers='))

@@ -79,8 +79,9 @@ class Iam(WithIam, unittest.TestCase):
         for language, lists in ('python', 'import kafka; print(kafka.KafkaConsumer(**config).topics())'), \
                 ('confluent', 'import confluent_kafka as c; p = c.Producer(config); p.poll(0); print(p.list_topics(timeout=3).topics)'):
             code = pathlib.Path(self.config(language)).read_text() + lists
-            with self.subTest(language):
-                self.check_signer(self.said_by('/usr/bin/python3', '-c', code), 'Error' if language == 'python' else 'Access denied')
+            for release, path in ('Debian', str(aws.WHEELS)), ('current', registries.python_environment(aws.WHEELS)['PYTHONPATH']):
+                with self.subTest(language=language, release=release):
+                    self.check_signer(self.said_by('/usr/bin/python3', '-c', code, PYTHONPATH=path), 'Error' if language == 'python' else 'Access denied')
 
     def test_the_owner_learns_why_and_the_simulator_agrees(self):
         self.give(('Allow', 'kafka:*', '*'))

@@ -125,7 +125,8 @@ class Readme(unittest.TestCase):
         self.assertRegex(done.stdout, said)
 
     def test_pytest(self):
-        self.check('python', PYTEST, 'test_orders.py', sys.executable, '-m', 'pytest', '-p', 'no:cacheprovider', said='2 passed')
+        self.check('python', PYTEST, 'test_orders.py', sys.executable, '-m', 'pytest', '-p', 'no:cacheprovider',
+                   environment=registries.python_environment(), said='2 passed')
 
     def test_junit(self):
         console = next((apache_kafka.FOLDER / apache_kafka.JUNIT).glob('junit-*.jar'))
@@ -149,6 +150,7 @@ class Readme(unittest.TestCase):
 
 if __name__ == '__main__':
     try:
+        registries.python_environment()
         registries.node()
         registries.go_program()
     except registries.Unreachable as unreachable:
