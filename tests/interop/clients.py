@@ -14,6 +14,7 @@ import kafka.admin
 
 CODECS = ('none', 'gzip', 'snappy', 'lz4', 'zstd')
 LARGE = 12 * 1024 * 1024
+BUFFER = {'buffer_memory': 4 * LARGE} if 'buffer_memory' in kafka.KafkaProducer.DEFAULT_CONFIG else {}  # kafka-python 3 has no such limit.
 MOVED = (confluent_kafka.KafkaError.NOT_LEADER_FOR_PARTITION, confluent_kafka.KafkaError.LEADER_NOT_AVAILABLE)
 
 
@@ -112,7 +113,7 @@ class KafkaPython:
     def produce(server, topic, records, codec='none', partition=0, **config):
         producer = kafka.KafkaProducer(
             bootstrap_servers=server.bootstrap, compression_type=None if codec == 'none' else codec, linger_ms=5,
-            max_request_size=LARGE, buffer_memory=4 * LARGE, **{'acks': 'all', **config})
+            max_request_size=LARGE, **{'acks': 'all', **BUFFER, **config})
         sent = [producer.send(topic, value, key, headers, partition) for key, value, headers in records]
         producer.flush(60)
         for future in sent:

@@ -3,7 +3,8 @@
 A client is a program of peers/ (peer.py says how it is talked to), started with the addresses of the brokers:
 
     produce TOPIC FIRST COUNT CODEC plain|idempotent  records n from FIRST on, acks=all: key k<n>, value <n>, header by=contract
-    subscribe TOPIC GROUP MEMBERS classic|consumer    so many members that read from the start and commit what they read
+    subscribe TOPIC GROUP MEMBERS classic|consumer    so many members that read from the start and commit what they read;
+                                                      a TOPIC that begins with ^ is a regular expression
     read COUNT                                        what they have read, each record once, when it is so much: k1=1/contract ...
     leave                                             they leave, with all of that committed
     transact TOPIC ID ROUNDS                          a record n a transaction, back to back; every second one is aborted
@@ -12,19 +13,29 @@ A client is a program of peers/ (peer.py says how it is talked to), started with
     alter TOPIC                                       4 partitions, retention.ms=2000000
     describe TOPIC                                    answers with both numbers
     drop TOPIC
+    admin_methods                                     the public methods of its admin client, found by reflection
+    admin_steps NAME                                  the methods that its steps call, in order
+    admin_step NAME INDEX                             runs one: a pattern without spaces, then the result (or `error:` and the error) to match
 """
 import itertools
 import json
+import re
 import subprocess
 import time
 
 import clients
+import confluent_kafka
 import segments
 import support
 import survivor
 from peer import PATIENCE, Missing
 from server import CTL, serve
 from transactions_test import read as read_values
+
+# Methods of admin clients that send no request of their own.
+LOCAL_METHODS = {'close', 'Close', 'constructor', 'disconnect', 'logger', 'on', 'poll', 'set_sasl_credentials', 'metrics', 'clientInstanceId',
+                 'registerMetricForSubscription', 'unregisterMetricFromSubscription'}
+
 
 def records(first, count):
     """The records n as clients.py has them."""
@@ -184,6 +195,52 @@ def administers(case, topic):
     case.until('the topic is gone', lambda: topic not in clients.admin(case.server).list_topics(timeout=30).topics)
 
 
+def subscribes_by_regex(protocol):
+    def to_matching_topics(case, name):
+        for number, suffix in enumerate(['a', 'b', 'other']):
+            clients.create_topic(case.server, f'{name}-{suffix}')
+            clients.Confluent.produce(case.server, f'{name}-{suffix}', records(10 * number, 10))
+        case.peer.ask('subscribe', f'^{name}-[ab]$', name, 1, protocol)
+        case.same(case.peer.ask('read', 20), words(0, 20))
+        case.peer.ask('leave')
+    return to_matching_topics
+
+
+def prepare_admin_steps(server, name):
+    """A topic on brokers 1, 2 and 3, a transactional id that committed ten records to it, and a group at offset 5, all with this name."""
+    admin = clients.admin(server)
+    admin.create_topics([confluent_kafka.admin.NewTopic(name, 1, replica_assignment=[[1, 2, 3]])])[name].result(PATIENCE)
+    settings = {'bootstrap.servers': server.bootstrap, 'log_level': 0}
+    producer = confluent_kafka.Producer({**settings, 'transactional.id': name})
+    consumer = confluent_kafka.Consumer({**settings, 'group.id': name})
+    producer.init_transactions(PATIENCE)
+    producer.begin_transaction()
+    for _ in range(10):
+        producer.produce(name, b'record')
+    producer.commit_transaction(PATIENCE)
+    consumer.commit(offsets=[confluent_kafka.TopicPartition(name, 0, 5)], asynchronous=False)
+    consumer.close()
+
+
+def calls_the_whole_admin_api(case, name):
+    """A method that a new release adds fails this until it has a step."""
+    steps = case.peer.ask('admin_steps', name)
+    problems = [f'{method} has no step' for method in set(case.peer.ask('admin_methods')) - set(steps) - LOCAL_METHODS]
+    prepare_admin_steps(case.server, name)
+    for index, method in enumerate(steps):
+        # The broker that answers a read may not have seen the last change yet.
+        deadline = time.monotonic() + (10 if re.match('(?i)describe|list|fetch|metadata', method) else 0)
+        while True:
+            expected, *result = case.peer.ask('admin_step', name, index)
+            text = ' '.join(result)
+            if re.search(expected, text) and text.startswith('error:') == expected.startswith('error:'):
+                break
+            if time.monotonic() >= deadline:
+                problems.append(f'{method}: expected {expected} in {text[:400]}')
+                break
+    case.assertFalse(problems, '\n' + '\n'.join(problems))
+
+
 def survives(case, topic):
     """The broker that it writes to is killed, then the one that coordinates its group."""
     survivor.create(case.server, topic, 1, 3)
@@ -204,4 +261,5 @@ def survives(case, topic):
 CAPABILITIES = {
     'produce': produces, 'consume': consumes, **{codec: codes(codec) for codec in clients.CODECS[1:]}, 'idempotence': is_idempotent,
     'transactions': transacts, 'exactly-once': copies, 'groups': shares('classic'), 'new-groups': shares('consumer'), 'admin': administers,
+    'regex': subscribes_by_regex('classic'), 'new-regex': subscribes_by_regex('consumer'), 'admin-api': calls_the_whole_admin_api,
     'failover': survives}

@@ -24,10 +24,10 @@ class Older(Java, unittest.TestCase):
 
 
 class Newest(Java, unittest.TestCase):
-    name, version = 'java-4.3', apache_kafka.VERSION
+    name, version = 'java-4.4', apache_kafka.NEWEST_CLIENT
 
 
 if __name__ == '__main__':
-    if reason := apache_kafka.missing() or apache_kafka.missing(apache_kafka.OLDER):
+    if reason := apache_kafka.missing() or apache_kafka.missing(apache_kafka.OLDER) or apache_kafka.missing(apache_kafka.NEWEST_CLIENT):
         apache_kafka.skip_or_fail(reason)
     unittest.main(warnings='ignore')

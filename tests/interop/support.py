@@ -13,7 +13,8 @@ BEGIN, END = '<!-- clients: written by tests/interop/support.py -->\n', '<!-- en
 TITLES = {
     'produce': 'Produce', 'consume': 'Consume', 'gzip': 'gzip', 'snappy': 'snappy', 'lz4': 'LZ4', 'zstd': 'Zstandard',
     'idempotence': 'Idempotent producer', 'transactions': 'Transactions', 'exactly-once': 'Exactly-once copies', 'groups': 'Consumer groups',
-    'new-groups': 'Groups of KIP-848', 'admin': 'Topics and settings', 'failover': 'Through a killed broker'}
+    'new-groups': 'Groups of KIP-848', 'regex': 'Regex subscriptions', 'new-regex': 'Regex subscriptions with KIP-848',
+    'admin': 'Topics and settings', 'admin-api': 'Whole admin API', 'failover': 'Through a killed broker'}
 
 
 def rows():

@@ -2,6 +2,7 @@
 // A client of Node behind the words of ../contract.py: a request a line, an answer a line.
 const { EventEmitter, once } = require('node:events')
 const { createInterface } = require('node:readline')
+const { inspect } = require('node:util')
 
 class Missing extends Error {} // the library has no such thing
 
@@ -26,6 +27,19 @@ function records (first, count) {
     .map(number => ({ key: `k${number}`, value: number, headers: { by: 'contract' } }))
 }
 
+// The admin verbs of ../contract.py. `steps(name)` gives rows of [method, expected pattern, ...arguments].
+function adminVerbs (admin, methods, steps) {
+  return {
+    admin_methods: () => methods,
+    admin_steps: name => steps(name).map(([method]) => method),
+    async admin_step (name, index) {
+      const [method, expected, ...parameters] = steps(name)[index]
+      const text = await admin[method](...parameters).then(result => inspect(result, { depth: 9, maxArrayLength: null }), error => `error: ${inspect(error, { depth: 9 })}`)
+      return [expected, ...text.split(/\s+/)]
+    }
+  }
+}
+
 async function answer (client) {
   for await (const line of createInterface({ input: process.stdin })) {
     const [verb, ...words] = line.split(' ')
@@ -38,4 +52,4 @@ async function answer (client) {
   }
 }
 
-module.exports = { answer, records, Missing, Seen }
+module.exports = { adminVerbs, answer, records, Missing, Seen }

@@ -3,7 +3,7 @@ const { CompressionCodecs, CompressionTypes, ConfigResourceTypes, Kafka, logLeve
 const { lz4Compress, lz4Decompress } = require('@platformatic/wasm-utils')
 const { promisify } = require('node:util')
 const zlib = require('node:zlib')
-const { answer, records, Missing, Seen } = require('./answer.js')
+const { adminVerbs, answer, records, Missing, Seen } = require('./answer.js')
 
 // kafkajs takes all codecs but gzip from outside.
 CompressionCodecs[CompressionTypes.Snappy] = require('kafkajs-snappy')
@@ -27,7 +27,40 @@ async function producer (options) {
   return made
 }
 
+function adminSteps (name) {
+  const extra = `${name}-extra`
+  const acl = { resourceType: 2, resourceName: `${name}-acl`, resourcePatternType: 3, principal: 'User:alice', host: '*', operation: 3, permissionType: 3 }
+  const topic = { type: ConfigResourceTypes.TOPIC, name }
+  return [
+    ['connect', 'undefined'],
+    ['describeCluster', 'nodeId:.3'],
+    ['createTopics', 'true', { topics: [{ topic: extra, numPartitions: 1, replicationFactor: 1 }] }],
+    ['createPartitions', 'undefined', { topicPartitions: [{ topic: extra, count: 2 }] }],
+    ['fetchTopicMetadata', 'partitionId:.1', { topics: [extra] }],
+    ['listTopics', extra],
+    ['deleteTopics', 'undefined', { topics: [extra] }],
+    ['alterConfigs', 'errorCode:.0', { resources: [{ ...topic, configEntries: [{ name: 'retention.ms', value: '7777777' }] }] }],
+    ['describeConfigs', '7777777', { resources: [topic], includeSynonyms: true }],
+    ['createAcls', 'true', { acl: [acl] }],
+    ['describeAcls', 'alice', acl],
+    ['deleteAcls', 'alice', { filters: [acl] }],
+    ['deleteTopicRecords', 'undefined', { topic: name, partitions: [{ partition: 0, offset: '2' }] }],
+    ['fetchTopicOffsets', "high:.'11',.low:.'2'", name],
+    ['fetchTopicOffsetsByTimestamp', "offset:.'2'", name, 1],
+    ['alterPartitionReassignments', 'undefined', { topics: [{ topic: name, partitionAssignment: [{ partition: 0, replicas: [1, 2, 3] }] }] }],
+    ['listPartitionReassignments', 'topics:.\\[\\]', {}],
+    ['listGroups', name],
+    ['describeGroups', 'Empty', [name]],
+    ['resetOffsets', 'undefined', { groupId: name, topic: name, earliest: true }],
+    ['setOffsets', 'undefined', { groupId: name, topic: name, partitions: [{ partition: 0, offset: '7' }] }],
+    ['fetchOffsets', "offset:.'7'", { groupId: name, topics: [name] }],
+    ['deleteGroups', 'errorCode:.0', [name]]
+  ]
+}
+
 answer({
+  ...adminVerbs(admin, Object.keys(admin).filter(key => typeof admin[key] === 'function'), adminSteps),
+
   async produce (topic, first, count, codec, kind) {
     producers[kind] ??= await producer(kind === 'idempotent' ? { idempotent: true, maxInFlightRequests: 1 } : {})
     await producers[kind].send({ topic, compression: CompressionTypes[codecs[codec]], messages: records(first, count) })
@@ -40,7 +73,7 @@ answer({
     members = Array.from({ length: count }, () => kafka.consumer({ groupId, maxWaitTimeInMs: 500, heartbeatInterval: 500 }))
     for (const member of members) {
       await member.connect()
-      await member.subscribe({ topics: [topic], fromBeginning: true })
+      await member.subscribe({ topics: [topic.startsWith('^') ? new RegExp(topic) : topic], fromBeginning: true })
       await member.run({ eachMessage: async ({ message }) => into.add(message.key, message.value, message.headers.by) })
     }
   },

@@ -3,7 +3,7 @@ const {
   Admin, ConfigResourceTypes, Consumer, FetchIsolationLevels, IncrementalAlterConfigOperationTypes, ProduceAcks, Producer,
   stringDeserializers, stringSerializers
 } = require('@platformatic/kafka')
-const { answer, records, Seen } = require('./answer.js')
+const { adminVerbs, answer, records, Missing, Seen } = require('./answer.js')
 
 const common = { clientId: 'platformatic', bootstrapBrokers: process.argv[2].split(',') }
 // Its default asks to go on as producer 0, which brokers refuse to the second producer of a transactional id.
@@ -12,7 +12,41 @@ const admin = new Admin(common)
 const producers = {}
 let seen, members
 
+function adminSteps (name) {
+  const extra = `${name}-extra`
+  const acl = { resourceType: 2, resourceName: `${name}-acl`, resourcePatternType: 3, principal: 'User:alice', host: '*', operation: 3, permissionType: 3 }
+  const topic = { resourceType: ConfigResourceTypes.TOPIC, resourceName: name }
+  const quota = { entities: [{ entityType: 'user', entityName: name }], ops: [{ key: 'producer_byte_rate', value: 4242, remove: false }] }
+  return [
+    ['findCoordinator', 'nodeId', { keyType: 0, keys: [name] }],
+    ['createTopics', extra, { topics: [extra], partitions: 1, replicas: 1 }],
+    ['createPartitions', 'undefined', { topics: [{ name: extra, count: 2 }] }],
+    ['listTopics', extra],
+    ['deleteTopics', 'undefined', { topics: [extra] }],
+    ['alterConfigs', 'undefined', { resources: [{ ...topic, configs: [{ name: 'segment.ms', value: '8888888' }] }] }],
+    ['incrementalAlterConfigs', 'undefined', { resources: [{ ...topic, configs: [{ name: 'retention.ms', configOperation: 0, value: '7777777' }] }] }],
+    ['describeConfigs', '(?=.*7777777).*8888888', { resources: [topic] }],
+    ['createAcls', 'undefined', { creations: [acl] }],
+    ['describeAcls', 'alice', { filter: acl }],
+    ['deleteAcls', 'alice', { filters: [acl] }],
+    ['alterClientQuotas', 'errorCode:.0', { entries: [quota] }],
+    ['describeClientQuotas', '4242', { components: [{ entityType: 'user', matchType: 0, match: name }] }],
+    ['listOffsets', 'offset:.11n', { topics: [{ name, partitions: [{ partitionIndex: 0, timestamp: -1n }] }] }],
+    ['deleteRecords', 'lowWatermark:.2n', { topics: [{ name, partitions: [{ partition: 0, offset: 2n }] }] }],
+    ['describeLogDirs', name, { topics: [{ name, partitions: [0] }] }],
+    ['listGroups', name],
+    ['describeGroups', 'EMPTY|Empty', { groups: [name] }],
+    ['alterConsumerGroupOffsets', 'undefined', { groupId: name, topics: [{ name, partitionOffsets: [{ partition: 0, offset: 7n }] }] }],
+    ['listConsumerGroupOffsets', 'committedOffset:.7n', { groups: [name] }],
+    ['removeMembersFromConsumerGroup', 'error:.*UNKNOWN_MEMBER_ID', { groupId: name, members: [{ memberId: 'absent' }] }],
+    ['deleteConsumerGroupOffsets', name, { groupId: name, topics: [{ name, partitionIndexes: [0] }] }],
+    ['deleteGroups', 'undefined', { groups: [name] }]
+  ]
+}
+
 answer({
+  ...adminVerbs(admin, Object.getOwnPropertyNames(Admin.prototype), adminSteps),
+
   async produce (topic, first, count, compression, kind) {
     const idempotent = kind === 'idempotent'
     producers[kind] ??= new Producer({ ...common, serializers: stringSerializers, idempotent })
@@ -21,6 +55,7 @@ answer({
   },
 
   async subscribe (topic, groupId, count, groupProtocol) {
+    if (topic.startsWith('^')) throw new Missing()
     seen = new Seen()
     const into = seen
     members = []

@@ -1,5 +1,11 @@
 #!/usr/bin/env python3
-"""The clients of Debian's packages behind the words of ../contract.py: pythons.py kcat|librdkafka|kafka-python ADDRESSES."""
+"""kcat and Python's clients behind the words of ../contract.py: pythons.py NAME ADDRESSES.
+
+The names that end in -current need the environment of registries.python_environment(); the others use Debian's packages.
+"""
+import contextlib
+import functools
+import itertools
 import json
 import subprocess
 import sys
@@ -10,6 +16,7 @@ import clients
 import confluent_kafka
 import kafka
 import kafka.admin
+import python_admins
 from confluent_kafka.admin import ConfigResource, NewPartitions, NewTopic
 from peer import PATIENCE, Missing
 
@@ -132,8 +139,9 @@ class KafkaPython(Client):
         return {'retries': 10}
 
     def member(self, topic, group, _):
-        consumer = kafka.KafkaConsumer(topic, bootstrap_servers=self.server.bootstrap, group_id=group, auto_offset_reset='earliest',
+        consumer = kafka.KafkaConsumer(bootstrap_servers=self.server.bootstrap, group_id=group, auto_offset_reset='earliest',
                                        session_timeout_ms=6000, heartbeat_interval_ms=500)
+        consumer.subscribe(**{'pattern': topic} if topic.startswith('^') else {'topics': [topic]})
         while not self.leaving.is_set():
             for messages in consumer.poll(100).values():
                 for message in messages:
@@ -162,6 +170,63 @@ class KafkaPython(Client):
         self.admin.delete_topics([topic])
 
 
+class AdminSteps:
+    """The admin verbs, for a client with `steps` from python_admins.py and an `admin`."""
+
+    def admin_methods(self):
+        return [name for name in dir(type(self.admin)) if not name.startswith('_') and callable(getattr(self.admin, name))]
+
+    def admin_steps(self, name):
+        return [method for method, *_ in self.steps(name)]
+
+    def admin_step(self, name, index):
+        method, expected, *arguments = self.steps(name)[int(index)]
+        try:
+            return [expected, *str(python_admins.rendered(getattr(self.admin, method)(*arguments))).split()]
+        except Exception as error:  # pylint: disable=broad-except
+            return [expected, 'error:', *repr(error).split()]
+
+
+class CurrentLibrdkafka(AdminSteps, Librdkafka):
+    steps = staticmethod(python_admins.confluent_steps)
+
+
+class CurrentKafkaPython(AdminSteps, KafkaPython):
+    steps = staticmethod(python_admins.kafka_python_steps)
+    idempotence = Client.idempotence
+
+    @functools.cached_property
+    def admin(self):
+        return kafka.KafkaAdminClient(bootstrap_servers=self.server.bootstrap)
+
+    def transactional(self, name):
+        producer = kafka.KafkaProducer(bootstrap_servers=self.server.bootstrap, transactional_id=name)
+        producer.init_transactions()
+        return contextlib.closing(producer)
+
+    def transact(self, topic, name, rounds):
+        with self.transactional(name) as producer:
+            for number in range(int(rounds)):
+                producer.begin_transaction()
+                producer.send(topic, b'%d' % number).get(PATIENCE)
+                (producer.abort_transaction if number % 2 else producer.commit_transaction)()
+
+    def copy(self, source, target, group, count):
+        consumer = kafka.KafkaConsumer(source, bootstrap_servers=self.server.bootstrap, group_id=group, auto_offset_reset='earliest',
+                                       enable_auto_commit=False, isolation_level='read_committed')
+        with self.transactional(group) as producer, contextlib.closing(consumer):
+            for message in itertools.islice(consumer, int(count)):
+                producer.begin_transaction()
+                producer.send(target, message.value)
+                offsets = {kafka.TopicPartition(source, message.partition): kafka.OffsetAndMetadata(message.offset + 1, '', -1)}
+                producer.send_offsets_to_transaction(offsets, consumer.group_metadata())
+                producer.commit_transaction()
+
+    def describe(self, topic):
+        described = self.admin.describe_configs([kafka.admin.ConfigResource(kafka.admin.ConfigResourceType.TOPIC, topic)])
+        return [len(self.admin.describe_topics([topic])[0]['partitions']), described['topic'][topic].get('retention.ms', {}).get('value')]
+
+
 class Kcat(Client):
     writer = clients.Kcat
 
@@ -182,7 +247,8 @@ class Kcat(Client):
 
 
 def main():
-    client = {'kcat': Kcat, 'librdkafka': Librdkafka, 'kafka-python': KafkaPython}[sys.argv[1]](sys.argv[2])
+    client = {'kcat': Kcat, 'librdkafka': Librdkafka, 'kafka-python': KafkaPython, 'librdkafka-current': CurrentLibrdkafka,
+              'kafka-python-current': CurrentKafkaPython}[sys.argv[1]](sys.argv[2])
     for line in sys.stdin:
         verb, *arguments = line.split()
         try:

@@ -1,4 +1,4 @@
-// Clients of Go behind the words of ../../contract.py: go-peers franz-go|sarama ADDRESSES.
+// Clients of Go behind the words of ../../contract.py: go-peers franz-go|sarama|kafka-go ADDRESSES.
 package main
 
 import (
@@ -24,6 +24,9 @@ type client interface {
 	alter(topic string) error
 	describe(topic string) (partitions int, retention string, err error)
 	drop(topic string) error
+	adminMethods() []string
+	adminSteps(name string) []step
+	adminCall(step) (string, error)
 }
 
 // seen is what the members of a group have read, each record once.
@@ -89,6 +92,18 @@ func answer(to client, verb string, words []string) ([]string, error) {
 		return []string{strconv.Itoa(partitions), retention}, err
 	case "drop":
 		return nil, to.drop(words[0])
+	case "admin_methods":
+		return to.adminMethods(), nil
+	case "admin_steps":
+		var methods []string
+		for _, one := range to.adminSteps(words[0]) {
+			methods = append(methods, one.method)
+		}
+		return methods, nil
+	case "admin_step":
+		one := to.adminSteps(words[0])[number(words[1])]
+		text, err := to.adminCall(one)
+		return append([]string{one.expected}, strings.Fields(text)...), err
 	}
 	return nil, errMissing
 }
@@ -96,8 +111,11 @@ func answer(to client, verb string, words []string) ([]string, error) {
 func main() {
 	brokers := strings.Split(os.Args[2], ",")
 	var to client = newFranz(brokers)
-	if os.Args[1] == "sarama" {
+	switch os.Args[1] {
+	case "sarama":
 		to = newSarama(brokers)
+	case "kafka-go":
+		to = newKafkaGo(brokers)
 	}
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		words := strings.Fields(lines.Text())

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -83,7 +84,7 @@ func (s *shared) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.
 }
 
 func (s *shared) subscribe(topic, group string, members int, protocol string) error {
-	if protocol == "consumer" {
+	if protocol == "consumer" || strings.HasPrefix(topic, "^") {
 		return errMissing
 	}
 	s.reset()

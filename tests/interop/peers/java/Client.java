@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -20,6 +21,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -79,9 +81,16 @@ public class Client implements Function<String[], String> {
         }
     }
 
+    /** Whether this is a 3.x client. */
+    private static boolean isOlder() {
+        return Client.class.getClassLoader().getResource("org/apache/kafka/clients/consumer/SubscriptionPattern.class") == null;
+    }
+
     private void follow(String topic, Properties settings) {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
-            consumer.subscribe(List.of(topic));
+            if (!topic.startsWith("^")) consumer.subscribe(List.of(topic));
+            else if (settings.get("group.protocol").equals("consumer") && !isOlder()) consumer.subscribe(new SubscriptionPattern(topic));
+            else consumer.subscribe(Pattern.compile(topic));
             while (!leaving)
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100)))
                     tell(record.key() + "=" + record.value() + "/" + new String(record.headers().lastHeader("by").value()));
@@ -163,6 +172,7 @@ public class Client implements Function<String[], String> {
     public String apply(String[] words) {
         try {
             String told = "";
+            if (words[0].startsWith("admin_") && isOlder()) return "missing";
             switch (words[0]) {
                 case "produce" -> produce(words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]), words[4], words[5]);
                 case "subscribe" -> subscribe(words[1], words[2], Integer.parseInt(words[3]), words[4]);
@@ -175,6 +185,9 @@ public class Client implements Function<String[], String> {
                 case "alter" -> alter(words[1]);
                 case "describe" -> told = describe(words[1]);
                 case "drop" -> admin.deleteTopics(List.of(words[1])).all().get();
+                case "admin_methods" -> told = AdminSteps.methods();
+                case "admin_steps" -> told = new AdminSteps(admin, words[1]).names();
+                case "admin_step" -> told = new AdminSteps(admin, words[1]).run(Integer.parseInt(words[2]));
                 default -> {
                     return "missing";
                 }
