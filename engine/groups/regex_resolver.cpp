@@ -6,12 +6,13 @@
 namespace groups {
 namespace {
 
-/// Enough for a regex such as `orders-.*` and 10,000 topics with names of 40 bytes.
-constexpr std::int64_t steps_per_turn = 8'000'000;
+/// A step takes up to 70 ns on a slow machine when RE2 cannot use its DFA. The budget is enough for a regex
+/// such as `orders-.*` and 2,000 topics with names of 40 bytes.
+constexpr std::int64_t steps_per_turn = 2'000'000;
 /// Stands for the work per topic that does not depend on the regex, such as the authorization of a match.
-constexpr std::int64_t steps_per_topic = 200;
+constexpr std::int64_t steps_per_topic = 50;
 /// Stands for compiling a small regex. The time for a large one grows with the square of its size.
-constexpr std::int64_t steps_per_compilation = 20'000;
+constexpr std::int64_t steps_per_compilation = 5'000;
 
 } // namespace
 
@@ -58,9 +59,10 @@ bool RegexResolver::continue_scan(const Topics& topics) {
     bool finished = true;
     topics.each([&](const Topics::Topic& topic) {
         if (!finished || topic.name <= scan.last_topic) return;
-        finished = budget_ > 0;
-        if (!finished) return;
+        const bool first_in_turn = budget_ == steps_per_turn;
         budget_ -= steps_per_topic + size * std::ssize(topic.name);
+        finished = budget_ >= 0 || first_in_turn;
+        if (!finished) return;
         if (scan.pattern.matches(topic.name)) scan.matching.emplace(topic.name);
         scan.last_topic = topic.name;
     });

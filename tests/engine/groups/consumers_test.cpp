@@ -284,12 +284,12 @@ private slots:
         QCOMPARE(world.beat(a), ErrorCode::none);
     }
 
-    void an_ordinary_regex_is_resolved_in_one_heartbeat_with_many_topics() {
+    void an_ordinary_regex_is_resolved_in_a_few_heartbeats_with_many_topics() {
         GroupWorld world;
         world.topics.make("orders-1", 2);
         for (int i = 0; i < 10'000; ++i) world.topics.make(std::string(35, 'a') + std::to_string(i), 1);
         ConsumerClient a{.id = "a", .topics = {}, .pattern = "orders-.*"};
-        QCOMPARE(world.beat(a), ErrorCode::none);
+        for (int i = 0; i < 6; ++i) QCOMPARE(world.beat(a), ErrorCode::none);
         QCOMPARE(a.count(), std::size_t{2});
     }
 
