@@ -66,7 +66,7 @@ ErrorCode Coordinator::check_partition(const wire::OffsetCommitRequest& request,
         return ErrorCode::unknown_topic_or_partition;
     const std::int32_t epoch = request.generation_id_or_member_epoch;
     const ConsumerMember* member =
-        group && group->consumers && epoch >= 0 ? group->consumers->state.member(request.member_id) : nullptr;
+        group && group->consumers ? group->consumers->state.member(request.member_id) : nullptr;
     if (!member || member->epoch == epoch) return ErrorCode::none;
     const auto since = member->held_since(topic->id, key.partition);
     return since && *since <= epoch ? ErrorCode::none : stale_epoch(member->classic.has_value());

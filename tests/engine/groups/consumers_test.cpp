@@ -54,6 +54,13 @@ private slots:
         QVERIFY(!steady.assignment); // nothing new
     }
 
+    void a_member_cannot_commit_without_its_epoch() {
+        GroupWorld world;
+        ConsumerClient only{.id = "a"};
+        (void)world.beat(only);
+        QCOMPARE(commit_code(world, only, first_of(only), -1), wire_code(ErrorCode::stale_member_epoch));
+    }
+
     void an_incomplete_join_is_told_to_rejoin_only_with_a_short_heartbeat_interval() {
         for (const std::int32_t interval : {500, 5000}) {
             groups::Settings settings;
