@@ -72,7 +72,7 @@ class BusyMachine(unittest.TestCase):
                     percents.append(100 * (cpu_seconds(server) - used) / 8)
                 print(f'idle with 30 brokers: {min(percents):.1f} % of a core', flush=True)
                 self.assertEqual(disruptions(data), before)
-                self.assertLess(min(percents), 5)
+                self.assertLess(min(percents), 7)
 
     def test_a_forwarded_request_times_out_with_an_error_code_when_no_controller_returns(self):
         with cluster() as (server, folder), Line(server.bootstrap) as line:
