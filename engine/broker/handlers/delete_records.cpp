@@ -19,7 +19,8 @@ base::Result<Partition*> DeleteRecordsHandler::delete_records(const std::string&
     const auto found = broker_.leader_of(topic, index);
     if (!found) return found.error();
     Partition& partition = **found;
-    if (!partition.config().cleanup_delete) return base::Error(ErrorCode::policy_violation);
+    if (partition.config().cleanup_compact && !partition.config().cleanup_delete)
+        return base::Error(ErrorCode::policy_violation);
     if (const auto done = delete_before(partition, base::Offset(offset)); !done) return done.error();
     return &partition;
 }
