@@ -19,10 +19,10 @@ def only(*allowed):
 def regrouped(tree):
     """The rows of partitions, each with the fields of its topic, however the topics are repeated."""
     if isinstance(tree, list):
-        return sorted(row for item in tree for row in regrouped(item))
+        return {row for item in tree for row in regrouped(item)}
     own = str({name: value for name, value in tree.items() if not isinstance(value, list)})
     lists = [value for value in tree.values() if isinstance(value, list)]
-    return [own + row for rows in lists for row in regrouped(rows)] if lists else [own]
+    return {own + row for rows in lists for row in regrouped(rows)} if lists else {own}
 
 
 def repeats_an_entity_type(difference):
@@ -40,11 +40,18 @@ def same_value_as_written(difference):
                for path, ours, theirs in difference.fields)
 
 
+def acquired(response):
+    return {(offset, one['delivery_count']) for ranges in values_of(response, 'acquired_records') for one in ranges
+            for offset in range(one['first_offset'], one['last_offset'] + 1)}
+
+
 def acquires_more(difference):
     """Kafka acquired all that we did and more, in a mode in which max_records is not strict."""
-    ours, theirs = ({(offset, one['delivery_count']) for ranges in values_of(response, 'acquired_records') for one in ranges
-                     for offset in range(one['first_offset'], one['last_offset'] + 1)} for response in (difference.ours, difference.theirs))
-    return (difference.version < 2 or not difference.request['share_acquire_mode']) and set() < ours < theirs
+    return (difference.version < 2 or not difference.request['share_acquire_mode']) and set() < acquired(difference.ours) < acquired(difference.theirs)
+
+
+def splits_ranges_differently(difference):
+    return all('acquired_records' in path for path, _, _ in difference.fields) and acquired(difference.ours) == acquired(difference.theirs)
 
 
 def kafka_failed(difference):
@@ -53,8 +60,10 @@ def kafka_failed(difference):
 
 KNOWN = [
     Known('EndTxn', 'with the epoch of a transaction that was aborted', lambda it: it.request['committed'] and only(('error_code', 90, 48))(it)),
-    Known('OffsetCommit TxnOffsetCommit OffsetDelete AddPartitionsToTxn ListOffsets ShareAcknowledge', 'Responses list topics as the request did',
+    Known('OffsetCommit TxnOffsetCommit OffsetDelete AddPartitionsToTxn ListOffsets AlterShareGroupOffsets', 'Responses list topics as the request did',
           lambda it: it.ours.get('error_code') == it.theirs.get('error_code') and regrouped(it.ours) == regrouped(it.theirs)),
+    Known('DeleteGroups', '(or, in DeleteGroups, a group) that is named twice',
+          lambda it: len(set(it.request['groups_names'])) < len(it.request['groups_names']) and regrouped(it.theirs) <= regrouped(it.ours)),
     Known('AlterClientQuotas', 'names an entity type twice', repeats_an_entity_type, True),
     Known('CreateTopics', 'DescribeConfigs calls unclean.leader.election.enable a static setting', only(('config_source', 4, 5))),
     Known('CreateAcls', 'ACLs that make no sense are refused one by one', only(('error_code', 42, -1), ('error_code', 0, -1), ('', ..., CLOSED)), True),
@@ -67,6 +76,16 @@ KNOWN = [
     Known('ShareAcknowledge ShareFetch', 'An acknowledgement that begins before the start offset',
           lambda it: kafka_failed(it) and {42, 121} & set(values_of(it.ours, 'error_code')), True),
     Known('ShareFetch', 'When records are delivered again', acquires_more, True),
+    Known('ShareFetch', 'Adjacent ranges of acquired records', splits_ranges_differently),
+    Known('SyncGroup', 'A request with two faults', only(('error_code', 24, 23))),
+    Known('Produce', 'A request with two faults', only(('error_code', 42, 47))),
+    Known('DeleteRecords', 'A request with two faults', only(('error_code', 44, 1))),
+    Known('AlterShareGroupOffsets', 'AlterShareGroupOffsets with a negative partition',
+          lambda it: kafka_failed(it) and -1 in values_of(it.request, 'partition_index'), True),
+    Known('DescribeTopicPartitions', 'DescribeTopicPartitions with an empty name',
+          lambda it: '' in values_of(it.request['topics'], 'name') and -1 in values_of(it.theirs, 'error_code')),
+    Known('ConsumerGroupHeartbeat', 'A static member of the consumer protocol that was fenced',
+          lambda it: (it.ours['error_code'], it.theirs['error_code']) == (0, 111) and it.request['is_member'], True),
 ]
 
 

@@ -99,7 +99,7 @@ class ClassicGroups(Groups):
     def set_up(self):
         super().set_up()
         self.instances = {slot: self.any_of(None, None, f'instance-{slot}') for slot in 'ab'}
-        self.ids, self.generation, self.size = dict.fromkeys('ab', ''), 0, 0
+        self.ids, self.generation, self.joined = dict.fromkeys('ab', ''), 0, []
 
     def member(self):
         slot = self.any_of('a', 'a', 'b')
@@ -114,7 +114,7 @@ class ClassicGroups(Groups):
     def step_join(self):
         member = self.member()
         # With three members, Kafka takes the next leader from a hash table.
-        if self.is_waiting(member) or (self.size >= 2 and not member['member_id']):
+        if self.is_waiting(member) or (len(self.joined) >= 2 and not member['member_id']):
             return
         subscription = b'\0\0\0\0\0\1' + len(self.topic).to_bytes(2, 'big') + self.topic.encode() + b'\xff' * 4
         metadata = self.usually(subscription, subscription + b'more', b'')
@@ -135,6 +135,8 @@ class ClassicGroups(Groups):
 
     def step_leave(self):
         member = self.member()
+        if member['member_id'].startswith('member') and member['member_id'] not in self.joined:
+            return  # FIDELITY.md: Kafka rebalances when a pending member leaves.
         self.both.write('LeaveGroup', **member, members=self.usually([member], [], [member, member]))
 
     def step_commit(self):
@@ -151,7 +153,7 @@ class ClassicGroups(Groups):
                     self.ids[request['slot']] = '' if response['error_code'] == 25 else response['member_id']
                 if response.get('error_code') == 0:
                     self.generation = response['generation_id']
-        self.size = len(self.both.read('DescribeGroups', 5, groups=[self.group])['groups'][0]['members'])
+        self.joined = values_of(self.both.read('DescribeGroups', 5, groups=[self.group]), 'member_id')
 
 
 class ConsumerGroups(Groups):
@@ -160,7 +162,8 @@ class ConsumerGroups(Groups):
 
     def set_up(self):
         super().set_up()
-        self.instances = {member: self.any_of(None, None, f'instance-{member}') for member in 'abc'}
+        self.instances = {member: self.any_of(None, None, f'instance-{member}', 'instance-a') for member in 'abc'}
+        self.joined = []
         self.epochs, self.owned = dict.fromkeys('abc', 0), {member: [] for member in 'abc'}
 
     def step_heartbeat(self):
@@ -170,7 +173,8 @@ class ConsumerGroups(Groups):
         group = self.usually(self.group, self.group, self.group, '', ' ')
         response = self.both.write(
             'ConsumerGroupHeartbeat', 1, group_id=group, member_id=self.usually(member, member, member, ''), member_epoch=epoch,
-            instance_id=self.usually(self.instances[member], None, '', 'instance-a'), rack_id=self.usually(None, None, 'rack', ''),
+            instance_id=self.usually(self.instances[member], '', *[None, 'instance-a'] * (epoch != 0)), is_member=member in self.joined,
+            rack_id=self.usually(None, None, 'rack', ''),
             rebalance_timeout_ms=self.usually(300_000, -1, 400_000) if full else -1, subscribed_topic_regex=self.usually(None, None, None, '('),
             subscribed_topic_names=self.usually([self.topic], None, [], [self.topic] * 2, [self.name('missing')]) if full else None,
             server_assignor=self.usually(None, 'range', 'range', 'nonsense'),
@@ -194,7 +198,7 @@ class ConsumerGroups(Groups):
         self.fetch_offsets(member_id=member, member_epoch=epoch)
 
     def after_step(self):
-        self.both.read('ConsumerGroupDescribe', 1, group_ids=[self.group])
+        self.joined = values_of(self.both.read('ConsumerGroupDescribe', 1, group_ids=[self.group]), 'member_id')
 
 
 class ShareMembership(Groups):
@@ -215,7 +219,7 @@ class ShareMembership(Groups):
             self.epochs[member] = max(0, response['member_epoch'])
 
     def step_use_as_another_kind(self):
-        self.both.write('OffsetCommit', group_id=self.group, topics=self.offsets())
+        self.both.write('OffsetCommit', group_id=self.group, topics=[{**self.a_topic(), 'partitions': [{'committed_offset': 1}]}])
 
     def step_alter_offsets(self):
         self.both.write('AlterShareGroupOffsets', group_id=self.usually(self.name('idle'), ''), topics=self.some(lambda: {
@@ -325,7 +329,8 @@ class Transactions(Scenario):
         key = partition, producer['producer_id'], producer['producer_epoch']
         expected = self.sequences.get(key, 0)
         sequence = self.usually(expected, expected + 1, max(0, expected - 1)) if expected else 0
-        if min(key) >= 0:
+        # FIDELITY.md: in Kafka, a rejected batch with a future epoch makes the next valid batch fail.
+        if min(key) >= 0 and key[2] <= self.epoch:
             response = self.produce(self.version('Produce', 12), partition, producer['transactional_id'], count=1, producer_id=key[1], epoch=key[2],
                                     sequence=sequence, transactional=True)
             if values_of(response, 'error_code') == [0]:
