@@ -260,6 +260,6 @@ def survives(case, topic):
 
 CAPABILITIES = {
     'produce': produces, 'consume': consumes, **{codec: codes(codec) for codec in clients.CODECS[1:]}, 'idempotence': is_idempotent,
-    'transactions': transacts, 'exactly-once': copies, 'groups': shares('classic'), 'new-groups': shares('consumer'), 'admin': administers,
-    'regex': subscribes_by_regex('classic'), 'new-regex': subscribes_by_regex('consumer'), 'admin-api': calls_the_whole_admin_api,
+    'transactions': transacts, 'exactly-once': copies, 'groups': shares('classic'), 'new-groups': shares('consumer'),
+    'regex': subscribes_by_regex('classic'), 'new-regex': subscribes_by_regex('consumer'), 'admin': administers, 'admin-api': calls_the_whole_admin_api,
     'failover': survives}

@@ -13,7 +13,8 @@ from client_commands import ClientCommands
 class Foreign(ClientCommands, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        host, port = cls.enterClassContext(apache_kafka.broker({'group.initial.rebalance.delay.ms': 0}))
+        # Retention must not run: some records of these tests have old timestamps.
+        host, port = cls.enterClassContext(apache_kafka.broker({'group.initial.rebalance.delay.ms': 0, 'log.initial.task.delay.ms': 3_600_000}))
         cls.server = types.SimpleNamespace(bootstrap=f'{host}:{port}')
 
     def test_topics_records_and_settings(self):

@@ -40,7 +40,7 @@ function adminSteps (name) {
     ['listConsumerGroupOffsets', 'committedOffset:.7n', { groups: [name] }],
     ['removeMembersFromConsumerGroup', 'error:.*UNKNOWN_MEMBER_ID', { groupId: name, members: [{ memberId: 'absent' }] }],
     ['deleteConsumerGroupOffsets', name, { groupId: name, topics: [{ name, partitionIndexes: [0] }] }],
-    ['deleteGroups', 'undefined', { groups: [name] }]
+    ['deleteGroups', 'errorCode:.0', { groups: [name] }]
   ]
 }
 
