@@ -73,11 +73,11 @@ public:
 
 private:
     /// A match is copied into the response, which costs about as much as this many comparisons.
-    static constexpr std::int64_t match_cost = 64;
+    static constexpr std::int64_t match_cost = 16;
 
     Acls all_;
     std::unordered_map<std::string, Acls> by_name_;
-    std::int64_t budget_ = 4'000'000; ///< comparisons
+    std::int64_t budget_ = 500'000; ///< comparisons
 };
 
 } // namespace

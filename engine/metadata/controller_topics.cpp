@@ -165,6 +165,12 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
     created.topic_id = id;
     created.num_partitions = static_cast<std::int32_t>(assignments->size());
     created.replication_factor = static_cast<std::int16_t>(assignments->front().size());
+    // Each topic adds about 40 configs to the response, which costs more than creating it.
+    constexpr std::size_t max_topics_with_configs = 1000;
+    if (creation.names.size() > max_topics_with_configs) {
+        created.configs.emplace();
+        return created;
+    }
     if (!creation.defaults) creation.defaults = describe(layers(nullptr));
     created.configs = creation.defaults;
     for (auto& config : *created.configs) {

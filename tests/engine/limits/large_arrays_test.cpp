@@ -34,8 +34,9 @@ struct Sample {
 
 /// APIs in which a short name stands for a large row. The limit on the response bounds their cost, not the
 /// size of the request, and they close the connection at that limit.
-const std::set<std::string_view> apis_with_large_rows{"Metadata", "OffsetFetch", "DescribeGroups",
-                                                      "DescribeConfigs"};
+const std::set<std::string_view> apis_with_large_rows{"Metadata",          "OffsetFetch",
+                                                      "DescribeGroups",    "DescribeConfigs",
+                                                      "DescribeProducers", "DescribeShareGroupOffsets"};
 
 /// The requests of access_rows.h are the samples. These replace the ones that stop at the first check.
 /// "@n" is a new number in each request, and "@batch" is a record batch.
@@ -115,7 +116,10 @@ public:
         const std::size_t limit = node::request_limits(sample.key).max_elements - 10;
         const std::size_t large = full_size ? limit : 10'000;
         const bool large_rows = apis_with_large_rows.contains(wire::api_name(sample.key));
-        const double share = large_rows ? 1 : static_cast<double>(large) / static_cast<double>(limit);
+        // The controller rejects more than 10,000 changes, so the cost of its APIs does not grow beyond that.
+        const bool capped = limit <= 50'000;
+        const double share =
+            large_rows || capped ? 1 : static_cast<double>(large) / static_cast<double>(limit);
         std::string problem;
         // Work left over from earlier requests can fall into a measurement, so only a repeated failure
         // counts.
@@ -132,7 +136,9 @@ public:
                 problem = fmt::format("the time grew from {:.0f} to {:.0f} ms", quarter.cpu_ms, whole.cpu_ms);
             if (resource_usage_is_meaningful && whole.memory_mb > 9 * quarter.memory_mb + 40)
                 problem = fmt::format("the memory grew from {} to {} MB", quarter.memory_mb, whole.memory_mb);
-            const bool may_close = large_rows && (full_size || !distinct);
+            // The controller closes a Fetch or FetchSnapshot that is not for the metadata partition alone.
+            const bool raft = sample.node == controller_id && wire::api_name(sample.key).starts_with("Fetch");
+            const bool may_close = raft || (large_rows && (full_size || !distinct));
             if (!may_close && whole.responses.empty()) problem = "it was not answered";
             if (problem.empty()) return {};
         }
