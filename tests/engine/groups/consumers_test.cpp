@@ -335,6 +335,7 @@ private slots:
         world.settle_members({&admin, &eve});
         QCOMPARE(admin.count() + eve.count(), std::size_t{2});
         eve.pattern = "log-s.*";
+        eve.tells_all = true; // The next heartbeat sends the new subscription.
         world.settle_members({&admin, &eve});
         QCOMPARE(admin.count(), std::size_t{6});
         QCOMPARE(eve.count(), std::size_t{0});
