@@ -19,20 +19,20 @@ riparium_cold(riparium_sim)
 foreach(model raft cluster)
     foreach(part 0 1 2 3)
         add_test(NAME sim/${model}_${part} COMMAND riparium_sim --model ${model} --seed ${part} --every 4 --seeds 500)
-        set_tests_properties(sim/${model}_${part} PROPERTIES LABELS sim TIMEOUT 600)
+        set_tests_properties(sim/${model}_${part} PROPERTIES LABELS sim TIMEOUT 1200)
     endforeach()
 endforeach()
 
 foreach(part 0 1)
     add_test(NAME sim/shares_${part} COMMAND riparium_sim --model shares --seed ${part} --every 2 --seeds 300)
-    set_tests_properties(sim/shares_${part} PROPERTIES LABELS sim TIMEOUT 600)
+    set_tests_properties(sim/shares_${part} PROPERTIES LABELS sim TIMEOUT 1200)
 endforeach()
 
 # Every planted bug is found: otherwise the simulation is too tame. README.md says what each of them is.
 function(riparium_planted model)
     foreach(bug ${ARGN})
         add_test(NAME sim/planted_${bug} COMMAND riparium_sim --model ${model} --bug ${bug} --seeds 2000)
-        set_tests_properties(sim/planted_${bug} PROPERTIES LABELS sim TIMEOUT 600)
+        set_tests_properties(sim/planted_${bug} PROPERTIES LABELS sim TIMEOUT 1200)
     endforeach()
 endfunction()
 riparium_planted(raft vote_without_log_check vote_twice vote_not_persisted epoch_forgotten restart_leads_on

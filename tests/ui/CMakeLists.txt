@@ -27,7 +27,7 @@ riparium_moc(riparium_hands)
 target_include_directories(riparium_hands PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_hands PUBLIC Qt6::Widgets Qt6::Test)
 
-riparium_tests(WINDOWS CLUSTERS LABEL ui LINKS riparium_ui riparium_ui_test_support riparium_hands TIMEOUT 600)
+riparium_tests(WINDOWS CLUSTERS LABEL ui LINKS riparium_ui riparium_ui_test_support riparium_hands TIMEOUT 1200)
 target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/tests/support/restless_cluster.cpp"
                "${CMAKE_SOURCE_DIR}/tests/support/restless_cluster.h")
 

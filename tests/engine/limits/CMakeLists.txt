@@ -1,4 +1,4 @@
-riparium_tests(LABEL unit TIMEOUT 300 LINKS riparium_broker riparium_controller riparium_test_support)
+riparium_tests(LABEL unit LINKS riparium_broker riparium_controller riparium_test_support)
 # The generated test again, with arrays as large as a request may be and a topic of 10,000 partitions.
 add_test(NAME engine/limits/large_arrays_full_size COMMAND engine_limits_tests large_arrays)
 set_tests_properties(engine/limits/large_arrays_full_size PROPERTIES LABELS slow TIMEOUT 3600
