@@ -155,6 +155,7 @@ private slots:
         with.insert(QString::fromLatin1(planting), u"1"_s);
         with.insert(u"RIPARIUM_ACTS"_s, u"20000"_s);
         with.insert(u"RIPARIUM_SEED"_s, QString::number(seed_));
+        with.insert(u"QTEST_DISABLE_STACK_DUMP"_s, u"1"_s); // gdb needs most of the time limit for it.
         child.setProcessEnvironment(with);
         child.setProcessChannelMode(QProcess::MergedChannels);
         child.start(QCoreApplication::applicationFilePath(),

@@ -8,7 +8,6 @@
 #include "ui/dashboards/dashboards_page.h"
 #include "ui/home/stat_strip.h"
 #include "ui/inspector/xray_page.h"
-#include "ui/models/metric_text.h"
 #include "ui/records/hex_view.h"
 #include "ui/timeline/logs_page.h"
 #include "ui/timeline/timeline_page.h"
@@ -133,8 +132,7 @@ private slots:
         // The scripted alarm on disk use has an average of 85 on broker 2 and a latest sample of 170 on
         // broker 3.
         const QString table = QString::fromUtf8(f.find<ui::LinesCard>("alarms")->table().csv());
-        QVERIFY2(table.contains(ui::metricText("KafkaDataLogsDiskUsed", 170) + u" · Broker 3"_s),
-                 qPrintable(table));
+        QVERIFY2(table.simplified().contains(u"170 % · Broker 3"_s), qPrintable(table));
     }
 
     void the_clients_page_does_not_list_a_cut_off_broker_as_connected() {
