@@ -370,7 +370,8 @@ private slots:
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "never committed"), ErrorCode::none);
         rig.cut_transaction_log(before);
-        IS_SOON(rig.init("copy"), ErrorCode::none);
+        bool initialized = false; // QTRY evaluates again after a success, which would raise the epoch.
+        IS_SOON(initialized = initialized || rig.init("copy") == ErrorCode::none, true);
         QCOMPARE(rig.epoch, lost_epoch);
         // Under KIP-890 a producer does not add its partitions. Its first batch must not pass for a retry.
         QCOMPARE(rig.produce("copy", 0, "second"), ErrorCode::invalid_txn_state);
