@@ -65,25 +65,25 @@ void echoes(const net::Endpoint& endpoint) {
 class ListenerTest : public QObject {
     Q_OBJECT
 private slots:
-    void an_http_client_is_closed_and_the_log_says_so_quietly() {
+    void an_http_client_is_closed_and_the_reason_is_logged() {
         LogLines log;
         Server server(Server::echo);
         RawClient client(server.endpoint());
         QVERIFY(client.send("GET / HTTP/1.1\r\nHost: x\r\n\r\n"));
         QVERIFY(client.ended());
         QVERIFY(log.contains("an HTTP request"));
-        QCOMPARE(log.loud(), 0);
+        QCOMPARE(log.loud(), 1);
         echoes(server.endpoint());
     }
 
-    void a_tls_client_is_closed_and_the_log_says_so_quietly() {
+    void a_tls_client_is_closed_and_the_reason_is_logged() {
         LogLines log;
         Server server(Server::echo);
         RawClient client(server.endpoint());
         QVERIFY(client.send(std::string("\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03", 11)));
         QVERIFY(client.ended());
         QVERIFY(log.contains("a TLS ClientHello"));
-        QCOMPARE(log.loud(), 0);
+        QCOMPARE(log.loud(), 1);
     }
 
     void a_negative_or_oversize_length_closes_the_connection() {
@@ -129,7 +129,7 @@ private slots:
             if (rng.chance(1, 2)) client.shut_sending();
         }
         echoes(server.endpoint());
-        QCOMPARE(log.loud(), 0);
+        QVERIFY(log.loud() <= 30); // The rate limit is 10 lines in 10 s.
     }
 
     void truncated_frames_end_with_their_connection() {

@@ -38,8 +38,12 @@ private slots:
                  ErrorCode::record_list_too_large);
     }
     void a_record_larger_than_a_batch_is_an_error() {
-        QCOMPARE(encode_configs(1, node::max_metadata_batch_bytes, Batching::split).error().code,
-                 ErrorCode::record_list_too_large);
+        metadata::PartitionRecord record;
+        record.replicas.resize(node::max_metadata_batch_bytes / sizeof(std::int32_t));
+        const base::ManualClock clock;
+        const auto batches =
+            node::MetadataLog(clock).encode({metadata::versioned(std::move(record))}, Batching::split);
+        QCOMPARE(batches.error().code, ErrorCode::record_list_too_large);
     }
     void a_user_operation_has_at_most_ten_thousand_records() {
         QVERIFY(encode_configs(10'000, 1, Batching::user_operation));
