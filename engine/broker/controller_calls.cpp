@@ -82,9 +82,17 @@ ControllerChannel::Awaitable<void> ControllerChannel::forward_one(wire::Envelope
                                                                   OnResponse done) {
     const Instant deadline = services_.loop.liveness_time() + forward_patience;
     Error last = unreachable();
+    std::optional<net::Endpoint> timed_out_at;
     while (!stopping_ && services_.loop.liveness_time() < deadline) {
         const ConnectionPtr connection = co_await controller_by(deadline);
         if (!connection) break;
+        // A controller that is slow but still active has the request already. Sending it again would
+        // report a conflict with the first attempt, such as TOPIC_ALREADY_EXISTS.
+        if (timed_out_at == connection->remote()) {
+            done(Error(ErrorCode::request_timed_out, "The active controller is slow and may still apply the "
+                                                     "request. Check the result before you retry."));
+            co_return;
+        }
         wire::EnvelopeResponse response;
         const auto called = co_await connection->call(request, response, envelope_version, call_timeout);
         if (called && response.error_code == 0 && response.response_data) {
@@ -101,6 +109,7 @@ ControllerChannel::Awaitable<void> ControllerChannel::forward_one(wire::Envelope
             done(last);
             co_return;
         }
+        if (last.code == ErrorCode::request_timed_out) timed_out_at = connection->remote();
         // As Kafka does: the next active controller is asked, even when this one may have acted already.
         const Instant soon = services_.clock.now() + quick_pause;
         co_await news_by(soon);
