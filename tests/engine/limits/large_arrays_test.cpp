@@ -125,10 +125,12 @@ public:
         // counts.
         for (int attempt = 0; attempt < 3; ++attempt) {
             const RequestCost quarter = cost_of(sample, {path, large / 4, distinct});
-            const RequestCost whole = cost_of(sample, {path, large, distinct});
+            RequestCost whole = cost_of(sample, {path, large, distinct});
             if (whole.longest_turn_ms > 100)
                 qInfo("%s, %s: longest turn %.0f ms", path.c_str(), distinct ? "distinct" : "repeated",
                       whole.longest_turn_ms);
+            // Absolute times depend on the machine, so the default run checks only how the time grows.
+            if (!full_size) whole.longest_turn_ms = 0;
             problem = whole.violation(share);
             // Four times the elements take four times as long when the work is linear, and 16 times when
             // quadratic.
