@@ -47,7 +47,8 @@ struct ScriptedAccount {
         if (!known.isObject()) return then(false, R"({"message": "A scripted account does not do this."})");
         if (operation == "PutEndpoint") listens = request.find("true") != std::string::npos;
         QJsonObject answer = known.toObject();
-        if (listens) answer[QLatin1StringView("endpoint")] = QLatin1StringView("http://127.0.0.1:4590");
+        if (listens && operation != "GetBootstrapBrokers")
+            answer[QLatin1StringView("endpoint")] = QLatin1StringView("http://127.0.0.1:4590");
         then(true, QJsonDocument(answer).toJson().toStdString());
     }
 };
