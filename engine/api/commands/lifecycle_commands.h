@@ -11,8 +11,12 @@ struct StartCluster {
 };
 /// Stops cleanly: brokers close their logs, then the controller.
 struct StopCluster {};
+/// Assigns localhost:9092 to this cluster and takes it from any other, or with `false` releases it.
+struct SetDefaultPort {
+    bool chosen = true;
+};
 
-using LifecycleCommands = base::TypeList<StartCluster, StopCluster>;
+using LifecycleCommands = base::TypeList<StartCluster, StopCluster, SetDefaultPort>;
 template <base::ListedIn<LifecycleCommands> T>
 inline constexpr bool is_command<T> = true;
 

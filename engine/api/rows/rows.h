@@ -2,6 +2,7 @@
 // The state of a cluster as rows: plain values keyed by ID. Unknown values are std::optional, rates are per
 // second over the last second, sizes are bytes, and times are milliseconds since 1970. Any thread.
 
+#include "api/rows/external.h"
 #include "api/rows/faults.h"
 #include "api/rows/findings.h"
 #include "api/rows/layout.h"
@@ -46,6 +47,14 @@ struct MonitoringRow {
     bool operator==(const MonitoringRow&) const = default;
 };
 
+/// Whether this cluster also answers on localhost:9092, the default address of most Kafka clients.
+struct DefaultPortRow {
+    bool chosen = false; ///< It is the one local cluster that the port is assigned to.
+    bool listening = false;
+    std::string problem; ///< If it is chosen and running but not listening: the cause and the next step.
+    bool operator==(const DefaultPortRow&) const = default;
+};
+
 struct ClusterRow {
     std::string name;
     std::string cluster_id; ///< Empty until the cluster's first start.
@@ -74,6 +83,8 @@ struct ClusterRow {
     std::int32_t overload_percent = 0;
     /// When the cluster's process loaded it, in wall time. Older events are from earlier processes.
     std::int64_t loaded_at_ms = 0;
+    std::optional<ExternalRow> external; ///< Unset for a local cluster.
+    DefaultPortRow default_port;
 };
 
 struct AzRow {

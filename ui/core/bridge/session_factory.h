@@ -7,7 +7,9 @@
 #include "base/result.h"
 #include "ui/core/bridge/account_link.h"
 #include "ui/core/bridge/approval_port.h"
+#include "ui/core/bridge/context_port.h"
 #include "ui/core/bridge/desktop_keyring.h"
+#include "ui/core/bridge/migration_port.h"
 
 #include <QString>
 #include <functional>
@@ -39,6 +41,8 @@ struct SessionFactory {
     DesktopKeyring keyring;
     AccountPort account;
     ApprovalPort approvals;
+    ContextPort contexts;
+    MigrationPort migration;
 };
 
 } // namespace ui

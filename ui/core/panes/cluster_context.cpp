@@ -49,6 +49,12 @@ api::ClusterState ClusterContext::state() const {
     return bridge_->cluster().state;
 }
 
+api::ClusterRef ClusterContext::reference() const {
+    const api::ClusterRow& row = bridge_->cluster();
+    if (row.external) return {.data_dir = {}, .context = row.external->context};
+    return {.data_dir = row.data_dir, .context = {}};
+}
+
 bool ClusterContext::isActive() const {
     return state() != api::ClusterState::stopped && state() != api::ClusterState::failed;
 }

@@ -3,6 +3,7 @@
 // UI thread.
 
 #include "api/commands/lifecycle_commands.h"
+#include "api/contexts/context.h"
 #include "api/rows/layout.h"
 #include "ui/core/bridge/account_link.h"
 #include "ui/core/bridge/desktop_keyring.h"
@@ -47,7 +48,14 @@ public:
     bool isActive() const;
     /// Whether another process runs the cluster, so that it keeps running after the window closes.
     bool isServed() const { return bridge_->cluster().capabilities.served; }
-    bool stopsWithWindow() const { return isActive() && !isServed(); }
+    bool stopsWithWindow() const { return isActive() && !isServed() && !isExternal(); }
+
+    /// Whether this is the cluster of a saved context. It then has no document, data folder or layout.
+    bool isExternal() const { return bridge_->cluster().external.has_value(); }
+    bool isReadOnly() const { return isExternal() && bridge_->cluster().external->read_only; }
+    bool isProduction() const { return isExternal() && bridge_->cluster().external->production; }
+    /// Names the cluster for the copier.
+    api::ClusterRef reference() const;
 
     /// The window's AWS account. Without a window, every call on it fails.
     AccountLink& account() { return *account_; }

@@ -1,0 +1,105 @@
+#pragma once
+// Commands that read or apply all the resources that a cluster document can declare. They work with any Kafka
+// cluster. Values only; any thread.
+
+#include "api/commands/quota_commands.h"
+#include "api/commands/security_commands.h"
+#include "api/rows/layout.h"
+
+namespace api {
+
+struct TopicSpec {
+    std::string name;
+    std::int32_t partitions = -1;              ///< -1 uses the broker's default, and matches any count.
+    std::int16_t replication_factor = -1;      ///< -1 uses the broker's default, and matches any factor.
+    std::map<std::string, std::string> config; ///< Topic-level overrides only.
+    std::string seed; ///< The absolute path of a JSON Lines file with the topic's first records, or empty.
+};
+
+struct UserSpec {
+    std::string name;
+    ScramMechanism mechanism = ScramMechanism::sha_512;
+    std::string password_env; ///< The environment variable that holds the password.
+    /// Filled from the caller's environment just before a plan or an apply. It is never saved or returned.
+    std::optional<std::string> password;
+};
+
+/// An unset list is not declared, or could not be read. It is neither compared nor pruned.
+struct ClusterResources {
+    std::optional<std::vector<TopicSpec>> topics;
+    std::optional<std::vector<UserSpec>> users;
+    std::optional<std::vector<Acl>> acls;
+    std::optional<std::vector<Quota>> quotas;
+};
+
+/// The contents of a `.riparium` document.
+struct ClusterDocument {
+    std::optional<ClusterLayout> layout; ///< Unset if the document declares no AZs.
+    ClusterResources resources;
+};
+
+enum class ResourceType { topic, user, acl, quota };
+
+/// One setting that differs. An unset value is not set on that side.
+struct FieldChange {
+    std::string field; ///< Such as "partitions" or "config.retention.ms".
+    std::optional<std::string> before, after;
+    bool operator==(const FieldChange&) const = default;
+};
+
+/// A step of a plan, or a difference between two clusters.
+struct ResourceChange {
+    enum class Action {
+        create,
+        update,
+        remove,
+        keep,      ///< The resource is not declared, and stays because pruning is off.
+        impossible ///< Such as fewer partitions. `note` says why, and nothing is applied.
+    };
+    Action action = Action::create;
+    ResourceType type = ResourceType::topic;
+    std::string name; ///< For an ACL or a quota, its description.
+    std::vector<FieldChange> fields;
+    std::string note;
+    bool operator==(const ResourceChange&) const = default;
+};
+
+// ---- commands
+
+/// Reads the resources, without internal topics and secrets. Response: ResourcesResponse.
+struct DumpResources {};
+/// Computes what ApplyResources would do, and changes nothing. Response: PlanResponse.
+struct PlanResources {
+    ClusterResources resources;
+    bool prune = false; ///< Also delete the resources that are not declared.
+};
+/// Makes the cluster match `resources`. Response: PlanResponse with the steps that were carried out.
+struct ApplyResources {
+    ClusterResources resources;
+    bool prune = false;
+    /// The plan that the user confirmed. If set, the command fails rather than delete anything else.
+    std::optional<std::vector<ResourceChange>> confirmed;
+};
+
+// ---- responses
+
+struct ResourcesResponse {
+    ClusterResources resources;
+    /// The brokers by rack, as the cluster reports them. It need not be a valid layout for a local cluster.
+    std::vector<AzLayout> azs;
+    std::map<std::string, std::string> broker_config; ///< The brokers' non-default settings, without secrets.
+    std::vector<std::string> warnings;                ///< Why a list is unset or incomplete.
+};
+struct PlanResponse {
+    std::vector<ResourceChange> changes;
+};
+
+using ResourceCommands = base::TypeList<DumpResources, PlanResources, ApplyResources>;
+template <base::ListedIn<ResourceCommands> T>
+inline constexpr bool is_command<T> = true;
+
+using ResourceResponses = base::TypeList<ResourcesResponse, PlanResponse>;
+template <base::ListedIn<ResourceResponses> T>
+inline constexpr bool is_response<T> = true;
+
+} // namespace api

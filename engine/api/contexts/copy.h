@@ -1,0 +1,46 @@
+#pragma once
+// The request and the progress of a copy between two clusters. Values only; any thread.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace api {
+
+struct CopyOptions {
+    std::vector<std::string> topic_patterns; ///< Regular expressions that must match a whole topic name.
+    bool groups = false; ///< Also commits the translated offsets of the groups that consume these topics.
+    bool acls = false;
+    bool follow = false;                        ///< Keeps copying new records until it is stopped.
+    std::int64_t max_bytes_per_second = 0;      ///< 0 for no limit.
+    std::optional<std::int64_t> newest_records; ///< Copies only this many records of each topic.
+    bool verify = true; ///< Ends by reading both clusters again to compare counts and checksums.
+};
+
+enum class CopyPhase { planning, copying, following, groups, verifying, finished, stopped, failed };
+enum class Verification { pending, matches, differs, skipped };
+
+struct TopicCopyProgress {
+    std::string topic;
+    std::int64_t offsets_total = 0; ///< The source offsets to cover; an upper bound of the record count.
+    std::int64_t offsets_done = 0;  ///< Includes earlier runs of the same copy.
+    std::int64_t records = 0;       ///< Records written in this run.
+    Verification verification = Verification::pending;
+    std::string detail; ///< The verified count and checksum, or what differs.
+};
+
+struct CopyProgress {
+    CopyPhase phase = CopyPhase::planning;
+    bool resumed = false; ///< An earlier run had copied some of the records.
+    std::vector<TopicCopyProgress> topics;
+    std::int64_t bytes = 0; ///< Written in this run.
+    double bytes_per_second = 0;
+    std::int32_t groups = 0; ///< Groups whose offsets were committed.
+    std::int32_t acls = 0;
+    std::string retrying; ///< The error that the copy is currently retrying, if any.
+    std::vector<std::string> warnings;
+    std::string failure; ///< In phase `failed`: the cause and the next step.
+};
+
+} // namespace api

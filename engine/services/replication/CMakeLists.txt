@@ -1,0 +1,1 @@
+riparium_library(replication ASIO LINKS riparium_client riparium_api)

@@ -1,0 +1,19 @@
+#pragma once
+// Copies topics with their configuration and records, group offsets and ACLs between two Kafka clusters.
+// Each record is written exactly once, also if the copy is interrupted and run again.
+
+#include "api/contexts/copy.h"
+#include "kafka/client/cluster_client.h"
+
+#include <functional>
+#include <stop_token>
+
+namespace replication {
+
+/// Blocks until the copy has finished, failed or been stopped, and returns the final progress. `on_progress`
+/// is called on the calling thread a few times per second. Any thread that may block.
+api::CopyProgress copy(client::ClusterOptions source, client::ClusterOptions target,
+                       const api::CopyOptions& options, const std::stop_token& stop,
+                       const std::function<void(const api::CopyProgress&)>& on_progress);
+
+} // namespace replication

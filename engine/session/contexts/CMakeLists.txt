@@ -1,0 +1,1 @@
+riparium_library(contexts ASIO LINKS riparium_client riparium_sdk riparium_http riparium_api)

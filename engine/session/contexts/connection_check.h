@@ -1,0 +1,18 @@
+#pragma once
+// Checks a context step by step, to find out why a connection fails. Any thread that may block.
+
+#include "api/contexts/context.h"
+
+#include <functional>
+#include <stop_token>
+
+namespace contexts {
+
+/// Returns one result per api::ConnectionStep, and also passes each to `on_step` when it is known. The steps
+/// after the first failure are skipped. It returns within 10 s, and promptly once `stop` is requested.
+/// REQUIRES: `context` includes its secrets.
+std::vector<api::ConnectionStepResult>
+test_connection(const api::Context& context, const std::stop_token& stop = {},
+                const std::function<void(const api::ConnectionStepResult&)>& on_step = {});
+
+} // namespace contexts

@@ -1,0 +1,40 @@
+#pragma once
+// The user's saved contexts, which the window and ripariumctl share. Secrets are kept in the desktop keyring
+// or, without one, in a file of mode 0600. Every call reads the files again, and changes are atomic and
+// locked against other processes. Any thread that may block, because the keyring may prompt the user.
+
+#include "api/contexts/context.h"
+#include "base/result.h"
+
+#include <filesystem>
+
+namespace contexts {
+
+class ContextStore {
+public:
+    /// The user's configuration folder.
+    static std::filesystem::path default_folder();
+    explicit ContextStore(std::filesystem::path folder = default_folder());
+
+    /// Sorted by name, without secrets. It never uses the keyring.
+    base::Result<std::vector<api::Context>> list() const;
+    /// Includes the secrets. For an unknown name, the error lists the known ones.
+    base::Result<api::Context> load(const std::string& name) const;
+    /// Adds the stored secrets that `context.secret_keys` names, for testing an edited context.
+    base::Result<api::Context> with_secrets(api::Context context) const;
+    /// Adds the context, or replaces the one with its name.
+    base::Result<> save(const api::Context& context) const;
+    /// Also deletes its secrets.
+    base::Result<> remove(const std::string& name) const;
+
+    /// The context that ripariumctl uses when no cluster is named. Empty for none.
+    base::Result<std::string> current() const;
+    base::Result<> set_current(const std::string& name) const;
+    /// The private folder for the context's metrics and alarms. It may not exist yet; remove() deletes it.
+    std::filesystem::path state_folder(const std::string& name) const;
+
+private:
+    std::filesystem::path folder_;
+};
+
+} // namespace contexts

@@ -1,0 +1,1 @@
+riparium_library(external ASIO LINKS riparium_admin riparium_contexts riparium_monitoring riparium_workload)

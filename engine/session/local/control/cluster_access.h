@@ -1,0 +1,16 @@
+#pragma once
+// Connects tools, such as the copier, to a running local cluster or to a saved context. Any thread that may
+// block.
+
+#include "api/contexts/context.h"
+#include "kafka/client/cluster_client.h"
+
+namespace local {
+
+enum class AccessMode { read, write };
+
+/// A local cluster is accessed as its owner. Fails if it is not running. With AccessMode::write, a read-only
+/// context fails with POLICY_VIOLATION.
+base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& cluster, AccessMode mode);
+
+} // namespace local
