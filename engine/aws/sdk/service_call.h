@@ -1,0 +1,46 @@
+#pragma once
+// Signed requests to an AWS service. Source: AWS's "Create a signed AWS API request", and "Service-specific
+// endpoints" in the AWS SDKs and Tools Reference Guide.
+
+#include "aws/iam/sigv4.h"
+#include "aws/sdk/credentials.h"
+#include "aws/sdk/profiles.h"
+#include "io/http/client.h"
+
+namespace sdk {
+
+struct ServiceEndpoint {
+    std::string service, region;
+    std::string url; ///< Without a trailing slash.
+    std::string ca_file, proxy;
+};
+
+/// Uses AWS_ENDPOINT_URL_<SERVICE>, AWS_ENDPOINT_URL or the profile's endpoint_url before AWS's own
+/// endpoint. Fails if `region` cannot be part of a host name. Any thread.
+base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std::string& region,
+                                          const Settings& profile);
+
+struct ServiceRequest {
+    std::string action; ///< The IAM action, for error messages.
+    std::string path;   ///< URL-encoded.
+    iam::Pairs query;
+    iam::Pairs form; ///< If set, the request is a POST with this body.
+};
+
+/// Without `credentials`, the request is not signed. Pure.
+http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                                      const Credentials* credentials, std::int64_t now_ms);
+
+/// Returns the body of a successful response. An error has AWS's error name and the next step. Any thread
+/// that may block.
+base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                                       const Credentials* credentials, const std::stop_token& stop);
+
+/// Encodes a query string or a form. Pure.
+std::string query_string(const iam::Pairs& pairs);
+/// Returns the text of the first element `name`, or an empty string. Pure.
+std::string xml_text(std::string_view xml, std::string_view name);
+/// Shortens another program's message to one printable line without a final full stop. Pure.
+std::string message_excerpt(std::string_view text);
+
+} // namespace sdk
