@@ -42,6 +42,7 @@ constexpr Alias option_aliases[] = {
     {"--bootstrap", "--bootstrap-server"},
     {"--client", "--client-id"},
     {"--committed", "--read-committed"},
+    {"--consumer.config", "--command-config"},
     {"--count", "--max-messages"},
     {"--enforce", "--enforce-throughput"},
     {"--for", "--duration"},
@@ -49,6 +50,7 @@ constexpr Alias option_aliases[] = {
     {"--json", "--output", "json"},
     {"--known-credentials", "--enforce-iam"},
     {"--loops", "--threads"},
+    {"--producer.config", "--command-config"},
     {"--quiet", "--no-notify"},
     {"--replicas", "--include-inter-broker"},
     {"--replicas", "--replication-factor"},
@@ -78,6 +80,7 @@ constexpr Alias short_flags[] = {
     {"-p", "--partitions"},
     {"-r", "--replication-factor"},
     {"-t", "--topic"},
+    {"-X", "--command-property"},
     {"-y", "--yes"},
     {"-z", "--compression"},
 };

@@ -1,27 +1,31 @@
 #include "app/ctl/blocking_session.h"
 
 #include "api/commands/session_commands.h"
-#include "app/ctl/kafka_client.h"
+#include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
-#include "session/admin/admin_session.h"
+#include "session/contexts/context_store.h"
+#include "session/external/external_session.h"
+#include "session/external/read_only_guard.h"
 #include "session/local/control/attach.h"
+#include "session/local/security/admin_connection.h"
 
 #include <thread>
 
 namespace ctl {
 
-BlockingSession::BlockingSession(const Invocation& call, Rows rows) {
+BlockingSession::BlockingSession(const Invocation& call, Rows rows, Monitoring monitoring) : call_(&call) {
     const auto selection = select_cluster(call);
     if (!selection) {
         exit_code_ = usage_error(selection.error().detail);
         return;
     }
-    open(*selection, rows);
+    open(*selection, rows, monitoring);
     const bool uses_brokers = call.command->target == Command::Target::brokers;
     // Other commands need no connection, because logs and metrics are also read from a stopped cluster's
     // folder.
-    if (uses_brokers || rows == Rows::with) (void)send_request(api::Ping{});
+    if (uses_brokers || rows == Rows::with || (context_ && monitoring != Monitoring::stored))
+        (void)send_request(api::Ping{});
     // With an expired CA, the cluster's admin client would retry until its timeout. This check fails early
     // and tells the user how to fix it.
     if (session_ && uses_brokers && !selection->data_dir.empty())
@@ -33,19 +37,41 @@ BlockingSession::BlockingSession(const Invocation& call, Rows rows) {
 BlockingSession::BlockingSession(const ClusterSelection& selection, Rows rows,
                                  std::chrono::milliseconds timeout)
     : timeout_(timeout) {
-    open(selection, rows);
+    open(selection, rows, Monitoring::off);
 }
 
-void BlockingSession::open(const ClusterSelection& selection, Rows rows) {
-    if (selection.data_dir.empty())
-        session_ = std::make_unique<admin::AdminSession>(client_options(selection.bootstrap));
-    else
+BlockingSession::~BlockingSession() {
+    session_.reset();
+    std::error_code ignored;
+    if (!temporary_folder_.empty()) std::filesystem::remove_all(temporary_folder_, ignored);
+}
+
+void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitoring monitoring) {
+    context_ = selection.context;
+    if (context_) {
+        external::SessionOptions options;
+        options.context = *context_;
+        options.load_secrets = !context_->secret_keys.empty();
+        options.polls = rows == Rows::with || monitoring == Monitoring::live;
+        if (monitoring != Monitoring::off) options.state_folder = state_folder_for(*context_);
+        options.client_id = "ripariumctl";
+        session_ = external::open_session(std::move(options));
+    } else {
         session_ = local::attach_to(selection.data_dir, rows == Rows::with);
+    }
     session_->set_wake([this] {
         const std::lock_guard lock(mutex_);
         has_updates_ = true;
         update_signal_.notify_one();
     });
+}
+
+std::filesystem::path BlockingSession::state_folder_for(const api::Context& context) {
+    if (!context.name.empty()) return contexts::ContextStore().state_folder(context.name);
+    std::error_code ignored;
+    std::string path = (std::filesystem::temp_directory_path(ignored) / "ripariumctl-XXXXXX").string();
+    if (::mkdtemp(path.data())) temporary_folder_ = path;
+    return temporary_folder_;
 }
 
 int BlockingSession::execute(api::Command command, const std::string& confirmation,
@@ -67,7 +93,8 @@ int BlockingSession::execute_with_progress(api::Command command, const std::stri
 }
 
 std::vector<api::Event> BlockingSession::take_events(bool wait) {
-    while (wait && events_.empty() && rows_.cluster.failure.empty()) {
+    // An external session keeps trying after a failure.
+    while (wait && events_.empty() && (context_ || rows_.cluster.failure.empty())) {
         wait_for_update();
         (void)drain();
     }
@@ -89,6 +116,10 @@ void BlockingSession::pause() {
 base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                                                           const std::function<void()>& on_update) {
     if (!session_) return base::Error(kafka::ErrorCode::broker_not_available, "The session is closed.");
+    if (context_ && external::may_change_cluster(command)) {
+        if (const auto writable = check_writable(*context_); !writable) return writable.error();
+        if (call_) announce_context(*call_);
+    }
     const auto start = std::chrono::steady_clock::now();
     for (const api::RequestId request_id = session_->submit(std::move(command));; wait_for_update()) {
         for (api::Response& response : drain()) {

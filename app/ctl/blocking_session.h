@@ -1,27 +1,38 @@
 #pragma once
 // A blocking wrapper around the api::Session of the selected cluster: the IPC session for a local cluster, or
-// admin::AdminSession for bootstrap servers. Use it from one thread. Source: decision 0063.
+// the session of an external cluster. Use it from one thread. Source: decision 0063.
 
 #include "api/rows/row_store.h"
 #include "api/session.h"
 #include "app/ctl/cluster_selection.h"
 
 #include <condition_variable>
+#include <filesystem>
 #include <mutex>
 
 namespace ctl {
 
 class BlockingSession {
 public:
-    /// Whether a local cluster sends its rows and events, which is costly for a large one.
+    /// Whether a local cluster sends its rows and events, or an external one is polled for them. Both are
+    /// costly for a large cluster.
     enum class Rows { without, with };
+    /// Whether an external session has metrics and alarms. They are stored in the context's state folder, or
+    /// in a temporary one for bootstrap servers. A local cluster always has them.
+    enum class Monitoring {
+        off,
+        stored, ///< Only the saved history and alarms, so the cluster need not be reachable.
+        live,   ///< The session also polls.
+    };
     using ProgressText = std::function<std::string(const api::RowStore&)>;
 
     /// Connects to the cluster that `call` selects. If that fails, it prints the error, and all later
     /// requests fail silently.
-    explicit BlockingSession(const Invocation& call, Rows rows = Rows::without);
+    explicit BlockingSession(const Invocation& call, Rows rows = Rows::without,
+                             Monitoring monitoring = Monitoring::off);
     /// Connects without printing anything. A request fails after `timeout`.
     BlockingSession(const ClusterSelection& selection, Rows rows, std::chrono::milliseconds timeout);
+    ~BlockingSession();
 
     /// False if the constructor has reported an error.
     explicit operator bool() const { return session_ != nullptr; }
@@ -59,7 +70,8 @@ public:
     void pause();
 
 private:
-    void open(const ClusterSelection& selection, Rows rows);
+    void open(const ClusterSelection& selection, Rows rows, Monitoring monitoring);
+    std::filesystem::path state_folder_for(const api::Context& context);
     base::Result<api::ResponseBody> wait_for(api::Command command,
                                              const std::function<void()>& on_update = {});
     /// Applies the next batch to the rows and events, and returns its responses.
@@ -67,6 +79,9 @@ private:
     void wait_for_update();
     void report(const base::Error& error, std::string_view subject);
 
+    const Invocation* call_ = nullptr; ///< Null if the session prints nothing.
+    std::optional<api::Context> context_;
+    std::filesystem::path temporary_folder_;
     std::mutex mutex_;
     std::condition_variable update_signal_;
     bool has_updates_ = false;

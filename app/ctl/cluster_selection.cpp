@@ -1,6 +1,9 @@
 #include "app/ctl/cluster_selection.h"
 
+#include "app/ctl/cluster_reference.h"
+#include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
+#include "session/contexts/context_store.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/admin_connection.h"
 #include "session/local/topology/document.h"
@@ -30,7 +33,7 @@ base::Result<std::string> find_only_running_cluster(bool accepts_bootstrap) {
         return selection_error(fmt::format(
             "no cluster is running. Start one with 'ripariumctl serve --preset ha' or in the window, or pass "
             "{}. 'ripariumctl cluster list' shows the stopped clusters.",
-            accepts_bootstrap ? "--bootstrap-server HOST:PORT" : "--data-dir DIR"));
+            accepts_bootstrap ? "--bootstrap-server HOST:PORT or --context NAME" : "--data-dir DIR"));
     std::string message = fmt::format("{} clusters are running. Select one:", clusters.size());
     for (const local::RegisteredCluster& cluster : clusters)
         message +=
@@ -38,15 +41,105 @@ base::Result<std::string> find_only_running_cluster(bool accepts_bootstrap) {
     return selection_error(std::move(message));
 }
 
+bool accepts_external(const Invocation& call) {
+    const Command::Target target = call.command->target;
+    return (target == Command::Target::brokers || target == Command::Target::any_cluster) &&
+           !call.has("--rolling");
+}
+
+bool has_selection_option(const Invocation& call) {
+    return call.has("--data-dir") || call.has("--context") || call.has("--bootstrap-server") ||
+           call.has("--command-config") || has_bootstrap_property(call);
+}
+
+/// An empty variable usually comes from a mistake in a script, and bootstrap servers can belong to any
+/// cluster. Neither may select the current context, or the local cluster that happens to be running.
+const char* selection_variable() {
+    for (const char* variable : {data_dir_variable, bootstrap_variable})
+        if (std::getenv(variable)) return variable;
+    return nullptr;
+}
+
+/// Returns the name from --context, the environment or `context use`. It is empty if none of them decides.
+base::Result<std::string> selected_context_name(const Invocation& call) {
+    if (const auto name = call.value("--context")) {
+        if (name->empty()) return selection_error("--context requires the name of a context.");
+        return *name;
+    }
+    if (has_selection_option(call)) return std::string();
+    const char* const name = std::getenv(context_variable);
+    const char* const other = selection_variable();
+    if (name && other)
+        return selection_error(
+            fmt::format("{} and {} are both set. Unset one, or select the cluster with an option.",
+                        context_variable, other));
+    if (name && !*name) return selection_error(fmt::format("{} is set but empty.", context_variable));
+    if (name) return std::string(name);
+    if (other) return std::string();
+    return contexts::ContextStore().current();
+}
+
+bool names_saved_context(const std::string& name) {
+    return !name.empty() && name != local_cluster_name;
+}
+
 bool uses_bootstrap(const Invocation& call) {
-    if (call.command->target != Command::Target::brokers || call.has("--rolling")) return false;
-    if (call.has("--bootstrap-server") || call.has("--data-dir")) return call.has("--bootstrap-server");
+    if (!accepts_external(call) || call.has("--data-dir") || call.has("--context")) return false;
+    if (has_selection_option(call)) return true;
     if (option_or_variable(call, "--bootstrap-server", bootstrap_variable).empty()) return false;
-    // `run` sets both variables. If its cluster is secured, only the data folder gives the owner access.
+    // `run` sets both variables. Only the data folder gives the cluster's own rows and, if it is secured, the
+    // owner's access.
     const auto data_dir = named_data_dir_of(call);
-    if (!data_dir) return true;
+    if (!data_dir || call.has("--command-property") || call.has("--socks-proxy")) return true;
+    if (call.command->target == Command::Target::any_cluster) return false;
     const auto owner = local::load_admin_connection(*data_dir);
     return owner && !*owner;
+}
+
+base::Result<> check_option_conflicts(const Invocation& call) {
+    for (const std::string_view remote :
+         {"--bootstrap-server", "--command-config", "--context", "--command-property", "--socks-proxy"})
+        for (const std::string_view other : {"--data-dir", "--rolling"})
+            if (call.has(remote) && call.has(other))
+                return selection_error(fmt::format("{} and {} cannot be used together.", remote, other));
+    // This also keeps a context's secrets from being sent to other servers.
+    if (call.has("--context") &&
+        (call.has("--bootstrap-server") || call.has("--command-config") || has_bootstrap_property(call)))
+        return selection_error(
+            "--context cannot be used together with bootstrap servers or --command-config. "
+            "'ripariumctl context set' changes a context.");
+    return {};
+}
+
+base::Result<ClusterSelection> select_external(const Invocation& call, api::Context context) {
+    if (const auto applied = apply_connection_options(call, context); !applied) return applied.error();
+    if (context.bootstrap_servers.empty())
+        return selection_error("The bootstrap servers are missing. Pass --bootstrap-server HOST:PORT, or set "
+                               "bootstrap.servers in the --command-config file.");
+    if (const auto valid = check_bootstrap_servers(context); !valid) return valid.error();
+    return ClusterSelection{{}, std::move(context)};
+}
+
+base::Result<ClusterSelection> compute_selection(const Invocation& call) {
+    if (const auto allowed = check_option_conflicts(call); !allowed) return allowed.error();
+    const auto name = selected_context_name(call);
+    if (!name) return name.error();
+    if (names_saved_context(*name) && accepts_external(call)) {
+        auto context = find_context(*name);
+        if (!context) return context.error();
+        return select_external(call, std::move(*context));
+    }
+    if (uses_bootstrap(call)) {
+        api::Context context;
+        context.bootstrap_servers = option_or_variable(call, "--bootstrap-server", bootstrap_variable);
+        context.read_only = false;
+        return select_external(call, std::move(context));
+    }
+    if (call.has("--command-property") || call.has("--socks-proxy"))
+        return selection_error("-X and --socks-proxy require --bootstrap-server HOST:PORT or a context.");
+    auto data_dir = data_dir_of(call);
+    if (!data_dir) return data_dir.error();
+    return ClusterSelection{std::move(*data_dir), std::nullopt};
 }
 
 } // namespace
@@ -64,33 +157,46 @@ base::Result<std::string> named_data_dir_of(const Invocation& call) {
                     call.command_name, cause));
 }
 
-bool selects_implicitly(const Invocation& call) {
-    // An empty option or variable usually comes from a mistake in a script, and bootstrap servers can belong
-    // to any cluster. Neither may select the local cluster that happens to be running.
-    return call.command->target != Command::Target::no_cluster && !call.has("--data-dir") &&
-           !call.has("--bootstrap-server") && !std::getenv(data_dir_variable) &&
-           !std::getenv(bootstrap_variable);
+base::Result<std::string> default_data_dir() {
+    const char* const named = std::getenv(data_dir_variable);
+    if (!named) return find_only_running_cluster(false);
+    if (!*named) return selection_error(fmt::format("{} is set but empty.", data_dir_variable));
+    return local::resolve_data_dir(named).string();
 }
 
 base::Result<std::string> data_dir_of(const Invocation& call) {
-    if (!selects_implicitly(call)) return named_data_dir_of(call);
-    static const auto only =
-        find_only_running_cluster(call.command->target == Command::Target::brokers && !call.has("--rolling"));
+    if (call.command->target == Command::Target::no_cluster) return named_data_dir_of(call);
+    const auto name = selected_context_name(call);
+    if (!name) return name.error();
+    if (names_saved_context(*name))
+        return selection_error(fmt::format(
+            "{}{} works only on a local cluster, but the context {} is selected. Pass --data-dir DIR{}.",
+            call.command_name, call.has("--rolling") ? " --rolling" : "", printable(*name),
+            call.has("--context")           ? " instead"
+            : std::getenv(context_variable) ? fmt::format(", or unset {}", context_variable)
+                                            : ", or run 'ripariumctl context use local'"));
+    const bool is_named = name->empty() ? has_selection_option(call) || selection_variable() != nullptr
+                                        : std::getenv(data_dir_variable) != nullptr;
+    if (is_named) return named_data_dir_of(call);
+    static const auto only = find_only_running_cluster(accepts_external(call));
     return only;
 }
 
 base::Result<ClusterSelection> select_cluster(const Invocation& call) {
-    for (const std::string_view option : {"--data-dir", "--rolling"})
-        if (call.has("--bootstrap-server") && call.has(option))
-            return selection_error(fmt::format("--bootstrap-server and {} cannot be used together.", option));
-    if (!uses_bootstrap(call)) {
-        auto data_dir = data_dir_of(call);
-        if (!data_dir) return data_dir.error();
-        return ClusterSelection{std::move(*data_dir), {}};
-    }
-    auto servers = net::parse_bootstrap(option_or_variable(call, "--bootstrap-server", bootstrap_variable));
-    if (!servers) return selection_error("--bootstrap-server must be HOST:PORT: " + servers.error().detail);
-    return ClusterSelection{{}, std::move(*servers)};
+    // A process has one invocation. Caching also lets --command-config be a pipe, which is readable once.
+    static const auto selection = compute_selection(call);
+    return selection;
+}
+
+std::string implicit_selection_text(const Invocation& call) {
+    if (call.command->target == Command::Target::no_cluster || has_selection_option(call) ||
+        selection_variable())
+        return {};
+    const auto selection = select_cluster(call);
+    if (!selection) return {};
+    if (!selection->context) return printable("Cluster: " + selection->data_dir);
+    return printable(
+        fmt::format("Context: {} ({})", selection->context->name, selection->context->bootstrap_servers));
 }
 
 } // namespace ctl

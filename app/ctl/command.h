@@ -24,8 +24,13 @@ struct Option {
 struct Invocation;
 
 struct Command {
-    /// What the command operates on: no cluster, a local cluster's data folder, or any cluster's brokers.
-    enum class Target { no_cluster, local_cluster, brokers };
+    /// What the command operates on.
+    enum class Target {
+        no_cluster,
+        local_cluster, ///< A local cluster's data folder.
+        brokers,       ///< The brokers of a local or an external cluster, through the Kafka protocol.
+        any_cluster,   ///< Like `local_cluster`, but an external cluster is accepted too.
+    };
 
     std::string_view section;   ///< Help section. Empty hides the command.
     std::string_view name;      ///< "topic create"; "az cut|heal" is two commands

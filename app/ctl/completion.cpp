@@ -6,9 +6,12 @@
 #include "api/commands/session_commands.h"
 #include "app/ctl/aliases.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/cluster_reference.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
+#include "aws/sdk/credentials.h"
+#include "session/contexts/context_store.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -125,6 +128,13 @@ void add_cluster_names(const Invocation& call, ValueKind::Completion source, Can
     }
 }
 
+void add_context_names(const Invocation& call, Candidates& candidates) {
+    if (const auto saved = contexts::ContextStore().list())
+        for (const api::Context& context : *saved) candidates.add(context.name, context.bootstrap_servers);
+    if (!call.command_name.starts_with("context") || call.command_name == "context use")
+        candidates.add(local_cluster_name, "The running local cluster");
+}
+
 void add_values(const Invocation& call, std::string_view word, Candidates& candidates) {
     const auto choices = alternatives(placeholder_name(word));
     if (choices.size() > 1)
@@ -143,6 +153,11 @@ void add_values(const Invocation& call, std::string_view word, Candidates& candi
     case Completion::brokers:
     case Completion::azs:
         return add_cluster_names(call, kind->completion, candidates);
+    case Completion::contexts:
+        return add_context_names(call, candidates);
+    case Completion::aws_profiles:
+        for (const std::string& profile : sdk::profile_names()) candidates.add(profile);
+        return;
     default:
         return;
     }
@@ -194,6 +209,10 @@ int complete(const std::vector<std::string>& words) {
     ParseResult parsed = parse_command_line(before); // Errors are ignored: the line is incomplete.
     const Invocation& call = parsed.call;
     if (!call.command) {
+        if (!before.empty() && before.back() == "--context") {
+            add_context_names(call, candidates);
+            return print(candidates.text());
+        }
         const auto command_start =
             before.begin() + static_cast<std::ptrdiff_t>(count_global_option_words(before));
         add_commands({command_start, before.end()}, candidates);

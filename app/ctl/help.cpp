@@ -15,7 +15,8 @@ constexpr std::size_t page_width = 110;
 constexpr std::string_view conventions =
     "If exactly one of your clusters is running, commands use it. "
     "Otherwise select a local cluster with -d DIR, "
-    "or any Kafka cluster with -b HOST:PORT. Results go to standard "
+    "or any Kafka cluster with -b HOST:PORT or --context NAME. After 'context use NAME', commands use that "
+    "context. Results go to standard "
     "output. Most list and describe commands print JSON with -o json. Confirmations "
     "and progress go to standard error. Destructive commands ask first "
     "on a terminal, unless you pass -y. You can "

@@ -1,43 +1,69 @@
 #include "app/ctl/kafka_client.h"
 
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/external/context_options.h"
+#include "app/ctl/output.h"
 #include "base/rng.h"
+#include "session/contexts/client_options.h"
+#include "session/contexts/context_store.h"
 
 #include <fmt/format.h>
 
 namespace ctl {
 
-client::ClusterOptions client_options(std::vector<net::Endpoint> bootstrap) {
+namespace {
+
+boost::system::result<BrokerAccess, int> external_access(const Invocation& call, const api::Context& selected,
+                                                         local::AccessMode mode) {
+    if (mode == local::AccessMode::write) {
+        if (const auto writable = check_writable(selected); !writable)
+            return report_failure(writable.error().detail);
+        announce_context(call);
+    }
+    // The session names the step that fails, whereas the client would only retry until its timeout.
+    if (const BlockingSession cluster(call); !cluster) return cluster.exit_code();
+    auto context = contexts::ContextStore().with_secrets(selected);
+    if (!context) return report_failure(context.error().detail);
+    return BrokerAccess{{}, std::nullopt, std::move(*context)};
+}
+
+base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& access) {
+    if (access.context) return contexts::client_options(*access.context);
     client::ClusterOptions options;
-    options.bootstrap = std::move(bootstrap);
-    options.operation_timeout = std::chrono::seconds(20);
-    options.missing_topic_timeout = std::chrono::milliseconds(500);
-    options.connection.client_id = "ripariumctl";
+    options.bootstrap = access.owner ? access.owner->bootstrap : access.bootstrap;
+    if (access.owner) options.connection.tls = access.owner->tls;
     options.connection.connect_timeout = std::chrono::seconds(2);
-    // Otherwise every run would send its first record without a key to the same partition.
-    options.first_partition = static_cast<std::uint32_t>(base::Rng::from_system().next());
     return options;
 }
 
-boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call) {
+} // namespace
+
+boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, local::AccessMode mode) {
+    if (const auto selection = select_cluster(call); selection && selection->context)
+        return external_access(call, *selection->context, mode);
     const BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
     const api::ClusterRow& row = cluster.rows().cluster;
     auto bootstrap = net::parse_bootstrap(row.bootstrap);
     if (!bootstrap) return report_failure(fmt::format("The cluster on {} is not ready yet.", row.data_dir));
-    if (row.data_dir.empty()) return BrokerAccess{std::move(*bootstrap), std::nullopt};
     auto owner = local::load_admin_connection(row.data_dir);
     if (!owner) return report_failure(owner.error().detail);
-    return BrokerAccess{std::move(*bootstrap), std::move(*owner)};
+    return BrokerAccess{std::move(*bootstrap), std::move(*owner), std::nullopt};
 }
 
-boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call) {
-    const auto access = broker_access_of(call);
+boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
+                                                                                  local::AccessMode mode) {
+    const auto access = broker_access_of(call, mode);
     if (!access) return access.error();
-    client::ClusterOptions options =
-        client_options(access->owner ? access->owner->bootstrap : access->bootstrap);
-    if (access->owner) options.connection.tls = access->owner->tls;
-    return std::make_unique<client::WaitingClient>(std::move(options));
+    auto options = client_options_of(*access);
+    if (!options) return report_failure(options.error().detail);
+    options->operation_timeout = std::chrono::seconds(20);
+    options->missing_topic_timeout = std::chrono::milliseconds(500);
+    if (!access->context || !access->context->properties.contains("client.id"))
+        options->connection.client_id = "ripariumctl";
+    // Otherwise every run would send its first record without a key to the same partition.
+    options->first_partition = static_cast<std::uint32_t>(base::Rng::from_system().next());
+    return std::make_unique<client::WaitingClient>(std::move(*options));
 }
 
 } // namespace ctl

@@ -5,20 +5,21 @@
 #include "app/ctl/command.h"
 
 #include "kafka/client/waiting_client.h"
+#include "session/local/control/cluster_access.h"
 #include "session/local/security/admin_connection.h"
 
 namespace ctl {
 
-/// The client ID and timeouts of ripariumctl.
-client::ClusterOptions client_options(std::vector<net::Endpoint> bootstrap);
-
 struct BrokerAccess {
-    std::vector<net::Endpoint> bootstrap; ///< The servers that ordinary clients use.
+    std::vector<net::Endpoint> bootstrap; ///< The servers that ordinary clients of a local cluster use.
     /// The owner's connection to a local cluster that has inter-broker TLS.
     std::optional<local::AdminConnectionConfig> owner;
+    std::optional<api::Context> context; ///< Set for an external cluster. It includes the secrets.
 };
-/// These check that the selected cluster responds. On failure, they print the error and return the exit code.
-boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call);
-boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call);
+/// These check that the selected cluster responds, and that its context allows `mode`. On failure, they print
+/// the error and return the exit code.
+boost::system::result<BrokerAccess, int> broker_access_of(const Invocation& call, local::AccessMode mode);
+boost::system::result<std::unique_ptr<client::WaitingClient>, int> connect_client(const Invocation& call,
+                                                                                  local::AccessMode mode);
 
 } // namespace ctl

@@ -1,13 +1,17 @@
 #include "app/ctl/output.h"
 #include "app/ctl/cluster_selection.h"
+#include "app/ctl/external/context_options.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cerrno>
+#include <csignal>
 #include <cstring>
 #include <fmt/format.h>
 #include <fstream>
 #include <iostream>
+#include <set>
+#include <termios.h>
 #include <unistd.h>
 
 namespace ctl {
@@ -40,12 +44,65 @@ std::string_view hint_for(ErrorCode code) {
     case ErrorCode::topic_authorization_failed:
     case ErrorCode::cluster_authorization_failed:
     case ErrorCode::group_authorization_failed:
-        return "ripariumctl connects without credentials. With --data-dir, admin commands act as the owner, "
-               "and so "
-               "do produce and consume after 'ripariumctl listeners LISTENERS --inter-broker tls'.";
+        return "Check the principal's ACLs or IAM policy, and pass its credentials with --command-config or "
+               "--context. With --data-dir, admin commands act as the owner, and so do produce and consume "
+               "after 'ripariumctl listeners LISTENERS --inter-broker tls'.";
     default:
         return {};
     }
+}
+
+/// Prints the prompt and returns the reply.
+std::string ask(const std::string& prompt) {
+    // The prompt goes to the terminal that provides the reply, even if standard error is redirected.
+    std::ofstream terminal;
+    if (const char* path = ::ttyname(STDIN_FILENO); path && !::isatty(STDERR_FILENO)) terminal.open(path);
+    (terminal.is_open() ? terminal : std::cerr) << prompt << std::flush;
+    std::string response;
+    std::getline(std::cin, response);
+    return response;
+}
+
+std::optional<api::Context> selected_context(const Invocation& call) {
+    if (call.command->target == Command::Target::no_cluster) return std::nullopt;
+    const auto selection = select_cluster(call);
+    return selection ? selection->context : std::nullopt;
+}
+
+/// Returns implicit_selection_text() as a line the first time, and then an empty string.
+std::string take_selection_line(const Invocation& call) {
+    static bool taken = false;
+    const std::string text = std::exchange(taken, true) ? "" : implicit_selection_text(call);
+    return text.empty() ? text : text + '\n';
+}
+
+bool confirm_by_name(const Invocation& call, const api::Context& context, const std::string& prompt,
+                     std::vector<std::string> names) {
+    if (names.empty()) names.push_back(context.name);
+    std::set<std::string> missing(names.begin(), names.end());
+    for (const std::string& name : call.values("--confirm")) missing.erase(name);
+    if (missing.empty()) return true;
+    if (!is_interactive() || call.has("--confirm")) {
+        report_failure(
+            printable(fmt::format("The context {} is marked as production, so nothing was changed. To "
+                                  "confirm, pass --confirm {}.",
+                                  context.name, fmt::join(missing, " --confirm "))));
+        return false;
+    }
+    std::string lead = fmt::format("{}{}\nThe context {} is marked as production.\n",
+                                   take_selection_line(call), prompt, context.name);
+    for (const std::string& name : missing)
+        if (ask(fmt::format("{}Type \"{}\" to confirm: ", std::exchange(lead, {}), printable(name))) != name)
+            return report_failure("The name does not match. Nothing was changed."), false;
+    return true;
+}
+
+termios saved_terminal_mode;
+
+void restore_echo_and_exit(int signal) {
+    ::tcsetattr(STDIN_FILENO, TCSANOW, &saved_terminal_mode);
+    std::signal(signal, SIG_DFL);
+    std::raise(signal);
 }
 
 } // namespace
@@ -112,20 +169,45 @@ bool is_interactive() {
     return ::isatty(STDIN_FILENO) != 0;
 }
 
-bool confirm(const Invocation& call, const std::string& prompt) {
+bool confirm(const Invocation& call, const std::string& prompt, std::vector<std::string> names) {
+    if (const auto context = selected_context(call)) {
+        // The session would refuse the change too, but only after the user has confirmed it.
+        if (const auto writable = check_writable(*context); !writable && !names.empty())
+            return report_failure(writable.error().detail), false;
+        if (context->production) return confirm_by_name(call, *context, prompt, std::move(names));
+    }
     if (call.has("--yes") || !is_interactive()) return true;
-    // The prompt goes to the terminal that provides the reply, even if standard error is redirected.
-    std::ofstream terminal;
-    if (const char* path = ::ttyname(STDIN_FILENO); path && !::isatty(STDERR_FILENO)) terminal.open(path);
-    std::ostream& out = terminal.is_open() ? terminal : std::cerr;
-    if (selects_implicitly(call))
-        if (const auto data_dir = data_dir_of(call)) out << "Cluster: " << printable(*data_dir) << '\n';
-    out << prompt << " [y/N] " << std::flush;
-    std::string response;
-    std::getline(std::cin, response);
+    const std::string response = ask(take_selection_line(call) + prompt + " [y/N] ");
     if (response == "y" || response == "Y" || response == "yes") return true;
     report_failure("Cancelled. Nothing was changed.");
     return false;
+}
+
+bool confirm_in_production(const Invocation& call, const std::string& prompt,
+                           std::vector<std::string> names) {
+    const auto context = selected_context(call);
+    return !context || !context->production || confirm(call, prompt, std::move(names));
+}
+
+void announce_context(const Invocation& call) {
+    if (selected_context(call)) std::cerr << take_selection_line(call);
+}
+
+std::string read_secret(const std::string& prompt) {
+    std::string line;
+    if (::tcgetattr(STDIN_FILENO, &saved_terminal_mode) != 0) {
+        std::getline(std::cin, line);
+    } else {
+        const auto previous = std::signal(SIGINT, restore_echo_and_exit);
+        termios silent = saved_terminal_mode;
+        silent.c_lflag = (silent.c_lflag & ~tcflag_t{ECHO}) | ECHONL;
+        ::tcsetattr(STDIN_FILENO, TCSANOW, &silent);
+        line = ask(prompt);
+        ::tcsetattr(STDIN_FILENO, TCSANOW, &saved_terminal_mode);
+        std::signal(SIGINT, previous);
+    }
+    if (line.ends_with('\r')) line.pop_back();
+    return line;
 }
 
 int report_error(const base::Error& error, std::string_view what) {

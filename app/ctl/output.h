@@ -32,8 +32,15 @@ std::string pluralize(std::int64_t count, std::string_view what);
 /// Whether standard input is a terminal.
 bool is_interactive();
 /// Prompts "`prompt` [y/N]" on a terminal, and reports a refusal. Returns true without prompting with --yes
-/// or in a script.
-bool confirm(const Invocation& call, const std::string& prompt);
+/// or in a script. In a production context, it instead requires each of `names` to be typed or passed to
+/// --confirm. `names` are what the command deletes from the cluster; the default is the context's name.
+bool confirm(const Invocation& call, const std::string& prompt, std::vector<std::string> names = {});
+/// Like confirm(), for a deletion that needs no confirmation outside production.
+bool confirm_in_production(const Invocation& call, const std::string& prompt, std::vector<std::string> names);
+/// Prints implicit_selection_text() before a change to a context, at most once.
+void announce_context(const Invocation& call);
+/// Prompts on a terminal and reads a line without echoing it. In a script, it only reads the line.
+std::string read_secret(const std::string& prompt);
 
 /// Prints the error with a hint and returns the exit code. `what`, such as "topic orders", is prepended if
 /// the message does not name the resource.

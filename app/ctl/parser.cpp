@@ -26,6 +26,8 @@ constexpr std::array kinds{
     ValueKind{"TOPIC", "the name of a topic", Completion::topics},
     ValueKind{"TOPIC[:PARTITIONS]", "the name of a topic", Completion::topics},
     ValueKind{"NAME", "a name", Completion::nothing},
+    ValueKind{"CONTEXT", "the name of a context", Completion::contexts},
+    ValueKind{"PROFILE", "the name of an AWS profile", Completion::aws_profiles},
     ValueKind{"GROUP", "the name of a group", Completion::groups},
     ValueKind{"RESOURCE", "a resource: topic NAME, broker ID or cluster", Completion::nothing},
     ValueKind{"KEY", "a config key", Completion::settings},
@@ -113,7 +115,8 @@ std::string unknown_command(const std::vector<std::string>& words) {
 std::string unknown_option(const Invocation& call, const std::string& name) {
     const Command& command = *call.command;
     const Option* global = resolve_option(global_options(), name).option;
-    if (command.target == Command::Target::local_cluster && global && global->name == "--bootstrap-server")
+    if (command.target == Command::Target::local_cluster && global && global->name != "--output" &&
+        global->name != "--yes")
         return fmt::format("{} works only on a local cluster. Use --data-dir DIR instead of {}.",
                            call.command_name, name);
     // For a misspelled alias, suggest the documented spelling.

@@ -1,8 +1,11 @@
 #include "app/ctl/status_text.h"
 
+#include "app/ctl/output.h"
+
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/format.h>
+#include <map>
 
 namespace ctl {
 
@@ -239,9 +242,74 @@ std::string partitions_text(const json::object& status) {
     return out;
 }
 
+/// Returns the connection's settings, such as "Kafka 3.9 with KRaft, SASL_SSL (PLAIN), read-only".
+std::string connection_text(const json::object& external) {
+    const std::string version = text(external, "kafka_version"), mechanism = text(external, "sasl_mechanism");
+    return fmt::format("  Kafka{} with {}, {}{}, {}{}\n", version.empty() ? "" : ' ' + version,
+                       flag(external, "uses_zookeeper") ? "ZooKeeper" : "KRaft",
+                       text(external, "security_protocol"), mechanism.empty() ? "" : " (" + mechanism + ')',
+                       flag(external, "read_only") ? "read-only" : "read-write",
+                       flag(external, "production") ? ", PRODUCTION" : "");
+}
+
+std::string racks_text(const json::object& status) {
+    std::map<std::string, std::string> racks;
+    for (const json::object* broker : list(status, "brokers"))
+        racks[text(*broker, "az")] +=
+            fmt::format("  broker {:<4} {:<13} {:<20} leads {} of {}\n", text(*broker, "id"),
+                        state_text(*broker), printable(text(*broker, "address")), text(*broker, "leaders"),
+                        count_with_noun(text(*broker, "replicas"), "replica"));
+    std::string out;
+    for (const auto& [rack, brokers] : racks)
+        out += fmt::format("{}\n{}", rack.empty() ? "No rack" : "Rack " + printable(rack), brokers);
+    return out;
+}
+
+std::string quorum_text(const json::object& status, const json::object& external) {
+    std::string out;
+    for (const json::object* node : list(status, "controllers")) {
+        if (flag(external, "uses_zookeeper"))
+            return fmt::format("Controller: broker {}\n", text(*node, "id"));
+        out += fmt::format("  controller {:<4} {:<9} {:<9} epoch {}, log end offset {}\n", text(*node, "id"),
+                           state_text(*node), text(*node, "role"), text(*node, "epoch"),
+                           text(*node, "log_end_offset"));
+    }
+    return out.empty() ? out : "Quorum\n" + out;
+}
+
+std::string data_age_text(const json::object& external) {
+    std::vector<std::string> ages;
+    std::string unavailable;
+    for (const json::object* data : list(external, "data")) {
+        const std::string kind = underscores_to_spaces(text(*data, "kind"));
+        if (const json::value* age = data->if_contains("age_ms"))
+            ages.push_back(fmt::format("{} {:.1f} s", kind, age->to_number<double>() / 1000));
+        if (text(*data, "availability") != "available")
+            unavailable += fmt::format("Cannot read {}: {}\n", kind, printable(text(*data, "detail")));
+    }
+    return fmt::format("Data age: {}\n{}", fmt::join(ages, ", "), unavailable);
+}
+
+/// An external cluster has racks instead of subnets, and no faults, listeners or certificates to show.
+std::string external_status_text(const json::object& status, const json::object& external) {
+    const json::object& cluster = status.at("cluster").as_object();
+    const std::string name = text(external, "context");
+    std::string out =
+        printable(fmt::format("{}  {}  {}", name.empty() ? text(cluster, "cluster_id") : name,
+                              underscores_to_spaces(text(status, "health")), text(cluster, "bootstrap")));
+    out += '\n' + connection_text(external) + racks_text(status) + quorum_text(status, external);
+    out += fmt::format("{} of {} online\n", text(status, "brokers_online"),
+                       count_with_noun(std::to_string(list(status, "brokers").size()), "broker"));
+    out += counts_text(status, status.at("partitions").as_object()) + partitions_text(status);
+    for (const json::object* problem : list(status, "problems")) out += problem_text(*problem);
+    return out + data_age_text(external);
+}
+
 } // namespace
 
 std::string status_text(const json::object& status) {
+    if (const json::value* external = status.if_contains("external"))
+        return external_status_text(status, external->as_object());
     std::string out;
     if (const json::value* cluster = status.if_contains("cluster"); cluster && cluster->is_object()) {
         const json::object& row = cluster->as_object();

@@ -6,7 +6,8 @@
 
 namespace ctl {
 
-/// `status` is the result of local::status_json().
+/// `status` is the result of local::status_json(). For an external cluster, it also has the member
+/// "external" from external_status_json().
 std::string status_text(const boost::json::object& status);
 
 } // namespace ctl

@@ -1,19 +1,28 @@
 #include "app/ctl/table.h"
 
+#include "app/ctl/external/context_options.h"
+
+#include <algorithm>
+
 namespace ctl {
 
 const std::vector<Command>& commands() {
     static const Commands all = [] {
         Commands table;
         for (const auto family :
-             {serve_commands,       run_commands,           cluster_commands,     aws_serve_commands,
-              approval_commands,    export_kafka_commands,  topic_commands,       produce_commands,
-              consume_commands,     workload_commands,      group_commands,       group_reset_commands,
-              config_commands,      quota_commands,         transaction_commands, acl_commands,
-              user_commands,        node_commands,          fault_commands,       fault_rule_commands,
-              certificate_commands, client_config_commands, key_commands,         metrics_commands,
-              logs_commands,        capture_commands,       completion_commands,  help_commands})
+             {serve_commands,       run_commands,          cluster_commands,      aws_serve_commands,
+              approval_commands,    export_kafka_commands, context_edit_commands, context_commands,
+              topic_commands,       produce_commands,      consume_commands,      workload_commands,
+              group_commands,       group_reset_commands,  config_commands,       quota_commands,
+              transaction_commands, acl_commands,          user_commands,         node_commands,
+              fault_commands,       fault_rule_commands,   certificate_commands,  client_config_commands,
+              key_commands,         metrics_commands,      logs_commands,         capture_commands,
+              completion_commands,  help_commands})
             for (Command& command : family()) table.push_back(std::move(command));
+        for (Command& command : table)
+            if ((command.target == Target::brokers || command.target == Target::any_cluster) &&
+                std::ranges::count(command.options, yes_option.name, &Option::name) > 0)
+                command.options.push_back(confirm_option);
         return table;
     }();
     return all;
@@ -27,7 +36,12 @@ const std::vector<Option>& common_options(Target target) {
     constexpr Option brokers{
         "--bootstrap-server", "HOST:PORT",
         "Select any Kafka cluster by comma-separated bootstrap servers (default: $KAFKA_BOOTSTRAP_SERVERS)"};
-    static const std::vector<Option> none{help}, host{folder, help}, any{brokers, folder, help};
+    constexpr Option context{"--context", "CONTEXT",
+                             "Select an external cluster by its saved context (default: $RIPARIUM_CONTEXT, "
+                             "or the current context)"};
+    static const std::vector<Option> none{help}, host{folder, help},
+        any{context, brokers, command_config_option, command_property_option, socks_proxy_option,
+            folder,  help};
     return target == Target::no_cluster ? none : target == Target::local_cluster ? host : any;
 }
 

@@ -9,6 +9,7 @@ namespace ctl {
 /// The sections of the help.
 namespace section {
 inline constexpr std::string_view clusters = "Clusters";
+inline constexpr std::string_view contexts = "Contexts: saved connections to external clusters";
 inline constexpr std::string_view kafka = "Topics, records, groups and configs (any Kafka cluster)";
 inline constexpr std::string_view nodes = "Nodes and fault injection (local cluster)";
 inline constexpr std::string_view security = "Certificates and encryption at rest (local cluster)";
@@ -24,6 +25,10 @@ inline constexpr Option output_option{"--output", "text|json", "Output format (d
 inline constexpr Option line_output_option{"--output", "text|json",
                                            "Output format; json prints one object per line (default: text)"};
 inline constexpr Option yes_option{"--yes", "", "Do not ask for confirmation"};
+/// Every command that has --yes and accepts an external cluster gets this option automatically.
+inline constexpr Option confirm_option{
+    "--confirm", "NAME",
+    "In a production context, confirm with the name of what is deleted instead of typing it", true};
 inline constexpr Option broker_filter_option{"--broker", "ID", "Filter by broker"};
 
 Commands acl_commands();
@@ -36,6 +41,8 @@ Commands cluster_commands();
 Commands completion_commands();
 Commands config_commands();
 Commands consume_commands();
+Commands context_commands();
+Commands context_edit_commands();
 Commands export_kafka_commands();
 Commands fault_commands();
 Commands fault_rule_commands();

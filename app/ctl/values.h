@@ -20,6 +20,8 @@ struct ValueKind {
         groups,
         brokers,
         azs,
+        contexts,
+        aws_profiles,
         settings
     } completion;
 };

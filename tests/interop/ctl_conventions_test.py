@@ -93,7 +93,7 @@ class Spellings(CtlTest):
 
     def test_usage_errors_name_the_right_spelling(self):
         for line, message in (('topic ls --jsn', 'Did you mean --output json?'), ('topic ls -o yaml', 'one of text, json'),
-                              ('status -b a:1', 'only on a local cluster'), ('topic create x -p', '-p requires a value'),
+                              ('stop -b a:1', 'only on a local cluster'), ('topic create x -p', '-p requires a value'),
                               ('config set --rolling a=b -b a:1', 'cannot be used together'),
                               ('config set --rolling topic t a=b', 'whole cluster'), ('export-kafka', 'requires --data-dir')):
             self.assertIn(message, self.ctl(line, code=2).stderr)

@@ -33,6 +33,10 @@ def temporary_state_dir():
 
 
 os.environ['XDG_STATE_HOME'] = temporary_state_dir()
+# The user's current context must never receive the commands of a test.
+os.environ['XDG_CONFIG_HOME'] = temporary_state_dir()
+os.environ['RIPARIUM_SECRET_STORE'] = 'file'
+os.environ.pop('RIPARIUM_CONTEXT', None)
 
 
 def die_with_parent():

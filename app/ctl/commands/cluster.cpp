@@ -2,9 +2,11 @@
 
 #include "api/commands/lifecycle_commands.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/external/external_status.h"
 #include "app/ctl/output.h"
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
+#include "base/clock.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/control/rows_json.h"
 
@@ -36,13 +38,17 @@ int cluster_list(const Invocation& call) {
 int cluster_status(const Invocation& call) {
     const BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
-    const boost::json::object status = local::status_json(cluster.rows(), call.has("--partitions"));
+    boost::json::object status = local::status_json(cluster.rows(), call.has("--partitions"));
+    if (const auto& external = cluster.rows().cluster.external)
+        status["external"] = external_status_json(*external, base::SystemClock().wall_ms());
     return call.wants_json() ? print_json(status) : print(status_text(status));
 }
 
 int cluster_events(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+    if (cluster.rows().cluster.external && !call.has("--follow"))
+        return usage_error("An external cluster has no saved events. Pass --follow to print new ones.");
     // The first batch is the saved history, which includes the events of earlier processes.
     std::vector<api::Event> events = cluster.take_events(false);
     if (const std::int64_t since_ms = cluster.rows().cluster.loaded_at_ms; !call.has("--all"))
@@ -73,13 +79,13 @@ Commands cluster_commands() {
     return {
         {section::clusters, "cluster list", "", "List your clusters on this machine", Target::no_cluster, cluster_list, {output_option},
          "Lists the clusters that the window, `serve`, `run` or `aws serve` has started and whose data folder still exists. If exactly one is running, other commands use it without --data-dir.\n  ripariumctl cluster ls -o json"},
-        {section::clusters, "status", "", "Show the cluster's nodes, health and active faults", Target::local_cluster, cluster_status,
+        {section::clusters, "status", "", "Show the cluster's nodes, health and active faults", Target::any_cluster, cluster_status,
          {{"--partitions", "", "List every partition, least healthy first"}, output_option},
-         "  ripariumctl status --partitions"},
-        {section::clusters, "events", "", "Print cluster events, one JSON object per line", Target::local_cluster, cluster_events,
+         "For an external cluster, it also shows the age of the data, and what cannot be read.\n  ripariumctl status --partitions\n  ripariumctl status --context prod -o json"},
+        {section::clusters, "events", "", "Print cluster events, one JSON object per line", Target::any_cluster, cluster_events,
          {{"--follow", "", "Keep printing new events"},
           {"--all", "", "Include the saved events of earlier runs (default: only those of the cluster's current process)"}},
-         "  ripariumctl events -f"},
+         "The events of an external cluster are found by polling, so they require --follow.\n  ripariumctl events -f"},
         {section::clusters, "stop", "", "Shut down the cluster gracefully", Target::local_cluster, cluster_stop, {yes_option},
          "If `serve` runs the cluster, that process exits too. A temporary cluster, which `serve --preset` creates without --data-dir, is deleted.\n  ripariumctl stop -d shop.data"},
     };

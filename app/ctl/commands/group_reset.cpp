@@ -163,7 +163,8 @@ int group_reset(const Invocation& call) {
     const std::string table = reset_table(before, *after), count = pluralize(std::ssize(*after), "partition");
     const bool dry_run = call.has("--dry-run");
     if (!dry_run) {
-        if (!confirm(call, fmt::format("{}Reset these offsets of group {}?", table, id))) return exit_failed;
+        if (!confirm(call, fmt::format("{}Reset these offsets of group {}?", table, id), {id}))
+            return exit_failed;
         if (const auto done = cluster.request(api::ResetGroup{id, offset_list(*after)}); !done)
             return report_group_error(done.error(), id);
     }

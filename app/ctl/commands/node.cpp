@@ -168,10 +168,10 @@ Commands node_commands() {
          firewall_set, {}, "CIDR is an address range with optional ports, e.g. 127.0.0.0/8:9092-9096 or ::1. Without a CIDR, all clients are blocked. Existing connections stay open.\n  ripariumctl firewall set 127.0.0.0/8:9096"},
         {section::nodes, "firewall clear", "", "Remove the firewall rules and allow all clients", Target::local_cluster, firewall_clear, {},
          "  ripariumctl firewall clear"},
-        {section::nodes, "elect-leaders", "", "Run a preferred leader election", Target::local_cluster, elect_leaders,
+        {section::nodes, "elect-leaders", "", "Run a preferred leader election (any Kafka cluster)", Target::any_cluster, elect_leaders,
          {{"--unclean", "", "Elect an out-of-sync replica where no in-sync replica is left, which can lose records"}, yes_option},
          "  ripariumctl elect-leaders"},
-        {section::nodes, "reassign", "TOPIC PARTITION ID,ID,ID", "Reassign a partition's replicas and wait for completion", Target::local_cluster, reassign_partition,
+        {section::nodes, "reassign", "TOPIC PARTITION ID,ID,ID", "Reassign a partition's replicas and wait for completion (any Kafka cluster)", Target::any_cluster, reassign_partition,
          {throttle_option},
          "  ripariumctl reassign orders 0 2,3,1"},
     };

@@ -166,7 +166,7 @@ private:
 int produce(const Invocation& call) {
     const auto options = parse_produce_options(call);
     if (!options) return exit_usage;
-    auto client = connect_client(call);
+    auto client = connect_client(call, local::AccessMode::write);
     if (!client) return client.error();
     RecordSender sender(**client, *options);
     if (call.has("--tombstone"))

@@ -94,6 +94,13 @@ int quota_unset(const Invocation& call) {
     if (owner.empty()) return exit_usage;
     std::map<std::string, std::optional<double>> changes;
     for (const std::string& key : call.arguments) changes[key] = std::nullopt;
+    std::vector<std::string> names;
+    for (const auto& [type, name] : owner) names.push_back(name.value_or("default"));
+    if (!confirm_in_production(call,
+                               fmt::format("Remove {} from the quotas of {}?",
+                                           fmt::join(call.arguments, ", "), quota_entity_label(owner)),
+                               std::move(names)))
+        return exit_failed;
     return change_quota(call, owner, changes);
 }
 
@@ -110,7 +117,7 @@ Commands quota_commands() {
         {section::kafka, "quota set", "LIMIT=VALUE...", "Set per-broker client quotas", Target::brokers, quota_set,
          {user, client, ip},
          "LIMIT is producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate or, with --ip, connection_creation_rate.\n  ripariumctl quota set --client-id billing producer_byte_rate=10MB/s"},
-        {section::kafka, "quota unset", "LIMIT...", "Remove client quotas", Target::brokers, quota_unset, {user, client, ip},
+        {section::kafka, "quota unset", "LIMIT...", "Remove client quotas", Target::brokers, quota_unset, {user, client, ip, confirm_option},
          "  ripariumctl quota unset --client-id billing producer_byte_rate"},
     };
 }

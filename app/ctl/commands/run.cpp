@@ -210,6 +210,7 @@ public:
             while (!exit_code_) poll_once(STDIN_FILENO, true);
             return *exit_code_;
         }
+        ::unsetenv(context_variable);
         ::setenv(bootstrap_variable, text("bootstrap").c_str(), 1);
         ::setenv(data_dir_variable, text("data_dir").c_str(), 1);
         if (info.contains("listeners"))

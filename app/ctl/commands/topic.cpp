@@ -250,7 +250,8 @@ int topic_alter(const Invocation& call) {
 int topic_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
-    if (!confirm(call, fmt::format("Delete {} with all records?", fmt::join(call.arguments, ", "))))
+    if (!confirm(call, fmt::format("Delete {} with all records?", fmt::join(call.arguments, ", ")),
+                 call.arguments))
         return exit_failed;
     for (const std::string& name : call.arguments) {
         const auto deleted = cluster.request(api::DeleteTopic{name});

@@ -72,9 +72,11 @@ int transaction_abort_hanging(const Invocation& call) {
     });
     if (found->empty())
         return report_failure(fmt::format("There is no hanging transaction in {}-{}.", topic, *partition));
-    if (!confirm(call, fmt::format("Abort the hanging transactions in {}-{}? read_committed consumers will "
-                                   "never see their records.",
-                                   topic, *partition)))
+    if (!confirm(call,
+                 fmt::format("Abort the hanging transactions in {}-{}? read_committed consumers will "
+                             "never see their records.",
+                             topic, *partition),
+                 {topic}))
         return exit_failed;
     for (const api::Transaction& transaction : *found) {
         const api::TransactionPartition& place = transaction.places.front();
@@ -116,7 +118,8 @@ int transaction_abort(const Invocation& call) {
     const std::string& id = call.arguments[0];
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
-    if (!confirm(call, fmt::format("Abort the open transaction of {}? Its producer will be fenced.", id)))
+    if (!confirm(call, fmt::format("Abort the open transaction of {}? Its producer will be fenced.", id),
+                 {id}))
         return exit_failed;
     const auto done = cluster.request(api::AbortTransaction{id});
     return done ? report_done(fmt::format("Aborted the transaction of {}.", id))

@@ -100,7 +100,8 @@ int user_password(const Invocation& call) {
 int user_remove(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
-    if (!confirm(call, fmt::format("Delete the SCRAM credentials of {}?", fmt::join(call.arguments, ", "))))
+    if (!confirm(call, fmt::format("Delete the SCRAM credentials of {}?", fmt::join(call.arguments, ", ")),
+                 call.arguments))
         return exit_failed;
     for (const std::string& name : call.arguments)
         if (const int code =

@@ -6,6 +6,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "services/workload/load_generators.h"
+#include "session/contexts/librdkafka_settings.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -126,20 +127,28 @@ bool wait_for_termination_signal(int signals) {
     return ::read(signals, &info, sizeof info) > 0;
 }
 
+base::Result<contexts::LibrdkafkaConnection> generator_connection(const BrokerAccess& access) {
+    if (access.context) return contexts::librdkafka_settings(*access.context);
+    contexts::LibrdkafkaConnection connection;
+    // Without a plaintext listener, the generators connect with the owner's certificate.
+    if (access.owner) connection.security = access.owner->settings;
+    for (const net::Endpoint& server :
+         connection.security.empty() ? access.bootstrap : access.owner->bootstrap)
+        connection.bootstrap_servers += (connection.bootstrap_servers.empty() ? "" : ",") + server.text();
+    return connection;
+}
+
 int workload(const Invocation& call) {
     const auto plans = parse_generator_plans(call);
     if (!plans) return exit_usage;
     const auto lasts =
         call.value("--duration") ? milliseconds(*call.value("--duration")) : std::optional<double>(0);
     if (!lasts) return usage_error("--duration must be a duration, e.g. 30s.");
-    const auto access = broker_access_of(call);
+    const auto access = broker_access_of(call, local::AccessMode::write);
     if (!access) return access.error();
-    // Without a plaintext listener, the generators connect with the owner's certificate.
-    const local::LibrdkafkaSettings security =
-        access->owner ? access->owner->settings : local::LibrdkafkaSettings();
-    std::string bootstrap;
-    for (const net::Endpoint& server : security.empty() ? access->bootstrap : access->owner->bootstrap)
-        bootstrap += (bootstrap.empty() ? "" : ",") + server.text();
+    const auto connection = generator_connection(*access);
+    if (!connection) return report_failure(connection.error().detail);
+    const std::string& bootstrap = connection->bootstrap_servers;
     sigset_t ends;
     sigemptyset(&ends);
     sigaddset(&ends, SIGINT);
@@ -150,7 +159,7 @@ int workload(const Invocation& call) {
     GeneratorStats stats;
     workload::LoadGenerators load_generators(
         feed, [](const api::EventBody&) {}, 0);
-    load_generators.set_security(security);
+    load_generators.set_security(connection->security);
     for (const api::StartLoadGenerators& plan : *plans)
         if (const auto started = load_generators.start(plan, bootstrap); !started)
             return usage_error(started.error().detail);
@@ -189,7 +198,7 @@ Commands workload_commands() {
           {"--consumers", "N", "Number of consumers in the group (default: 1)"},
           {"--group", "GROUP", "Consumer group ID (default: riparium-readers)"},
           {"--duration", "TIME", "Stop after this long, e.g. 30s (default: run until Ctrl+C)"}, line_output_option},
-         "Reports every second how many records were written, read, failed, read twice, or lost after being acknowledged. Exits with 1 if a record failed or is missing, or if none was written.\n  ripariumctl workload orders --rate 1000 --duration 1min"},
+         "Reports every second how many records were written, read, failed, read twice, or lost after being acknowledged. Exits with 1 if a record failed or is missing, or if none was written. It does not support IAM, OAUTHBEARER or a SOCKS5 proxy.\n  ripariumctl workload orders --rate 1000 --duration 1min"},
     };
 }
 // clang-format on

@@ -1,0 +1,203 @@
+// ripariumctl context add, set and remove.
+
+#include "app/ctl/cluster_reference.h"
+#include "app/ctl/external/context_options.h"
+#include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
+#include "app/ctl/table.h"
+#include "aws/sdk/msk_client.h"
+#include "base/text.h"
+#include "session/contexts/client_options.h"
+#include "session/contexts/context_store.h"
+#include "session/contexts/properties_file.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace ctl {
+
+namespace {
+
+base::Error context_edit_error(std::string message) {
+    return {kafka::ErrorCode::invalid_request, printable(std::move(message))};
+}
+
+/// Returns the settings of one listener of the MSK cluster that --msk-cluster names.
+base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const std::string& wanted) {
+    const std::vector<std::string> arn = base::split(wanted, ':'); // arn:aws:kafka:REGION:ACCOUNT:cluster/...
+    const auto clusters = sdk::list_msk_clusters(
+        call.value("--profile").value_or(""), call.value("--region").value_or(arn.size() == 6 ? arn[3] : ""));
+    if (!clusters) return clusters.error();
+    const auto cluster = std::ranges::find_if(
+        *clusters, [&](const api::MskListing& one) { return one.name == wanted || one.arn == wanted; });
+    if (cluster == clusters->end())
+        return context_edit_error(fmt::format(
+            "There is no MSK cluster {} in this region. 'ripariumctl context discover' lists the clusters.",
+            wanted));
+    if (cluster->contexts.empty())
+        return context_edit_error(
+            fmt::format("The MSK cluster {} is {} and returned no bootstrap brokers. Wait until it "
+                        "is ACTIVE, and check the permission kafka:GetBootstrapBrokers.",
+                        wanted, cluster->state));
+    const auto listener = call.value("--listener");
+    std::vector<std::string> names;
+    for (const api::Context& context : cluster->contexts) {
+        names.push_back(sdk::listener_name(context));
+        // Of MSK's listeners, only SCRAM takes a user name.
+        if (listener ? *listener == names.back() : !call.has("--username") || names.back().ends_with("scram"))
+            return context;
+    }
+    return context_edit_error(
+        fmt::format("The MSK cluster {} has no {} listener. Pass --listener with one of: {}.", wanted,
+                    listener.value_or("scram"), fmt::join(names, ", ")));
+}
+
+base::Result<> apply_context_flags(const Invocation& call, api::Context& context) {
+    for (const auto& [on, off] :
+         {std::pair("--read-write", "--read-only"), std::pair("--production", "--no-production")})
+        if (call.has(on) && call.has(off))
+            return context_edit_error(fmt::format("{} and {} cannot be used together.", on, off));
+    context.read_only = call.has("--read-only") || (context.read_only && !call.has("--read-write"));
+    context.production = call.has("--production") || (context.production && !call.has("--no-production"));
+    if (call.has("--prometheus-port")) context.prometheus_ports.clear();
+    for (const std::string& text : call.values("--prometheus-port")) {
+        if (text.empty()) continue;
+        const auto port = integer(text);
+        if (!port || *port < 1 || *port > 65535)
+            return context_edit_error("--prometheus-port must be a port number, e.g. 11001.");
+        context.prometheus_ports.push_back(static_cast<std::uint16_t>(*port));
+    }
+    for (const std::string& key : call.values("--delete-property")) {
+        if (!context.properties.contains(key) && std::ranges::count(context.secret_keys, key) == 0)
+            return context_edit_error(fmt::format("The context {} has no property {}.", context.name, key));
+        set_property(context, key, std::nullopt);
+    }
+    return {};
+}
+
+/// Reads the secrets from the terminal or standard input, because other users can see a command line.
+base::Result<> read_context_secrets(const Invocation& call, api::Context& context) {
+    std::vector<std::string> keys = call.values("--secret");
+    for (const std::string& key : keys)
+        if (!contexts::is_secret_property(key, "value"))
+            return context_edit_error(fmt::format("{} is not a secret property. Set it with -X.", key));
+    if (const auto user = call.value("--username")) {
+        if (!call.has("--password-stdin") && !is_interactive())
+            return context_edit_error("In a script, --username requires --password-stdin.");
+        set_property(context, "sasl.jaas.config", std::nullopt);
+        set_property(context, "sasl.username", *user);
+    }
+    if (call.has("--username") || call.has("--password-stdin")) keys.insert(keys.begin(), "sasl.password");
+    for (const std::string& key : keys) {
+        std::string value = read_secret(key == "sasl.password" ? "Password: " : printable(key) + ": ");
+        if (value.empty())
+            return context_edit_error(fmt::format("The value of {} on standard input is empty.", key));
+        set_property(context, key, std::move(value));
+    }
+    return {};
+}
+
+/// Applies the options, and saves the context only if it is valid. It does not connect.
+int edit_and_save_context(const Invocation& call, api::Context context, const std::string& confirmation) {
+    for (const auto step : {apply_connection_options, apply_context_flags})
+        if (const auto applied = step(call, context); !applied) return usage_error(applied.error().detail);
+    if (context.bootstrap_servers.empty())
+        return usage_error(
+            fmt::format("{} requires --bootstrap-server HOST:PORT, a --command-config file with "
+                        "bootstrap.servers, or --msk-cluster.",
+                        call.command_name));
+    if (const auto valid = check_bootstrap_servers(context); !valid) return usage_error(valid.error().detail);
+    if (const auto read = read_context_secrets(call, context); !read) return usage_error(read.error().detail);
+    const contexts::ContextStore store;
+    // Making a context safer must work even if its certificate file has been deleted.
+    const bool changes_only_safety = std::ranges::all_of(call.options, [](const auto& option) {
+        return option.first.starts_with("--read-") || option.first.ends_with("-production");
+    });
+    if (!changes_only_safety) {
+        const auto complete = store.with_secrets(context);
+        if (!complete) return report_failure(complete.error().detail);
+        if (const auto valid = contexts::client_options(*complete); !valid)
+            return report_failure(valid.error().detail);
+    }
+    if (const auto saved = store.save(context); !saved) return report_failure(saved.error().detail);
+    return report_done(confirmation);
+}
+
+int context_add(const Invocation& call) {
+    const std::string& name = call.arguments[0];
+    if (name == local_cluster_name)
+        return usage_error("The name local is reserved for your local clusters. Choose another name.");
+    if (find_context(name))
+        return report_failure(fmt::format(
+            "The context {0} already exists. Change it with 'ripariumctl context set {0}'.", name));
+    const auto msk_cluster = call.value("--msk-cluster");
+    for (const std::string_view option : {"--profile", "--region", "--listener"})
+        if (call.has(option) && !msk_cluster)
+            return usage_error(fmt::format("{} requires --msk-cluster.", option));
+    auto context =
+        msk_cluster ? context_of_msk_cluster(call, *msk_cluster) : base::Result<api::Context>(api::Context());
+    if (!context) return report_failure(context.error().detail);
+    context->name = name;
+    const std::string confirmation =
+        fmt::format("Added the {0} context {1}{2}. Test it with 'ripariumctl context test {1}'.",
+                    call.has("--read-write") ? "read-write" : "read-only", name,
+                    msk_cluster ? fmt::format(" for the {} listener", sdk::listener_name(*context)) : "");
+    return edit_and_save_context(call, std::move(*context), confirmation);
+}
+
+int context_set(const Invocation& call) {
+    auto context = find_context(call.arguments[0]);
+    if (!context) return usage_error(context.error().detail);
+    if (call.options.empty()) return usage_error("context set requires an option, e.g. --read-write.");
+    return edit_and_save_context(call, std::move(*context),
+                                 fmt::format("Updated the context {}.", call.arguments[0]));
+}
+
+int context_remove(const Invocation& call) {
+    for (const std::string& name : call.arguments)
+        if (const auto context = find_context(name); !context) return usage_error(context.error().detail);
+    if (!confirm(
+            call,
+            fmt::format("Remove {} with the stored secrets, metrics and alarms? The cluster is not changed.",
+                        fmt::join(call.arguments, ", "))))
+        return exit_failed;
+    for (const std::string& name : call.arguments) {
+        if (const auto removed = contexts::ContextStore().remove(name); !removed)
+            return report_failure(removed.error().detail);
+        report_done(fmt::format("Removed the context {}.", name));
+    }
+    return 0;
+}
+
+} // namespace
+
+// clang-format off
+Commands context_edit_commands() {
+    const Option servers{"--bootstrap-server", "HOST:PORT", "Comma-separated bootstrap servers"};
+    const Option username{"--username", "NAME", "User name for SCRAM or PLAIN; asks for the password"};
+    const Option password{"--password-stdin", "", "Read the password from the first line of standard input"};
+    const Option secret{"--secret", "PROPERTY", "Ask for a secret property such as ssl.keystore.password, or read it from the next line of standard input", true};
+    const Option prometheus{"--prometheus-port", "PORT", "Read rates from this port of every broker; MSK uses 11001", true};
+    const Option read_write{"--read-write", "", "Allow changes to the cluster"};
+    const Option production{"--production", "", "Require the typed name for every deletion"};
+    return {
+        {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster", Target::no_cluster, context_add,
+         {servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production,
+          {"--msk-cluster", "CLUSTER", "Take the settings from the Amazon MSK cluster with this name or ARN"}, aws_profile_option, aws_region_option,
+          {"--listener", "iam|scram|tls|plaintext|public-iam|public-scram|public-tls", "The MSK listener (default: the first that `context discover` shows)"}},
+         "The context is read-only unless you pass --read-write. Its secrets go into the desktop keyring, or else into a file that only you can read.\n"
+         "  ripariumctl context add prod -b kafka.example.com:9093 --command-config client.properties --production\n"
+         "  ripariumctl context add staging -b kafka.example.com:9096 -X security.protocol=SASL_SSL -X sasl.mechanism=SCRAM-SHA-512 --username alice\n"
+         "  ripariumctl context add orders --msk-cluster orders --profile dev"},
+        {section::contexts, "context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
+         {servers, command_config_option, command_property_option, {"--delete-property", "PROPERTY", "Delete a client property", true},
+          username, password, secret, socks_proxy_option, prometheus,
+          read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"}},
+         "--command-config replaces all client properties. An empty --socks-proxy or --prometheus-port removes that setting.\n  ripariumctl context set staging --read-write"},
+        {section::contexts, "context remove", "CONTEXT...", "Remove contexts and their stored secrets", Target::no_cluster, context_remove, {yes_option},
+         "  ripariumctl context rm staging"},
+    };
+}
+// clang-format on
+
+} // namespace ctl

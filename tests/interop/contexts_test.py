@@ -1,0 +1,147 @@
+#!/usr/bin/env python3
+"""Runs ripariumctl with contexts and --command-config against a secured Riparium cluster. See contexts_msk_test.py for IAM."""
+import json
+import os
+import pathlib
+import subprocess
+import unittest
+from unittest import mock
+
+import ctl_conventions_test
+from server import CTL, Folder, serve, temporary_state_dir
+
+PASSWORD = 'pa"ss word'
+
+
+class ContextTest(ctl_conventions_test.CtlTest):
+    """Each test has its own contexts."""
+
+    def setUp(self):
+        self.enterContext(mock.patch.dict(os.environ, XDG_CONFIG_HOME=temporary_state_dir()))
+
+    def topics(self, options=''):
+        return self.ctl(f'topic ls --names {options}').stdout.split()
+
+
+class WithoutCluster(ContextTest):
+    def test_a_context_is_added_changed_completed_and_removed_and_its_secret_is_never_shown(self):
+        self.ctl('context add a -b h:1 -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN --username bob --password-stdin',
+                 stdin=PASSWORD)
+        self.ctl('context set a --read-write --production --socks-proxy localhost:1080 --prometheus-port 11001')
+        self.ctl('context use a')
+        shown = self.json('context show')
+        self.assertEqual([shown[key] for key in ('current', 'read_only', 'production', 'socks_proxy', 'prometheus_ports')],
+                         [True, False, True, 'localhost:1080', [11001]])
+        self.assertEqual(shown['properties']['sasl.password'], '(hidden)')
+        self.assertEqual(self.json('context ls'), [shown])
+        self.assertNotIn('ss word', self.ctl('context show a').stdout + self.ctl('context ls').stdout)
+        for line in ('context use', 'topic ls --context', '--context'):
+            self.assertEqual(self.ctl(f'__complete {line}', '').stdout.split()[:3], ['a', 'h:1', 'local'])
+        self.ctl('context rm a')
+        self.assertEqual(self.json('context ls'), [])
+        self.assertIn('no current one', self.ctl('context show', code=2).stderr)
+
+    def test_mistakes_are_explained_and_save_nothing(self):
+        self.ctl('context add a -b h:1')
+        for line, code, message in (
+                ('context add a -b h:2', 1, 'already exists'), ('context add local -b h:1', 2, 'reserved'),
+                ('context add b', 2, 'requires --bootstrap-server'), ('context add b -b h:x', 2, 'HOST:PORT'),
+                ('context add b -b h:1 -X security.protocol=TLS', 1, 'security.protocol'), ('context add b -b h:1 -X x', 2, 'PROPERTY=VALUE'),
+                ('context add b -b h:1 --username bob', 2, '--password-stdin'), ('context use b', 2, 'The contexts are: a'),
+                ('topic ls --context a -b h:1', 2, 'cannot be used together'), ('topic ls --context a -d x', 2, 'cannot be used together'),
+                ('topic ls --context a -X bootstrap.servers=h:2', 2, 'cannot be used together'), ('topic ls -X a=b', 2, 'require --bootstrap'),
+                ('topic ls --command-config /dev/null', 2, 'servers are missing'), ('broker kill 1 --context a', 2, 'only on a local cluster')):
+            self.assertIn(message, self.ctl(line, code=code).stderr, line)
+        self.assertEqual([context['name'] for context in self.json('context ls')], ['a'])
+
+
+class WithCluster(ContextTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.enterClassContext(mock.patch.dict(os.environ, XDG_STATE_HOME=temporary_state_dir()))
+        serve(cls, '--preset', 'ha', '--listeners', 'plaintext,tls,scram')
+        folder = pathlib.Path(cls.enterClassContext(Folder()))
+        for line in ('topic create seen:1:1', 'user add alice --password-stdin', f'client-config --user alice --password-stdin --out {folder}',
+                     f'client-config --user alice --password-stdin --for kcat --out {folder}'):
+            subprocess.run([CTL, *line.split()], input=PASSWORD.encode(), capture_output=True, check=True, timeout=60)
+        cls.java, cls.kcat, cls.ca = folder / 'client.properties', folder / 'kcat.conf', folder / 'ca.pem'
+
+    def add(self, options=''):
+        self.ctl(f'context add remote --command-config {self.java} {options}')
+
+    def test_java_and_kcat_files_and_single_properties_connect(self):
+        tls = self.server.bootstrap.replace(':9092', ':9094')
+        for options in (f'--command-config {self.java}', f'--command-config {self.kcat}',
+                        f'-b {tls} -X security.protocol=SSL -X ssl.ca.location={self.ca}'):
+            self.assertIn('seen', self.topics(options))
+
+    def test_the_connection_test_names_a_wrong_password(self):
+        self.add()
+        self.assertNotIn('failed', [step['outcome'] for step in self.json('context test remote')])
+        self.ctl('context set remote --username alice --password-stdin', stdin='a guess')
+        self.assertIn('failed at the step SASL', self.ctl('context test remote', code=1).stderr)
+        code, shown = self.on_terminal('context set remote --username alice', PASSWORD)
+        self.assertEqual((code, 'Password:' in shown), (0, True), shown)
+        self.assertIn('seen', self.topics('--context remote'))
+
+    def test_a_context_is_read_only_until_that_is_changed(self):
+        self.add()
+        for line in ('topic create refused', 'topic rm seen', 'produce seen', 'consume seen -g readers', 'workload seen', 'elect-leaders',
+                     'config set topic seen retention.ms=1', 'quota set --user bob producer_byte_rate=1'):
+            self.assertIn('context set remote --read-write', self.ctl(f'{line} --context remote', code=1, stdin='refused\n').stderr, line)
+        self.assertNotIn('refused', self.ctl('consume seen --context remote').stdout + self.ctl('topic ls').stdout)
+        self.ctl('context set remote --read-write')
+        self.ctl('produce seen --context remote', stdin='allowed\n')
+        self.assertIn('allowed', self.ctl('consume seen --context remote').stdout)
+
+    def test_production_requires_the_name_for_every_deletion(self):
+        self.add('--read-write --production')
+        for line in ('topic create one two', 'group reset billing -t one --to-latest', 'user add bob', 'quota set --user bob producer_byte_rate=1',
+                     'acl allow --principal bob --operation read -g other'):
+            self.ctl(line)
+        for line, name in (('group reset billing --to-earliest -y', 'billing'), ('group rm billing -y', 'billing'), ('user rm bob -y', 'bob'),
+                           ('quota unset --user bob producer_byte_rate', 'bob'), ('acl rm --principal bob -y', 'User:bob'), ('topic rm one -y', 'one')):
+            self.assertIn(f'--confirm {name}.', self.ctl(f'{line} --context remote', code=1).stderr)
+            self.ctl(f'{line} --context remote --confirm {name}')
+        self.ctl('topic rm two seen --context remote --confirm two', code=1)
+        self.assertEqual(self.on_terminal('topic rm two --context remote -y', 'y')[0], 1)
+        self.assertEqual(self.on_terminal('topic rm two --context remote', 'two')[0], 0)
+
+    def test_the_current_context_never_redirects_a_named_cluster_or_run(self):
+        self.add('--read-write')
+        self.ctl('context use remote')
+        self.assertRegex(self.ctl('topic create announced').stderr, r'^Context: remote \(.*\)\nCreated')
+        self.assertEqual(self.ctl('topic ls').stderr, '')
+        self.assertIn('context use local', self.ctl('broker kill 1', code=2).stderr)
+        for options in (f'-d {self.data_dir}', '--context local'):
+            self.assertNotIn('external', self.json(f'status {options}'))
+        with mock.patch.dict(os.environ, RIPARIUM_CONTEXT='remote'):
+            self.assertEqual(self.ctl('run --preset single --topic inner --', CTL, 'topic', 'ls', '--names').stdout, 'inner\n')
+            with mock.patch.dict(os.environ, RIPARIUM_DATA_DIR=self.data_dir):
+                self.assertIn('both set', self.ctl('topic ls', code=2).stderr)
+        self.ctl('context use local')
+        self.assertNotIn('external', self.json('status'))
+
+    def test_status_shows_racks_the_quorum_and_the_age_of_the_data(self):
+        self.add()
+        self.assertRegex(self.ctl('status --context remote').stdout,
+                         r'(?s)^remote .*SCRAM-SHA-512.*read-only\nRack a\n  broker 1 .*Quorum.*leader.*3 of 3 brokers.*Data age: metadata')
+        status = self.json('status --context remote')
+        self.assertEqual([broker['az'] for broker in status['brokers']], ['a', 'b', 'c'])
+        self.assertIn('age_ms', status['external']['data'][0])
+        self.assertIn('--follow', self.ctl('events --context remote', code=2).stderr)
+
+    def test_reassign_waits_for_completion(self):
+        self.add('--read-write')
+        self.ctl('topic create moved:1:1')
+        self.ctl('reassign moved 0 2,3 --context remote')
+        self.assertEqual(sorted(self.json('topic describe moved')[0]['each_partition'][0]['isr']), [2, 3])
+
+    def test_workload_uses_the_settings_of_a_java_file(self):
+        self.ctl('topic create loaded')
+        done = self.ctl(f'workload loaded --command-config {self.java} --consumers 0 --duration 1s -o json')
+        self.assertGreater(json.loads(done.stdout.splitlines()[-1])['written'], 0)
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
