@@ -65,9 +65,17 @@ wire::ListOffsetsRequest offsets_request(const std::string& topic,
 
 } // namespace
 
+std::string printable(std::string_view text) {
+    constexpr std::size_t max_length = 2000;
+    std::string shown(text.substr(0, max_length));
+    std::ranges::replace_if(
+        shown, [](unsigned char c) { return (c < ' ' && c != '\n') || c == 0x7F; }, ' ');
+    return shown;
+}
+
 base::Error broker_error(std::int16_t code, const std::optional<std::string>& message) {
     const auto known = static_cast<kafka::ErrorCode>(code);
-    if (message && !message->empty()) return {known, *message};
+    if (message && !message->empty()) return {known, printable(*message)};
     return base::Error(known);
 }
 
@@ -80,13 +88,14 @@ base::Error missing_in_response(std::string_view what) {
 
 Retry::Retry(boost::asio::io_context& context, const ClusterOptions& options,
              base::Duration missing_topic_timeout)
-    : timer_(context), pause_(options.retry_pause),
+    : timer_(context), pause_(options.retry_pause), bootstrap_timeout_(&options.bootstrap_timeout),
       deadline_(std::chrono::steady_clock::now() + options.operation_timeout),
       unknown_topic_deadline_(std::chrono::steady_clock::now() + missing_topic_timeout) {}
 
 bool Retry::allows(const base::Error& error) const {
     const bool missing = error.code == kafka::ErrorCode::unknown_topic_or_partition;
-    const base::Instant until = missing ? unknown_topic_deadline_ : deadline_;
+    base::Instant until = missing ? unknown_topic_deadline_ : deadline_;
+    if (bootstrap_timeout_->count() > 0) until = std::min(until, began_ + *bootstrap_timeout_);
     return kafka::retriable(error.code) && std::chrono::steady_clock::now() + pause_ < until;
 }
 
@@ -103,56 +112,6 @@ Awaitable<bool> Retry::pause() {
 ClusterClient::State::State(boost::asio::io_context& c, const base::Clock& k, ClusterOptions o)
     : context(c), clock(k), options(std::move(o)), next_partition(options.first_partition) {}
 
-Awaitable<base::Result<std::shared_ptr<Connection>>>
-ClusterClient::State::dedicated_connection(net::Endpoint endpoint) {
-    const auto self = shared_from_this();
-    if (closed) co_return base::Error(kafka::ErrorCode::network_exception, "the client is closed");
-    auto made = co_await Connection::connect(context, endpoint, options.connection);
-    if (!made) co_return made.error();
-    const auto agreed = co_await (*made)->negotiate();
-    if (!agreed) co_return agreed.error();
-    co_return std::move(*made);
-}
-
-Awaitable<base::Result<std::shared_ptr<Connection>>>
-ClusterClient::State::pooled_connection(Connections& all, net::Endpoint endpoint) {
-    const auto self = shared_from_this();
-    const auto known = all.find(endpoint);
-    const bool usable = known != all.end() && known->second->open() && !known->second->session_ends_soon();
-    if (usable) co_return known->second;
-    auto made = co_await dedicated_connection(endpoint);
-    if (!made) co_return made.error();
-    if (closed) co_return base::Error(kafka::ErrorCode::network_exception, "the client is closed");
-    all[endpoint] = *made;
-    co_return std::move(*made);
-}
-
-Awaitable<base::Result<std::shared_ptr<Connection>>> ClusterClient::State::any_connection() {
-    std::vector<net::Endpoint> candidates;
-    for (const auto& [endpoint, connection] : connections)
-        if (connection->open()) candidates.push_back(endpoint);
-    const auto also = [&](const net::Endpoint& endpoint) {
-        if (std::find(candidates.begin(), candidates.end(), endpoint) == candidates.end())
-            candidates.push_back(endpoint);
-    };
-    for (const auto& [id, node] : nodes) also(node.endpoint);
-    for (const net::Endpoint& server : options.bootstrap) also(server);
-    base::Error last(kafka::ErrorCode::network_exception, "no bootstrap server is configured");
-    for (const net::Endpoint& candidate : candidates) {
-        auto made = co_await connection_to(candidate);
-        if (made) co_return std::move(*made);
-        last = made.error();
-    }
-    co_return last;
-}
-
-Awaitable<base::Result<>> ClusterClient::State::send_to_any_broker(const wire::Message& request,
-                                                                   wire::Message& response) {
-    const auto connection = co_await any_connection();
-    if (!connection) co_return connection.error();
-    co_return co_await (*connection)->call(request, response);
-}
-
 Awaitable<base::Result<>> ClusterClient::State::send_request(std::optional<std::int32_t> node,
                                                              const wire::Message& request,
                                                              wire::Message& response) {
@@ -167,12 +126,6 @@ Awaitable<base::Result<>> ClusterClient::State::send_request(std::optional<std::
         if (connection) co_return co_await (*connection)->call(request, response);
     }
     co_return co_await send_to_any_broker(request, response);
-}
-
-void ClusterClient::State::close() {
-    closed = true;
-    for (Connections* each : {&connections, &record_connections, &spare_connections})
-        for (const auto& [endpoint, connection] : std::exchange(*each, {})) connection->close();
 }
 
 // ---- metadata

@@ -3,7 +3,8 @@
 // fails over between brokers, and retries retriable errors with backoff until `operation_timeout`. Operations
 // are coroutines on one single-threaded io_context and may run concurrently. A started operation may outlive
 // the client; close() ends it. Errors are the broker's error code and message, or NETWORK_EXCEPTION if no
-// broker is reachable in time.
+// broker is reachable in time. A rejected certificate or a wrong protocol is INVALID_CONFIG, and is not
+// retried.
 
 #include "kafka/client/connection.h"
 
@@ -21,6 +22,8 @@ struct ClusterOptions {
     std::vector<net::Endpoint> bootstrap;
     ConnectionOptions connection;
     base::Duration operation_timeout = std::chrono::seconds(30);
+    /// If not zero, it limits the retries until the first broker has been reached.
+    base::Duration bootstrap_timeout{};
     /// How long to wait for an unknown topic, because a new topic takes a moment to propagate.
     base::Duration missing_topic_timeout = std::chrono::seconds(3);
     base::Duration retry_pause = std::chrono::milliseconds(20); ///< Doubles up to one second.

@@ -30,15 +30,21 @@ base::Result<> Connection::State::send(std::int32_t correlation, const wire::Mes
     base::Buffer length = base::Buffer::uninitialised(4);
     base::store_be(length.writable().data(), static_cast<std::int32_t>(base::total_size(frame)));
     frame.insert(frame.begin(), std::move(length));
+    if (must_hold(request))
+        held_frames.push_back(std::move(frame));
+    else
+        send_frame(std::move(frame));
+    return {};
+}
+
+void Connection::State::send_frame(base::Buffers&& frame) {
     if (outgoing.bypassed()) {
         queue(std::move(frame));
-        write();
-        return {};
+        return write();
     }
     const std::size_t bytes = base::total_size(frame);
     outgoing.push(std::move(frame), bytes, std::chrono::steady_clock::now());
     forward_due_data();
-    return {};
 }
 
 void Connection::State::queue(base::Buffers&& frame) {
@@ -61,7 +67,7 @@ void Connection::State::write() {
         self->on_written(n);
         // A peer that rejects TLS sends an alert and closes. Let the pending read report that reason.
         if (error && self->tls && self->reading) return;
-        if (error) return self->fail(network_error(self->endpoint, error.message()));
+        if (error) return self->fail(self->setup_error(SetupProblem::closed, error.message()));
         self->write();
     };
     boost::asio::async_write(socket, parts, done);
@@ -143,28 +149,55 @@ void Connection::State::on_read(std::span<base::Byte> bytes, const boost::system
 
 void Connection::State::on_stream_ended(const boost::system::error_code& error) {
     if (error == boost::asio::error::eof)
-        return fail(network_error(endpoint, "the other side closed the connection"));
-    fail(network_error(endpoint, error.message()));
+        return fail(setup_error(SetupProblem::closed, "the other side closed the connection"));
+    fail(setup_error(SetupProblem::closed, error.message()));
 }
 
 void Connection::State::dispatch_responses() {
     while (received.complete()) {
         base::Buffer frame = received.take();
-        if (frame.size() < 4)
-            return fail({kafka::ErrorCode::corrupt_message,
-                         fmt::format("{}: the response is shorter than its header", endpoint.text())});
+        if (frame.size() < 4) {
+            fail_corrupt_response(
+                {kafka::ErrorCode::corrupt_message, "the response is shorter than its header"});
+            return;
+        }
         const auto call = pending.find(base::load_be<std::int32_t>(frame.data()));
-        if (call == pending.end())
-            return fail({kafka::ErrorCode::corrupt_message,
-                         fmt::format("{}: the response has an unknown correlation id", endpoint.text())});
+        if (call == pending.end()) {
+            fail_corrupt_response(
+                {kafka::ErrorCode::corrupt_message, "the response has an unknown correlation id"});
+            return;
+        }
         call->second->outcome = std::move(frame);
         call->second->timer.cancel();
         pending.erase(call);
     }
-    if (received.refused())
-        fail({kafka::ErrorCode::corrupt_message,
-              fmt::format("{}: the response length is invalid; is this a Kafka listener without TLS?",
-                          endpoint.text())});
+    if (received.refused()) fail_invalid_length();
+}
+
+void Connection::State::fail_invalid_length() {
+    const std::string_view start = base::as_text(received.waiting());
+    SetupProblem problem = SetupProblem::foreign_protocol;
+    std::string_view why = "the response length is invalid; is this a Kafka listener?";
+    if (start.starts_with("HTTP") || start.starts_with("<")) {
+        problem = SetupProblem::speaks_http;
+        why = "it is an HTTP server, not a Kafka broker; check the port";
+    } else if (start.starts_with("\x15\x03") || start.starts_with("\x16\x03")) {
+        problem = SetupProblem::speaks_tls;
+        why = "it uses TLS; set security.protocol to SSL or SASL_SSL";
+    }
+    fail({kafka::ErrorCode::corrupt_message, setup_error(problem, why).detail});
+}
+
+void Connection::State::enter_stage(SetupStage stage) {
+    if (setup.stage == SetupStage::ready) return;
+    const base::Instant now = std::chrono::steady_clock::now();
+    setup.durations[setup.stage] = now - std::exchange(stage_began, now);
+    setup.stage = stage;
+}
+
+base::Error Connection::State::setup_error(SetupProblem problem, std::string_view why) {
+    if (open && setup.stage != SetupStage::ready) setup.problem = problem;
+    return network_error(endpoint, why);
 }
 
 void Connection::State::fail(const base::Error& error) {
@@ -174,6 +207,7 @@ void Connection::State::fail(const base::Error& error) {
     base::log::debug("client", "connection closed: {}", error.detail);
     close_socket();
     unsent.clear();
+    held_frames.clear();
     const auto calls = std::move(pending);
     pending.clear();
     for (const auto& [correlation, call] : calls) {
@@ -183,7 +217,8 @@ void Connection::State::fail(const base::Error& error) {
 }
 
 base::Error Connection::State::fail_corrupt_response(const base::Error& why) {
-    base::Error error(kafka::ErrorCode::corrupt_message, endpoint.text() + ": " + why.detail);
+    base::Error error(kafka::ErrorCode::corrupt_message,
+                      setup_error(SetupProblem::foreign_protocol, why.detail).detail);
     fail(error);
     return error;
 }
@@ -222,7 +257,7 @@ Awaitable<base::Result<base::Buffer>> Connection::State::await_response(std::int
     }
     // Responses are ordered, so later requests would be stuck behind this one. Close the connection.
     base::Error late(kafka::ErrorCode::request_timed_out,
-                     endpoint.text() + ": no answer within the time allowed");
+                     setup_error(SetupProblem::timed_out, "no answer within the time allowed").detail);
     pending.erase(correlation);
     fail(late);
     co_return late;
@@ -235,11 +270,24 @@ Connection::~Connection() {
 
 Awaitable<base::Result<std::shared_ptr<Connection>>>
 Connection::connect(boost::asio::io_context& context, net::Endpoint endpoint, ConnectionOptions options) {
-    const auto state = std::make_shared<State>(context, std::move(endpoint), std::move(options));
-    const auto connected = co_await state->connect();
+    auto connection = create(context, std::move(endpoint), std::move(options));
+    const auto connected = co_await connection->establish();
     if (!connected) co_return connected.error();
-    state->read();
-    co_return std::make_shared<Connection>(state);
+    co_return connection;
+}
+
+std::shared_ptr<Connection> Connection::create(boost::asio::io_context& context, net::Endpoint endpoint,
+                                               ConnectionOptions options) {
+    return std::make_shared<Connection>(
+        std::make_shared<State>(context, std::move(endpoint), std::move(options)));
+}
+
+Awaitable<base::Result<>> Connection::establish() {
+    return state_->connect();
+}
+
+const ConnectionSetup& Connection::setup() const {
+    return state_->setup;
 }
 
 base::Result<> Connection::send(const wire::Message& request, std::int16_t version) {
@@ -248,7 +296,12 @@ base::Result<> Connection::send(const wire::Message& request, std::int16_t versi
 
 Awaitable<base::Result<>> Connection::call(const wire::Message& request, wire::Message& response,
                                            std::int16_t version, base::Duration timeout) {
-    const auto state = state_; // the caller may drop the connection meanwhile
+    return state_->exchange(request, response, version, timeout);
+}
+
+Awaitable<base::Result<>> Connection::State::exchange(const wire::Message& request, wire::Message& response,
+                                                      std::int16_t version, base::Duration timeout) {
+    const auto state = shared_from_this(); // The caller may drop the connection meanwhile.
     const std::int32_t correlation = state->new_correlation();
     if (timeout.count() <= 0) timeout = state->options.request_timeout;
     const auto sent = state->send(correlation, request, version);
@@ -272,21 +325,24 @@ Awaitable<base::Result<>> Connection::call(const wire::Message& request, wire::M
 }
 
 base::Result<std::int16_t> Connection::version_for(const wire::Api& api) const {
+    return state_->version_for(api);
+}
+
+base::Result<std::int16_t> Connection::State::version_for(const wire::Api& api) const {
     std::int16_t highest = api.versions.max;
     if (api.unstable_since <= highest) highest = static_cast<std::int16_t>(api.unstable_since - 1);
-    if (state_->versions.empty()) return highest;
-    const auto theirs = state_->versions.find(api.key);
-    if (theirs != state_->versions.end()) {
+    if (versions.empty()) return highest;
+    const auto theirs = versions.find(api.key);
+    if (theirs != versions.end()) {
         highest = std::min(highest, theirs->second.max);
         if (highest >= std::max(api.versions.min, theirs->second.min)) return highest;
     }
-    return base::Error(kafka::ErrorCode::unsupported_version,
-                       fmt::format("{} supports no compatible version of {}", state_->endpoint.text(),
-                                   wire::api_name(api.key)));
+    return base::Error(
+        kafka::ErrorCode::unsupported_version,
+        fmt::format("{} supports no compatible version of {}", endpoint.text(), wire::api_name(api.key)));
 }
 
-Awaitable<base::Result<>> Connection::negotiate() {
-    const auto state = state_;
+Awaitable<base::Result<>> Connection::State::fetch_api_versions() {
     wire::ApiVersionsRequest request;
     request.client_software_name = "riparium";
     request.client_software_version = "0.1.0";
@@ -295,13 +351,13 @@ Awaitable<base::Result<>> Connection::negotiate() {
     // A broker that does not support this version responds in version 0 with its supported versions
     // (KIP-511).
     for (int attempt = 0; attempt < 2; ++attempt) {
-        const std::int32_t correlation = state->new_correlation();
-        const auto sent = state->send(correlation, request, version);
+        const std::int32_t correlation = new_correlation();
+        const auto sent = send(correlation, request, version);
         if (!sent) co_return sent.error();
-        auto frame = co_await state->await_response(correlation, state->options.connect_timeout);
+        auto frame = co_await await_response(correlation, options.connect_timeout);
         if (!frame) co_return frame.error();
         auto parsed = wire::parse_response(*frame, api, version);
-        if (!parsed) co_return state->fail_corrupt_response(parsed.error());
+        if (!parsed) co_return fail_corrupt_response(parsed.error());
         wire::ApiVersionsResponse response;
         const base::Bytes body = parsed->body.bytes();
         const bool refused =
@@ -309,19 +365,28 @@ Awaitable<base::Result<>> Connection::negotiate() {
                                     static_cast<std::int16_t>(kafka::ErrorCode::unsupported_version);
         const std::int16_t response_version = refused ? std::int16_t{0} : version;
         const auto decoded = wire::decode(parsed->body, response_version, response);
-        if (!decoded) co_return state->fail_corrupt_response(decoded.error());
+        if (!decoded) co_return fail_corrupt_response(decoded.error());
         for (const auto& key : response.api_keys) {
             wire::Versions range;
             range.min = key.min_version;
             range.max = key.max_version;
-            state->versions[key.api_key] = range;
+            versions[key.api_key] = range;
         }
-        if (!refused) co_return co_await log_in();
-        const auto known = state->versions.find(api.key);
-        version = known == state->versions.end() ? std::int16_t{0} : std::min(version, known->second.max);
+        if (!refused) co_return base::Result<>();
+        const auto known = versions.find(api.key);
+        version = known == versions.end() ? std::int16_t{0}
+                                          : std::clamp(known->second.max, std::int16_t{0}, version);
     }
     co_return base::Error(kafka::ErrorCode::unsupported_version,
-                          state->endpoint.text() + " refuses every version of ApiVersions");
+                          endpoint.text() + " refuses every version of ApiVersions");
+}
+
+Awaitable<base::Result<>> Connection::negotiate() {
+    const auto state = state_;
+    auto done = co_await state->fetch_api_versions();
+    if (done) done = co_await state->log_in(state->options.connect_timeout);
+    if (done) state->enter_stage(SetupStage::ready);
+    co_return done;
 }
 
 void Connection::close() {

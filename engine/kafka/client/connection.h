@@ -12,7 +12,9 @@
 
 #include <boost/asio/awaitable.hpp>
 #include <memory>
+#include <optional>
 #include <string>
+#include <vector>
 
 namespace boost::asio {
 class io_context;
@@ -26,6 +28,9 @@ struct Credentials;
 }
 
 namespace client {
+
+class LoginProvider;
+struct ConnectionSetup;
 
 template <class T>
 using Awaitable = boost::asio::awaitable<T>;
@@ -47,6 +52,10 @@ struct ConnectionOptions {
     std::shared_ptr<const net::TlsContext> tls;
     /// SASL credentials for negotiate(); null skips authentication.
     std::shared_ptr<const security::Credentials> login;
+    /// Replaces `login` for credentials that must be fetched.
+    std::shared_ptr<LoginProvider> login_provider;
+    /// A SOCKS5 proxy without authentication. It also resolves the broker's name.
+    std::optional<net::Endpoint> socks_proxy;
 
     ConnectionOptions() = default;
 };
@@ -58,6 +67,11 @@ public:
     static Awaitable<base::Result<std::shared_ptr<Connection>>>
     connect(boost::asio::io_context& context, net::Endpoint endpoint, ConnectionOptions options);
 
+    /// connect() in two steps, for a caller that needs close() or setup() meanwhile.
+    static std::shared_ptr<Connection> create(boost::asio::io_context& context, net::Endpoint endpoint,
+                                              ConnectionOptions options);
+    Awaitable<base::Result<>> establish();
+
     /// Calls close().
     ~Connection();
     Connection(const Connection&) = delete;
@@ -67,6 +81,11 @@ public:
     /// can fail with SASL_AUTHENTICATION_FAILED or UNSUPPORTED_SASL_MECHANISM. The connection must outlive
     /// the call.
     Awaitable<base::Result<>> negotiate();
+    /// How far establish() and negotiate() have got. See connection_setup.h.
+    const ConnectionSetup& setup() const;
+    /// Returns the listener's SASL mechanisms, or none if it does not use SASL, and closes the connection.
+    /// REQUIRES: no request but ApiVersions was sent.
+    Awaitable<std::vector<std::string>> required_mechanisms();
     /// Returns the highest version that both sides support, or UNSUPPORTED_VERSION. Before negotiate(),
     /// returns our highest version.
     base::Result<std::int16_t> version_for(const wire::Api& api) const;
@@ -84,7 +103,8 @@ public:
     /// Fails all pending calls with NETWORK_EXCEPTION. Idempotent.
     void close();
     bool open() const;
-    /// Whether the SASL session is about to expire, so that the caller should open a new connection.
+    /// Whether the SASL session is about to expire, so that a new connection is preferable. Otherwise the
+    /// next call re-authenticates first (KIP-368).
     bool session_ends_soon() const;
     const net::Endpoint& remote() const;
     std::uint64_t bytes_in() const;
@@ -94,8 +114,6 @@ public:
     explicit Connection(std::shared_ptr<State> state);
 
 private:
-    Awaitable<base::Result<>> log_in();
-
     std::shared_ptr<State> state_;
 };
 

@@ -1,6 +1,5 @@
 // Connection setup, and the effect of link faults and node freezes on a node's connections (decision 0012).
 #include "io/net/completion_token.h"
-#include "io/net/descriptor.h"
 #include "kafka/client/connection_state.h"
 
 #include <boost/asio/io_context.hpp>
@@ -73,25 +72,11 @@ Connection::State::~State() {
 
 // ---- connecting
 
-Awaitable<base::Result<tcp::endpoint>> Connection::State::resolve() {
-    boost::system::error_code error;
-    const auto address = boost::asio::ip::make_address(endpoint.host, error);
-    tcp::endpoint target(address, endpoint.port);
-    if (!error) co_return target;
-    tcp::resolver resolver(context);
-    const std::string port = std::to_string(endpoint.port);
-    auto [failed, found] = co_await resolver.async_resolve(endpoint.host, port, net::awaiting);
-    if (failed) co_return network_error(endpoint, failed.message());
-    target = *found.begin();
-    for (const auto& entry : found)
-        if (entry.endpoint().address().is_v4()) target = entry;
-    co_return target;
-}
-
 void Connection::State::bind_source() {
     const std::string host =
         options.from.host.empty() && options.observed_links ? "127.0.0.1" : options.from.host;
     if (host.empty()) return;
+    release_source(); // Of the attempt at the previous address.
     boost::system::error_code error;
     const auto address = boost::asio::ip::make_address(host, error);
     if (!error) socket.bind({address, 0}, error);
@@ -128,54 +113,51 @@ Awaitable<void> Connection::State::await_link_up(base::Instant deadline) {
 }
 
 void Connection::State::abort_connect_at(base::Instant deadline) {
+    abort_at = deadline;
     line_timer.expires_at(real_time_of(deadline));
     line_timer.async_wait([self = shared_from_this(), deadline](const boost::system::error_code& cancelled) {
-        if (cancelled || !self->connecting || !self->open) return;
+        if (cancelled || self->abort_at != deadline || !self->connecting || !self->open) return;
         if (self->timeout_now() < deadline) return self->abort_connect_at(deadline);
         boost::system::error_code ignored;
         self->socket.close(ignored);
     });
 }
 
+Awaitable<base::Result<>> Connection::State::run_connect_stages(base::Instant deadline) {
+    if (const auto unreachable = known_unreachable()) co_return *unreachable;
+    const auto addresses = co_await resolve(deadline);
+    if (!addresses) co_return addresses.error();
+    for (const tcp::endpoint& address : *addresses) setup.addresses.push_back(address.address().to_string());
+    enter_stage(SetupStage::tcp);
+    if (links && links->faulty()) co_await await_link_up(deadline);
+    base::Result<> done = co_await connect_to_any(*addresses, deadline);
+    if (!done) co_return done;
+    abort_connect_at(deadline);
+    boost::system::error_code ignored;
+    socket.set_option(tcp::no_delay(true), ignored);
+    if (options.socks_proxy) {
+        enter_stage(SetupStage::proxy);
+        done = co_await open_tunnel();
+    }
+    if (done && wants_tls()) {
+        enter_stage(SetupStage::tls);
+        done = co_await do_handshake();
+    }
+    if (!socket.is_open()) co_return setup_error(SetupProblem::timed_out, "the connection attempt timed out");
+    co_return done;
+}
+
 Awaitable<base::Result<>> Connection::State::connect() {
     const auto self = shared_from_this();
-    const base::Instant deadline = timeout_now() + options.connect_timeout;
-    const base::Error late = network_error(endpoint, "the connection attempt timed out");
+    if (!open) co_return base::Error(kafka::ErrorCode::network_exception, close_reason);
     watch_links_and_gate();
-    if (const auto unreachable = known_unreachable()) {
-        fail(*unreachable);
-        co_return *unreachable;
-    }
-    const auto target = co_await resolve();
-    if (!target) {
-        fail(target.error());
-        co_return target.error();
-    }
-    if (links && links->faulty()) co_await await_link_up(deadline);
-    boost::system::error_code error;
-    if (open && timeout_now() < deadline) socket.open(target->protocol(), error);
-    if (!socket.is_open()) {
-        fail(error ? network_error(endpoint, error.message()) : late);
-        co_return error ? network_error(endpoint, error.message()) : late;
-    }
-    net::close_on_exec(socket.native_handle());
-    bind_source();
-    abort_connect_at(deadline);
-    auto [failed] = co_await socket.async_connect(*target, net::awaiting);
-    base::Result<> secured;
-    if (!failed && wants_tls()) secured = co_await do_handshake();
+    const auto done = co_await run_connect_stages(timeout_now() + options.connect_timeout);
+    if (!done) fail(done.error());
     connecting = false;
     line_timer.cancel();
-    if (!secured) {
-        fail(secured.error());
-        co_return timeout_now() < deadline ? secured.error() : late;
-    }
-    if (failed) {
-        const bool timed_out = failed == boost::asio::error::operation_aborted;
-        fail(timed_out ? late : network_error(endpoint, failed.message()));
-        co_return timed_out ? late : network_error(endpoint, failed.message());
-    }
-    socket.set_option(tcp::no_delay(true), error);
+    if (!open) co_return base::Error(kafka::ErrorCode::network_exception, close_reason);
+    enter_stage(SetupStage::api_versions);
+    read();
     co_return base::Result<>();
 }
 
@@ -271,6 +253,7 @@ void Connection::State::close_socket() {
     link_watch.reset();
     outgoing.clear();
     incoming.clear();
+    setup_timer.cancel();
     line_timer.cancel();
     boost::system::error_code ignored;
     if (killed && socket.is_open()) socket.set_option(boost::asio::socket_base::linger(true, 0), ignored);

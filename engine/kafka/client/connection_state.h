@@ -7,6 +7,7 @@
 #include "io/net/frame_buffer.h"
 #include "io/net/tls/tls_session.h"
 #include "kafka/client/connection.h"
+#include "kafka/client/connection_setup.h"
 #include "kafka/client/delay_line.h"
 #include "kafka/wire/api_table.h"
 
@@ -15,6 +16,10 @@
 #include <fmt/format.h>
 #include <map>
 #include <optional>
+
+namespace security {
+class SaslClient;
+}
 
 namespace client {
 
@@ -36,6 +41,11 @@ struct Connection::State : std::enable_shared_from_this<Connection::State> {
 
     // connection.cpp: calls
     base::Result<> send(std::int32_t correlation, const wire::Message& request, std::int16_t version);
+    void send_frame(base::Buffers&& frame);
+    Awaitable<base::Result<>> exchange(const wire::Message& request, wire::Message& response,
+                                       std::int16_t version, base::Duration timeout);
+    base::Result<std::int16_t> version_for(const wire::Api& api) const;
+    Awaitable<base::Result<>> fetch_api_versions();
     void queue(base::Buffers&& frame);
     void write();
     void write_immediately();
@@ -52,14 +62,40 @@ struct Connection::State : std::enable_shared_from_this<Connection::State> {
     base::Instant real_time_of(base::Instant deadline) const;
     Awaitable<base::Result<base::Buffer>> await_response(std::int32_t correlation, base::Duration timeout);
 
+    /// Does nothing once the connection is ready.
+    void enter_stage(SetupStage stage);
+    /// Records the problem, unless the connection is closed or ready, and returns NETWORK_EXCEPTION.
+    base::Error setup_error(SetupProblem problem, std::string_view why);
+    void fail_invalid_length();
+
+    // connection_dial.cpp
+    Awaitable<base::Result<std::vector<tcp::endpoint>>> resolve(base::Instant deadline);
+    Awaitable<base::Result<>> connect_to_any(const std::vector<tcp::endpoint>& addresses,
+                                             base::Instant deadline);
+    Awaitable<base::Result<>> open_tunnel();
+    /// Like setup_error(), but blames the proxy if there is one.
+    base::Error dial_error(SetupProblem problem, std::string_view why);
+
+    // connection_login.cpp
+    Awaitable<base::Result<>> log_in(base::Duration timeout);
+    Awaitable<base::Result<std::shared_ptr<security::SaslClient>>> begin_login();
+    Awaitable<base::Result<>> select_mechanism(std::string mechanism, base::Duration timeout);
+    Awaitable<base::Result<>> authenticate(security::SaslClient& sasl, base::Duration timeout);
+    bool is_renewal_due() const {
+        return renew_session_at && std::chrono::steady_clock::now() > *renew_session_at;
+    }
+    /// Whether the request must wait for re-authentication, which this starts if it is due.
+    bool must_hold(const wire::Message& request);
+
     // connection_tls.cpp
+    base::Error tls_error();
     Awaitable<base::Result<>> do_handshake();
     void encrypt_frame(const base::Buffers& frame);
     void decrypt_input();
 
     // connection_links.cpp: connection setup, link faults and node freezes
     Awaitable<base::Result<>> connect();
-    Awaitable<base::Result<tcp::endpoint>> resolve();
+    Awaitable<base::Result<>> run_connect_stages(base::Instant deadline);
     void bind_source();
     /// Closes the socket if it is still connecting at `deadline`, an instant of timeout_now().
     void abort_connect_at(base::Instant deadline);
@@ -92,8 +128,15 @@ struct Connection::State : std::enable_shared_from_this<Connection::State> {
     bool writing = false, reading = false, ended_reading = false;
     bool connecting = true, killed = false;
     std::uint64_t bytes_in = 0, bytes_out = 0;
-    std::optional<base::Instant> session_expires_at; // The SASL session's expiry.
     std::map<std::int16_t, wire::Versions> versions; // The peer's; empty before negotiation.
+
+    ConnectionSetup setup;
+    base::Instant stage_began = std::chrono::steady_clock::now();
+    boost::asio::steady_timer setup_timer{context}; // Waits for a name lookup or for credentials.
+    base::Instant abort_at;                         // See abort_connect_at().
+    std::optional<base::Instant> renew_session_at;
+    bool renewing = false;
+    std::vector<base::Buffers> held_frames; // Requests that wait for re-authentication, in order.
 
     net::Links* links;
     std::shared_ptr<net::Gate> gate;

@@ -8,6 +8,12 @@ namespace client {
 
 namespace asio = boost::asio;
 
+base::Error Connection::State::tls_error() {
+    setup.tls = tls->problem();
+    setup.rejected_subject = tls->refused_subject();
+    return setup_error(SetupProblem::tls, tls->why());
+}
+
 Awaitable<base::Result<>> Connection::State::do_handshake() {
     const auto self = shared_from_this();
     tls = std::make_unique<net::TlsSession>(options.tls, endpoint.host);
@@ -20,20 +26,19 @@ Awaitable<base::Result<>> Connection::State::do_handshake() {
         for (const base::Buffer& part : flight) parts.emplace_back(part.data(), part.size());
         auto [write_error, sent] = co_await asio::async_write(socket, parts, net::awaiting);
         on_written(sent);
-        if (tls->problem() != net::TlsProblem::none) co_return network_error(endpoint, tls->why());
-        if (write_error) co_return network_error(endpoint, write_error.message());
+        if (tls->problem() != net::TlsProblem::none) co_return tls_error();
+        if (write_error) co_return setup_error(SetupProblem::closed, write_error.message());
         if (done) break;
         auto [read_error, received_bytes] =
             co_await socket.async_read_some(asio::buffer(room.data(), room.size()), net::awaiting);
-        if (read_error == asio::error::eof)
-            co_return network_error(endpoint,
-                                    "the other side ended the TLS handshake; is this a TLS listener?");
-        if (read_error) co_return network_error(endpoint, read_error.message());
+        if (read_error)
+            co_return setup_error(SetupProblem::closed,
+                                  "the other side ended the TLS handshake; is this a TLS listener?");
         bytes_in += received_bytes;
         tls->feed(room.first(received_bytes));
     }
     decrypt_input(); // Processes data received after the handshake.
-    if (!open) co_return network_error(endpoint, tls->why());
+    if (!open) co_return base::Error(kafka::ErrorCode::network_exception, close_reason);
     co_return base::Result<>();
 }
 
@@ -63,8 +68,8 @@ void Connection::State::decrypt_input() {
         dispatch_responses();
     }
     if (!open) return;
-    if (tls->problem() != net::TlsProblem::none) return fail(network_error(endpoint, tls->why()));
-    if (tls->ended()) return fail(network_error(endpoint, "the other side closed the connection"));
+    if (tls->problem() != net::TlsProblem::none) return fail(tls_error());
+    if (tls->ended()) return fail(setup_error(SetupProblem::closed, "the other side closed the connection"));
     encrypt_frame({}); // Flushes TLS protocol messages.
     write();
 }

@@ -6,13 +6,17 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <set>
 
 namespace client {
+
+struct ConnectionAttempt;
 
 /// Exponential backoff with a deadline.
 class Retry {
 public:
-    /// `missing_topic_timeout` is the deadline for UNKNOWN_TOPIC_OR_PARTITION.
+    /// `missing_topic_timeout` is the deadline for UNKNOWN_TOPIC_OR_PARTITION. `options` must be those of the
+    /// client's State, which must outlive this object.
     Retry(boost::asio::io_context& context, const ClusterOptions& options,
           base::Duration missing_topic_timeout);
     /// Whether the error is retriable and the deadline has not passed.
@@ -23,6 +27,8 @@ public:
 private:
     boost::asio::steady_timer timer_;
     base::Duration pause_;
+    const base::Duration* bootstrap_timeout_; // The State resets it once a broker has been reached.
+    base::Instant began_ = std::chrono::steady_clock::now();
     base::Instant deadline_, unknown_topic_deadline_;
     int attempts_ = 0;
 };
@@ -49,7 +55,7 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
                                                                            net::Endpoint endpoint);
     /// Opens an unshared connection, for long polls that would block other requests.
     Awaitable<base::Result<std::shared_ptr<Connection>>> dedicated_connection(net::Endpoint endpoint);
-    /// Returns a connection to any reachable broker.
+    /// Returns a connection to any reachable broker. A slow broker delays the next one only briefly.
     Awaitable<base::Result<std::shared_ptr<Connection>>> any_connection();
     /// Makes one attempt on any broker. `response` must be default-constructed.
     Awaitable<base::Result<>> send_to_any_broker(const wire::Message& request, wire::Message& response);
@@ -94,11 +100,16 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     Connections record_connections;
     /// Connections of finished scans, kept so that a replicator does not reconnect for every record.
     Connections spare_connections;
+    std::set<std::shared_ptr<Connection>> connecting; // Still being set up; close() ends them.
+    std::map<std::pair<const void*, net::Endpoint>, std::shared_ptr<ConnectionAttempt>> attempts; // By pool.
+    bool reached_broker = false;
     std::map<std::int32_t, Node> nodes;
     std::map<std::string, Topic> topics;
     std::uint32_t next_partition = 0; // Round-robin counter for records without a key.
 };
 
+/// Shortens a broker's text and replaces its control characters, which could command a terminal.
+std::string printable(std::string_view text);
 /// Builds an error from a broker's error code and optional message.
 base::Error broker_error(std::int16_t code, const std::optional<std::string>& message = {});
 /// The error for a response that lacks the requested item.

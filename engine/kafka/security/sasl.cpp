@@ -68,10 +68,9 @@ private:
     bool done_ = false;
 };
 
-class PlainClient final : public SaslClient {
+class SingleMessageClient final : public SaslClient {
 public:
-    explicit PlainClient(const Credentials& credentials)
-        : message_(std::string(1, '\0') + credentials.user + '\0' + credentials.password) {}
+    explicit SingleMessageClient(std::string message) : message_(std::move(message)) {}
 
     std::vector<base::Byte> begin() override { return to_bytes(message_); }
     base::Result<std::optional<std::vector<base::Byte>>> respond(base::Bytes) override {
@@ -100,9 +99,14 @@ std::unique_ptr<SaslServer> sasl_server(std::string_view mechanism, Accounts& ac
 std::unique_ptr<SaslClient> sasl_client(const Credentials& credentials, std::string nonce) {
     if (const auto scram = scram_mechanism(credentials.mechanism))
         return scram_client(*scram, credentials, std::move(nonce));
-    if (credentials.mechanism == plain) return std::make_unique<PlainClient>(credentials);
+    if (credentials.mechanism == plain)
+        return single_message_client('\0' + credentials.user + '\0' + credentials.password);
     if (credentials.mechanism == oauthbearer) return oauthbearer_client(credentials.password);
     return nullptr;
+}
+
+std::unique_ptr<SaslClient> single_message_client(std::string message) {
+    return std::make_unique<SingleMessageClient>(std::move(message));
 }
 
 SaslResponse refuse_login(LoginProblem problem, std::string_view user, std::string client_message) {

@@ -1,7 +1,7 @@
 #pragma once
 // Factories and helpers for the mechanisms of sasl.h. Private to engine/kafka/security.
 
-#include "kafka/security/sasl.h"
+#include "kafka/security/sasl_tokens.h"
 
 namespace security {
 
@@ -9,7 +9,6 @@ std::unique_ptr<SaslServer> scram_server(ScramMechanism mechanism, Accounts& acc
 std::unique_ptr<SaslClient> scram_client(ScramMechanism mechanism, const Credentials& credentials,
                                          std::string nonce);
 std::unique_ptr<SaslServer> oauthbearer_server(const TokenRules& rules);
-std::unique_ptr<SaslClient> oauthbearer_client(std::string token);
 
 /// Builds a failure response. `user` is untrusted and is sanitised.
 SaslResponse refuse_login(LoginProblem problem, std::string_view user = {}, std::string client_message = {});

@@ -77,13 +77,9 @@ private:
 
 class OauthbearerClient final : public SaslClient {
 public:
-    explicit OauthbearerClient(std::string token) : token_(std::move(token)) {}
+    explicit OauthbearerClient(std::string message) : message_(std::move(message)) {}
 
-    std::vector<base::Byte> begin() override {
-        return to_bytes("n,,\x01"
-                        "auth=Bearer " +
-                        token_ + "\x01\x01");
-    }
+    std::vector<base::Byte> begin() override { return to_bytes(message_); }
     base::Result<std::optional<std::vector<base::Byte>>> respond(base::Bytes message) override {
         if (message.empty()) return std::optional<std::vector<base::Byte>>();
         return base::Error(kafka::ErrorCode::sasl_authentication_failed,
@@ -91,7 +87,7 @@ public:
     }
 
 private:
-    std::string token_;
+    std::string message_;
 };
 
 } // namespace
@@ -105,8 +101,10 @@ std::unique_ptr<SaslServer> oauthbearer_server(const TokenRules& rules) {
     return std::make_unique<OauthbearerServer>(rules);
 }
 
-std::unique_ptr<SaslClient> oauthbearer_client(std::string token) {
-    return std::make_unique<OauthbearerClient>(std::move(token));
+std::unique_ptr<SaslClient> oauthbearer_client(std::string token, const SaslExtensions& extensions) {
+    std::string message = std::string("n,,") + separator + "auth=Bearer " + std::move(token) + separator;
+    for (const auto& [key, value] : extensions) message += key + '=' + value + separator;
+    return std::make_unique<OauthbearerClient>(message + separator);
 }
 
 } // namespace security

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::string_view gs2_header = "n,,";
 /// Stops a server from keeping the client busy for more than about a second.
-constexpr std::int32_t max_client_iterations = 1'000'000;
+/// The key derivation runs on the client's loop. Apache Kafka accepts at most 16,384 for a user.
+constexpr std::int32_t max_client_iterations = 65'536;
 
 void skip_attribute(std::string_view& rest) {
     const std::size_t comma = rest.find(',');
@@ -194,8 +195,8 @@ private:
             !nonce->starts_with(nonce_) || nonce->size() == nonce_.size())
             return failed("the server's first message is not SCRAM");
         if (iterations < min_scram_iterations || iterations > max_client_iterations)
-            return failed(fmt::format("the server requested {} SCRAM iterations; the minimum is {}",
-                                      iterations, min_scram_iterations));
+            return failed(fmt::format("the server requested {} SCRAM iterations; {} to {} are accepted",
+                                      iterations, min_scram_iterations, max_client_iterations));
         const Digest digest = digest_of(mechanism_);
         const auto salted = salted_password(mechanism_, password_, *salt_bytes, iterations);
         const auto client_key = hmac(digest, salted, base::as_bytes("Client Key"));

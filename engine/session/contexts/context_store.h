@@ -27,10 +27,15 @@ public:
     /// Also deletes its secrets.
     base::Result<> remove(const std::string& name) const;
 
+    /// Where the context's secrets are.
+    enum class SecretLocation { none, keyring, file };
+    base::Result<SecretLocation> secret_location(const std::string& name) const;
+
     /// The context that ripariumctl uses when no cluster is named. Empty for none.
     base::Result<std::string> current() const;
     base::Result<> set_current(const std::string& name) const;
     /// The private folder for the context's metrics and alarms. It may not exist yet; remove() deletes it.
+    /// Empty for an invalid name.
     std::filesystem::path state_folder(const std::string& name) const;
 
 private:

@@ -157,6 +157,31 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
     return context;
 }
 
+Result<> use_pem_identity(SSL_CTX* context, const TlsPem& pem) {
+    const auto certificates = security::parse_certificates(pem.certificates);
+    const auto key = security::parse_private_key(pem.key);
+    ERR_clear_error();
+    if (certificates.empty() || !key)
+        return Error(ErrorCode::invalid_request, "The client certificate or its key is damaged.");
+    bool used = SSL_CTX_use_cert_and_key(context, certificates[0].get(), key.get(), nullptr, 1) == 1;
+    for (std::size_t i = 1; used && i < certificates.size(); ++i)
+        used = SSL_CTX_add1_chain_cert(context, certificates[i].get()) == 1;
+    if (used) return {};
+    return Error(ErrorCode::invalid_request,
+                 "The client certificate cannot be used with its key: " + openssl_error_text() + ".");
+}
+
+Result<> trust_pem_authorities(SSL_CTX* context, const std::string& pem) {
+    if (pem.empty()) return load_trusted_cas(context, {}, false);
+    const auto authorities = security::parse_certificates(pem);
+    ERR_clear_error();
+    if (authorities.empty()) return Error(ErrorCode::invalid_request, "The CA certificate is damaged.");
+    X509_STORE* const store = SSL_CTX_get_cert_store(context);
+    for (const auto& authority : authorities) X509_STORE_add_cert(store, authority.get());
+    X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
+    return {};
+}
+
 Result<TlsPeer> anonymous_peer(const x509_st&) {
     return TlsPeer();
 }
@@ -223,6 +248,30 @@ Result<std::shared_ptr<TlsContext>> TlsContext::client(TlsFiles files, bool veri
         new TlsContext(std::move(files), false, ClientCertificate::none, anonymous_peer, verifies_hostname));
     if (const auto loaded = created->reload(); !loaded) return loaded.error();
     return created;
+}
+
+Result<std::shared_ptr<const TlsContext>> TlsContext::client_from_pem(const TlsPem& pem,
+                                                                      TlsVerification verification) {
+    // The cipher suites are the system's, because a foreign broker may support none of ours.
+    const std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_client_method()), ContextSource{});
+    if (!context)
+        return Error(ErrorCode::unknown_server_error,
+                     "Cannot initialise OpenSSL: " + openssl_error_text() + ".");
+    SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
+    SSL_CTX_set_options(context.get(), SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION);
+    SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+    if (!pem.certificates.empty())
+        if (const auto used = use_pem_identity(context.get(), pem); !used) return used.error();
+    if (verification != TlsVerification::none) {
+        if (const auto trusted = trust_pem_authorities(context.get(), pem.authorities); !trusted)
+            return trusted.error();
+        SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
+    }
+    const std::shared_ptr<TlsContext> created(
+        new TlsContext({}, false, ClientCertificate::none, anonymous_peer,
+                       verification == TlsVerification::chain_and_hostname));
+    created->context_ = context;
+    return std::shared_ptr<const TlsContext>(created);
 }
 
 std::shared_ptr<TlsContext> TlsContext::deferred_client(TlsFiles files) {

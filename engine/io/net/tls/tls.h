@@ -24,6 +24,14 @@ struct TlsFiles {
     std::filesystem::path revocations; ///< A CRL. Only certificates of its issuer are checked.
 };
 
+/// PEM text for a client of a foreign cluster. All are optional.
+struct TlsPem {
+    std::string certificates; ///< The certificate chain, leaf first.
+    std::string key;          ///< Unencrypted, and therefore secret.
+    std::string authorities;  ///< Empty uses the system trust store.
+};
+enum class TlsVerification { chain_and_hostname, chain, none };
+
 /// ssl.client.auth: none, requested, required.
 enum class ClientCertificate { none, requested, required };
 
@@ -43,6 +51,10 @@ public:
                                                             Identify identify = {});
     /// `verifies_hostname` enables hostname verification (ssl.endpoint.identification.algorithm).
     static base::Result<std::shared_ptr<TlsContext>> client(TlsFiles files, bool verifies_hostname = true);
+    /// As in Java, any of `pem.authorities` is a trust anchor, even if it is not a root. It cannot be
+    /// reloaded.
+    static base::Result<std::shared_ptr<const TlsContext>> client_from_pem(const TlsPem& pem,
+                                                                           TlsVerification verification);
     /// Creates a client context whose files do not exist yet. It is unusable until reload() succeeds.
     static std::shared_ptr<TlsContext> deferred_client(TlsFiles files);
     ~TlsContext();

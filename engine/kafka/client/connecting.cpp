@@ -1,0 +1,212 @@
+// How a ClusterClient opens and shares connections, and which failures it does not retry (decision 0067).
+#include "io/net/completion_token.h"
+#include "kafka/client/connection_setup.h"
+#include "kafka/client/routing.h"
+#include "kafka/wire/messages/sasl.h"
+
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace client {
+
+/// A connection attempt. All operations that need this connection meanwhile wait for it.
+struct ConnectionAttempt {
+    net::Endpoint endpoint;
+    std::optional<base::Result<std::shared_ptr<Connection>>> outcome;
+    std::vector<std::weak_ptr<boost::asio::steady_timer>> waiters; ///< Cancelled when it ends.
+};
+
+namespace {
+
+using Attempts = std::vector<std::shared_ptr<ConnectionAttempt>>;
+
+/// How long a broker has to itself before the next one is tried as well.
+constexpr auto next_candidate_delay = std::chrono::milliseconds(400);
+/// The number of advertised brokers that one search for any broker tries.
+constexpr std::size_t max_advertised_candidates = 16;
+
+base::Error client_closed() {
+    return {kafka::ErrorCode::network_exception, "the client is closed"};
+}
+
+/// Whether a failure is caused by the client's settings, so that a retry would only hide it. Once a broker
+/// has been reached, the address and protocol are known to be right.
+bool is_settings_error(const ConnectionSetup& setup, bool reached_before) {
+    switch (setup.problem) {
+    case SetupProblem::tls:
+        return !reached_before || setup.tls != net::TlsProblem::other;
+    case SetupProblem::unknown_host:
+    case SetupProblem::speaks_http:
+    case SetupProblem::speaks_tls:
+    case SetupProblem::foreign_protocol:
+        return !reached_before;
+    default:
+        return false;
+    }
+}
+
+Awaitable<void> run_attempt(std::shared_ptr<ClusterClient::State> state,
+                            std::shared_ptr<ConnectionAttempt> attempt, const void* pool) {
+    auto outcome = co_await state->dedicated_connection(attempt->endpoint);
+    attempt->outcome.emplace(std::move(outcome));
+    state->attempts.erase(std::make_pair(pool, attempt->endpoint));
+    for (const auto& waiter : attempt->waiters)
+        if (const auto timer = waiter.lock()) timer->cancel();
+}
+
+std::shared_ptr<ConnectionAttempt> join_attempt(ClusterClient::State& state, const void* pool,
+                                                const net::Endpoint& endpoint,
+                                                const std::shared_ptr<boost::asio::steady_timer>& waiter) {
+    const auto [at, is_new] = state.attempts.try_emplace(std::make_pair(pool, endpoint));
+    if (is_new) at->second = std::make_shared<ConnectionAttempt>();
+    const auto attempt = at->second;
+    attempt->endpoint = endpoint;
+    attempt->waiters.push_back(waiter);
+    if (is_new)
+        boost::asio::co_spawn(state.context, run_attempt(state.shared_from_this(), attempt, pool),
+                              boost::asio::detached);
+    return attempt;
+}
+
+bool is_reusable(const Connection& connection) {
+    return connection.open() && !connection.session_ends_soon();
+}
+
+std::vector<net::Endpoint> candidates_of(const ClusterClient::State& state) {
+    std::vector<net::Endpoint> candidates;
+    const auto add = [&](const net::Endpoint& endpoint) {
+        if (std::ranges::count(candidates, endpoint) == 0) candidates.push_back(endpoint);
+    };
+    for (const auto& [endpoint, connection] : state.connections)
+        if (connection->open()) add(endpoint);
+    for (const auto& [id, node] : state.nodes)
+        if (candidates.size() < max_advertised_candidates) add(node.endpoint);
+    for (const net::Endpoint& server : state.options.bootstrap) add(server);
+    return candidates;
+}
+
+/// Returns the attempt that ends the search: a success, or credentials that the other brokers would also
+/// reject.
+const ConnectionAttempt* decisive_attempt(const Attempts& attempts) {
+    const ConnectionAttempt* rejected = nullptr;
+    for (const auto& attempt : attempts) {
+        if (!attempt->outcome) continue;
+        if (*attempt->outcome) return attempt.get();
+        if (attempt->outcome->error().code == kafka::ErrorCode::sasl_authentication_failed)
+            rejected = attempt.get();
+    }
+    return rejected;
+}
+
+/// Prefers an error that a retry cannot fix, because it tells the user more. REQUIRES: all have failed.
+base::Error most_telling_error(const Attempts& attempts) {
+    base::Error error(kafka::ErrorCode::network_exception, "no bootstrap server is configured");
+    for (const auto& attempt : attempts)
+        if (kafka::retriable(error.code)) error = attempt->outcome->error();
+    return error;
+}
+
+} // namespace
+
+Awaitable<base::Result<std::shared_ptr<Connection>>>
+ClusterClient::State::dedicated_connection(net::Endpoint endpoint) {
+    const auto self = shared_from_this();
+    if (closed) co_return client_closed();
+    auto connection = Connection::create(context, std::move(endpoint), options.connection);
+    connecting.insert(connection);
+    auto ready = co_await connection->establish();
+    if (ready) ready = co_await connection->negotiate();
+    connecting.erase(connection);
+    if (closed) co_return client_closed();
+    if (ready) {
+        reached_broker = true;
+        options.bootstrap_timeout = base::Duration();
+        co_return connection;
+    }
+    base::Error error = ready.error();
+    // The cluster's own admin client has the right settings, and certificates change while it runs.
+    if (!options.connection.observed_links && is_settings_error(connection->setup(), reached_broker))
+        error.code = kafka::ErrorCode::invalid_config;
+    co_return error;
+}
+
+Awaitable<base::Result<std::shared_ptr<Connection>>>
+ClusterClient::State::pooled_connection(Connections& all, net::Endpoint endpoint) {
+    const auto self = shared_from_this();
+    const auto known = all.find(endpoint);
+    if (known != all.end() && is_reusable(*known->second)) co_return known->second;
+    const auto timer = std::make_shared<boost::asio::steady_timer>(context, base::Instant::max());
+    const auto attempt = join_attempt(*this, &all, endpoint, timer);
+    while (!attempt->outcome) co_await timer->async_wait(net::awaiting);
+    if (closed) co_return client_closed();
+    std::erase_if(all, [](const auto& entry) { return !entry.second->open(); });
+    if (*attempt->outcome) all[endpoint] = **attempt->outcome;
+    co_return *attempt->outcome;
+}
+
+Awaitable<base::Result<std::shared_ptr<Connection>>> ClusterClient::State::any_connection() {
+    const auto self = shared_from_this();
+    for (const auto& entry : connections)
+        if (is_reusable(*entry.second)) co_return entry.second;
+    const std::vector<net::Endpoint> candidates = candidates_of(*this);
+    const auto timer = std::make_shared<boost::asio::steady_timer>(context);
+    const auto is_running = [](const auto& attempt) { return !attempt->outcome; };
+    Attempts started;
+    for (;;) {
+        if (closed) co_return client_closed();
+        if (const ConnectionAttempt* decisive = decisive_attempt(started)) {
+            if (*decisive->outcome) connections[decisive->endpoint] = **decisive->outcome;
+            co_return *decisive->outcome;
+        }
+        if (started.size() < candidates.size()) {
+            started.push_back(join_attempt(*this, &connections, candidates[started.size()], timer));
+            timer->expires_after(next_candidate_delay);
+            if (started.back()->outcome) continue;
+        } else if (std::ranges::any_of(started, is_running)) {
+            timer->expires_at(base::Instant::max());
+        } else {
+            break;
+        }
+        co_await timer->async_wait(net::awaiting);
+    }
+    co_return most_telling_error(started);
+}
+
+Awaitable<base::Result<>> ClusterClient::State::send_to_any_broker(const wire::Message& request,
+                                                                   wire::Message& response) {
+    const auto self = shared_from_this();
+    const auto connection = co_await any_connection();
+    if (!connection) co_return connection.error();
+    const auto done = co_await (*connection)->call(request, response);
+    if (done || done.error().code != kafka::ErrorCode::network_exception) co_return done;
+
+    // A SASL listener closes the connection without a reason if the first request is not SaslHandshake.
+    const ConnectionOptions& settings = options.connection;
+    const bool may_lack_sasl =
+        nodes.empty() && !settings.login && !settings.login_provider && !settings.observed_links;
+    if (!may_lack_sasl || !(*connection)->version_for(wire::SaslHandshakeRequest::api)) co_return done;
+    const auto second = co_await dedicated_connection((*connection)->remote());
+    if (!second) co_return done;
+    connecting.insert(*second);
+    const auto mechanisms = co_await (*second)->required_mechanisms();
+    connecting.erase(*second);
+    if (mechanisms.empty()) co_return done;
+    co_return base::Error(kafka::ErrorCode::sasl_authentication_failed,
+                          fmt::format("{} requires SASL authentication with {}. Set security.protocol to {}, "
+                                      "and add the mechanism and the credentials.",
+                                      (*second)->remote().text(), fmt::join(mechanisms, " or "),
+                                      settings.tls ? "SASL_SSL" : "SASL_PLAINTEXT"));
+}
+
+void ClusterClient::State::close() {
+    closed = true;
+    for (Connections* each : {&connections, &record_connections, &spare_connections})
+        for (const auto& [endpoint, connection] : std::exchange(*each, {})) connection->close();
+    for (const auto& connection : std::exchange(connecting, {})) connection->close();
+}
+
+} // namespace client

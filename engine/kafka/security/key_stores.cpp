@@ -1,0 +1,225 @@
+#include "kafka/security/key_stores.h"
+
+#include "kafka/security/openssl.h"
+
+#include <algorithm>
+#include <cstring>
+#include <fmt/format.h>
+#include <openssl/err.h>
+#include <openssl/pkcs12.h>
+#include <openssl/provider.h>
+
+namespace security {
+namespace {
+
+constexpr std::string_view pem_begin = "-----BEGIN ", pem_end = "-----END ", pem_dashes = "-----";
+
+base::Error unreadable_store(std::string why) {
+    ERR_clear_error();
+    return {kafka::ErrorCode::invalid_request, std::move(why)};
+}
+
+base::Error store_password_error(const std::string& password) {
+    return unreadable_store(password.empty() ? "it needs a password" : "the password is wrong");
+}
+
+template <class T, auto release, auto decode>
+Owned<T, release> from_der(std::string_view der) {
+    const auto* bytes = reinterpret_cast<const unsigned char*>(der.data());
+    Owned<T, release> object(decode(nullptr, &bytes, static_cast<long>(der.size())));
+    ERR_clear_error();
+    return object;
+}
+
+/// Returns an empty string if `der` is not a certificate.
+std::string pem_of_der_certificate(std::string_view der) {
+    const auto certificate = from_der<X509, X509_free, d2i_X509>(der);
+    return certificate ? write_certificate(*certificate) : std::string();
+}
+
+/// Java 8 encrypts PKCS #12 certificates with RC2, which OpenSSL 3 has only in its legacy provider. This
+/// enables that provider for the current thread and scope, so that TLS is not affected.
+class LegacyAlgorithms {
+public:
+    LegacyAlgorithms() : previous_(OSSL_LIB_CTX_set0_default(library())) {}
+    ~LegacyAlgorithms() { OSSL_LIB_CTX_set0_default(previous_); }
+    LegacyAlgorithms(const LegacyAlgorithms&) = delete;
+    LegacyAlgorithms& operator=(const LegacyAlgorithms&) = delete;
+
+private:
+    static OSSL_LIB_CTX* library() {
+        static OSSL_LIB_CTX* const shared = [] {
+            OSSL_LIB_CTX* const created = OSSL_LIB_CTX_new();
+            OSSL_PROVIDER_load(created, "default");
+            OSSL_PROVIDER_load(created, "legacy");
+            return created;
+        }();
+        return shared;
+    }
+    OSSL_LIB_CTX* previous_;
+};
+
+/// Unlike write_key(), this does not put the key into the thread's cache.
+std::string unencrypted_pem(EVP_PKEY& key) {
+    const Stream stream(BIO_new(BIO_s_secmem()));
+    if (PEM_write_bio_PKCS8PrivateKey(stream.get(), &key, nullptr, nullptr, 0, nullptr, nullptr) != 1)
+        return {};
+    return stream_text(*stream);
+}
+
+base::Result<Identity> read_pkcs12(std::string_view bytes, const std::string& password) {
+    const auto store = from_der<PKCS12, PKCS12_free, d2i_PKCS12>(bytes);
+    EVP_PKEY* raw_key = nullptr;
+    X509* raw_leaf = nullptr;
+    STACK_OF(X509)* others = nullptr;
+    const auto parse = [&](const char* with) {
+        return PKCS12_parse(store.get(), with, &raw_key, &raw_leaf, &others) == 1;
+    };
+    // The cacerts file of Java 18 and later has no password, but its users still configure one.
+    const bool has_password = PKCS12_mac_present(store.get()) == 1;
+    if (!parse(has_password ? password.c_str() : "")) {
+        if (has_password && PKCS12_verify_mac(store.get(), password.c_str(), -1) != 1)
+            return store_password_error(password);
+        return unreadable_store("its content is damaged, or is encrypted with another password or an "
+                                "unsupported algorithm");
+    }
+    const Key key(raw_key);
+    const Certificate leaf(raw_leaf);
+    Identity content;
+    if (key) content.key = unencrypted_pem(*key);
+    if (leaf) content.certificates = write_certificate(*leaf);
+    while (const Certificate next{sk_X509_shift(others)}) content.certificates += write_certificate(*next);
+    sk_X509_free(others);
+    ERR_clear_error();
+    return content;
+}
+
+/// Reads the big-endian fields of a JKS file. After the end, it returns zeros and empty strings.
+class JksReader {
+public:
+    explicit JksReader(std::string_view bytes) : rest_(bytes) {}
+    bool failed() const { return failed_; }
+    std::string_view bytes(std::size_t size) {
+        failed_ = failed_ || size > rest_.size();
+        if (failed_) return {};
+        const std::string_view taken = rest_.substr(0, size);
+        rest_.remove_prefix(size);
+        return taken;
+    }
+    std::size_t number(std::size_t size) {
+        std::size_t value = 0;
+        for (const char byte : bytes(size)) value = value << 8U | static_cast<unsigned char>(byte);
+        return value;
+    }
+    std::string_view sized(std::size_t length_size) { return bytes(number(length_size)); }
+
+private:
+    std::string_view rest_;
+    bool failed_ = false;
+};
+
+/// The certificates are not encrypted, so no password is needed.
+base::Result<Identity> read_jks_certificates(std::string_view bytes) {
+    constexpr std::size_t key_entry = 1, certificate_entry = 2;
+    JksReader reader(bytes);
+    reader.bytes(4); // The magic number.
+    const std::size_t version = reader.number(4);
+    Identity content;
+    for (std::size_t entries = reader.number(4); entries > 0 && !reader.failed(); --entries) {
+        const std::size_t tag = reader.number(4);
+        if (reader.failed()) break;
+        if (tag != key_entry && tag != certificate_entry)
+            return unreadable_store("it has an entry that is neither a certificate nor a private key");
+        reader.sized(2); // The alias.
+        reader.bytes(8); // The creation time.
+        if (tag == key_entry) reader.sized(4);
+        const std::size_t count = tag == key_entry ? reader.number(4) : 1;
+        for (std::size_t i = 0; i < count && !reader.failed(); ++i) {
+            if (version >= 2) reader.sized(2); // "X.509"
+            const std::string_view der = reader.sized(4);
+            // Of a key's chain, Java trusts only the first certificate.
+            if (i == 0 && !der.empty()) content.certificates += pem_of_der_certificate(der);
+        }
+    }
+    if (reader.failed()) return unreadable_store("it is truncated");
+    return content;
+}
+
+/// Returns a PEM block with the line breaks that OpenSSL requires.
+std::string rewrapped_pem(std::string_view label, std::string_view body) {
+    constexpr std::size_t line_length = 64;
+    std::string lines;
+    if (body.find("Proc-Type:") != std::string_view::npos) {
+        lines = body; // The headers of a traditional encrypted key depend on their line breaks.
+    } else {
+        lines = "\n";
+        std::size_t count = 0;
+        for (std::size_t i = 0; i < body.size(); ++i) {
+            if (body[i] == '\\') {
+                ++i; // A line break that was typed as \n.
+            } else if (static_cast<unsigned char>(body[i]) > ' ') {
+                lines += body[i];
+                if (++count % line_length == 0) lines += '\n';
+            }
+        }
+        if (!lines.ends_with('\n')) lines += '\n';
+    }
+    return fmt::format("{0}{1}{2}{3}{4}{1}{2}\n", pem_begin, label, pem_dashes, lines, pem_end);
+}
+
+int supply_password(char* buffer, int size, int, void* data) {
+    const std::string& password = *static_cast<const std::string*>(data);
+    if (password.empty() || password.size() > static_cast<std::size_t>(size)) return -1;
+    std::memcpy(buffer, password.data(), password.size());
+    return static_cast<int>(password.size());
+}
+
+base::Result<Identity> read_pem_store(std::string_view text, const std::string& password) {
+    Identity content;
+    for (std::size_t at = 0; (at = text.find(pem_begin, at)) != std::string_view::npos;) {
+        const std::size_t label_at = at + pem_begin.size();
+        const std::size_t label_end = text.find(pem_dashes, label_at);
+        if (label_end == std::string_view::npos) return unreadable_store("a PEM block is incomplete");
+        const std::size_t body_at = label_end + pem_dashes.size();
+        at = text.find(pem_end, body_at);
+        if (at == std::string_view::npos) return unreadable_store("a PEM block has no END line");
+        const std::string_view label = text.substr(label_at, label_end - label_at);
+        const std::string block = rewrapped_pem(label, text.substr(body_at, at - body_at));
+        if (label.ends_with("CERTIFICATE")) content.certificates += block;
+        if (!label.ends_with("PRIVATE KEY") || !content.key.empty()) continue;
+        const Stream stream = input_stream(block);
+        const Key key(PEM_read_bio_PrivateKey(stream.get(), nullptr, supply_password,
+                                              const_cast<std::string*>(&password)));
+        if (key)
+            content.key = unencrypted_pem(*key);
+        else if (block.find("ENCRYPTED") != std::string::npos)
+            return store_password_error(password);
+        else
+            return unreadable_store("its private key is damaged");
+    }
+    return content;
+}
+
+} // namespace
+
+StoreFormat store_format(std::string_view store) {
+    if (store.starts_with("\xFE\xED\xFE\xED")) return StoreFormat::jks;
+    if (store.starts_with("\xCE\xCE\xCE\xCE")) return StoreFormat::jceks;
+    if (store.find(pem_begin) != std::string_view::npos) return StoreFormat::pem;
+    if (store.empty()) return StoreFormat::unknown;
+    if (from_der<PKCS12, PKCS12_free, d2i_PKCS12>(store)) return StoreFormat::pkcs12;
+    return from_der<X509, X509_free, d2i_X509>(store) ? StoreFormat::der_certificate : StoreFormat::unknown;
+}
+
+base::Result<Identity> read_store(std::string_view store, const std::string& password) {
+    const StoreFormat format = store_format(store);
+    if (format == StoreFormat::unknown) return unreadable_store("it is not in PEM, PKCS #12 or JKS format");
+    if (format == StoreFormat::der_certificate) return Identity{pem_of_der_certificate(store), {}};
+    if (format == StoreFormat::jks || format == StoreFormat::jceks) return read_jks_certificates(store);
+    const auto read = format == StoreFormat::pem ? read_pem_store : read_pkcs12;
+    if (auto content = read(store, password)) return content;
+    const LegacyAlgorithms legacy;
+    return read(store, password);
+}
+
+} // namespace security

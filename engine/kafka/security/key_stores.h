@@ -1,0 +1,17 @@
+#pragma once
+// Reads the key stores and trust stores that Kafka clients use, in memory. The format is recognised by the
+// content, because keytool writes PKCS #12 whatever the file is called. Any thread. An error is a message
+// fragment with INVALID_REQUEST. Source: RFC 7292, RFC 7468, and sun.security.provider.JavaKeyStore.
+
+#include "kafka/security/certificates.h"
+
+namespace security {
+
+enum class StoreFormat { pem, pkcs12, der_certificate, jks, jceks, unknown };
+StoreFormat store_format(std::string_view store);
+
+/// Returns the certificates and the unencrypted private key as PEM. Either may be empty. The key of a JKS or
+/// JCEKS store is never read. PEM may have lost its line breaks, as it does in a .properties file.
+base::Result<Identity> read_store(std::string_view store, const std::string& password);
+
+} // namespace security

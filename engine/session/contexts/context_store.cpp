@@ -1,0 +1,366 @@
+// The folder holds NAME.json for each context, `current`, and secrets/ID.json. New secrets get a new ID and
+// are stored before the context that refers to them, so a crash never pairs a context with the wrong secrets.
+#include "session/contexts/context_store.h"
+
+#include "base/json_fields.h"
+#include "base/log.h"
+#include "base/text.h"
+#include "io/net/tls/secure_random.h"
+#include "kafka/storage/disk/private_files.h"
+#include "session/contexts/client_settings.h"
+#include "session/contexts/files.h"
+#include "session/contexts/properties_file.h"
+#include "session/contexts/secret_service.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace contexts {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t max_context_name_length = 128, max_stored_bytes = 900 << 10;
+constexpr std::int32_t context_file_version = 1;
+
+struct SecretsRef {
+    std::string id;                 ///< Empty if there are no secrets.
+    std::int32_t keyring_items = 0; ///< 0 if they are in a file.
+};
+
+struct ContextFile {
+    std::int32_t version = context_file_version;
+    api::Context context;
+    SecretsRef secrets;
+
+    void fields(base::JsonFields& f) {
+        f("version", version);
+        f("bootstrap_servers", context.bootstrap_servers);
+        f("properties", context.properties);
+        f.if_set("socks_proxy", context.socks_proxy);
+        f.if_set("prometheus_ports", context.prometheus_ports);
+        f("read_only", context.read_only);
+        f("production", context.production);
+        f.if_set("secrets.keys", context.secret_keys);
+        f.if_set("secrets.id", secrets.id);
+        f.if_set("secrets.keyring_items", secrets.keyring_items);
+    }
+};
+
+struct SecretsFile {
+    api::ClientProperties properties;
+
+    void fields(base::JsonFields& f) { f("properties", properties); }
+};
+
+bool is_valid_name(std::string_view name) {
+    const auto is_allowed = [](char c) {
+        const char lower = base::lower_case(c);
+        return (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
+    };
+    return !name.empty() && name.size() <= max_context_name_length && name.front() != '.' &&
+           name.front() != '-' && std::ranges::all_of(name, is_allowed);
+}
+
+fs::path xdg_folder(const char* variable, const char* in_home) {
+    if (const fs::path folder = environment(variable); folder.is_absolute())
+        return folder / "riparium/contexts";
+    const fs::path home = environment("HOME");
+    return home.is_absolute() ? home / in_home / "riparium/contexts" : fs::path();
+}
+
+base::Result<> create_private_folder(const fs::path& folder) {
+    if (folder.empty())
+        return config_error(
+            "Contexts cannot be saved, because there is no home folder. Set XDG_CONFIG_HOME.");
+    std::error_code ignored; // make_private_folder() reports the failure.
+    fs::create_directories(folder.parent_path(), ignored);
+    return storage::make_private_folder(folder);
+}
+
+fs::path context_path(const fs::path& folder, const std::string& name) {
+    return folder / (name + ".json");
+}
+
+fs::path secrets_path(const fs::path& folder, const SecretsRef& secrets) {
+    return folder / "secrets" / (secrets.id + ".json");
+}
+
+std::vector<std::string> context_names(const fs::path& folder, std::error_code& error) {
+    std::vector<std::string> names;
+    for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error))
+        if (at->path().extension() == ".json" && is_valid_name(at->path().stem().string()))
+            names.push_back(at->path().stem());
+    std::ranges::sort(names);
+    return names;
+}
+
+base::Result<> require_context(const fs::path& folder, const std::string& name) {
+    std::error_code ignored;
+    if (!folder.empty() && is_valid_name(name) && fs::exists(context_path(folder, name), ignored)) return {};
+    const std::vector<std::string> known = context_names(folder, ignored);
+    return base::Error(kafka::ErrorCode::resource_not_found,
+                       fmt::format("There is no context \"{}\". {}", name,
+                                   known.empty()
+                                       ? "Add it with `ripariumctl context add`."
+                                       : fmt::format("The contexts are: {}.", fmt::join(known, ", "))));
+}
+
+base::Result<ContextFile> read_context_file(const fs::path& folder, const std::string& name) {
+    if (const auto exists = require_context(folder, name); !exists) return exists.error();
+    const fs::path path = context_path(folder, name);
+    const auto unusable = [&](std::string_view why) {
+        return config_error(
+            fmt::format("Cannot read {}: {}. Correct the file, or remove the context and add it again.",
+                        path.string(), why));
+    };
+    const auto text = read_small_file(path);
+    if (!text) return unusable(text.error().detail);
+    const auto json = base::parse_object(*text);
+    if (!json) return unusable("it is not valid JSON");
+    ContextFile file;
+    if (const auto read = base::read_json(*json, file, name); !read) return unusable(read.error().detail);
+    if (file.version > context_file_version) return unusable("a newer version of Riparium wrote it");
+    if (!file.secrets.id.empty() && !is_valid_name(file.secrets.id)) return unusable("secrets.id is invalid");
+    file.context.name = name;
+    return file;
+}
+
+base::Result<api::ClientProperties> read_secrets(const fs::path& folder, const SecretsRef& secrets) {
+    if (secrets.id.empty()) return api::ClientProperties();
+    const auto text = secrets.keyring_items > 0 ? load_from_keyring(secrets.id, secrets.keyring_items)
+                                                : storage::read_private_file(secrets_path(folder, secrets));
+    if (!text) return text.error();
+    const auto json = base::parse_object(*text);
+    SecretsFile file;
+    if (!json || !base::read_json(*json, file, "secrets"))
+        return config_error("The context's stored secrets are damaged. Enter them again.");
+    return std::move(file.properties);
+}
+
+/// Also checks that the JSON can be read back.
+base::Result<std::string> storable_text(const base::JsonObject& json) {
+    std::string text = base::json_text(json) + '\n';
+    if (text.size() > max_stored_bytes)
+        return config_error("The properties are too large to save. Keep certificates in files.");
+    if (!base::parse_object(text)) return config_error("A property is not valid UTF-8 text. Correct it.");
+    return text;
+}
+
+base::Result<SecretsRef> write_secrets(const fs::path& folder, const std::string& name,
+                                       const SecretsFile& file) {
+    SecretsRef secrets;
+    if (file.properties.empty()) return secrets;
+    secrets.id = fmt::format("{:02x}", fmt::join(net::secure_random(16), ""));
+    const auto text = storable_text(base::to_json(file));
+    if (!text) return text.error();
+    if (is_keyring_available()) {
+        const auto items = store_in_keyring(secrets.id, name, *text);
+        if (!items) return items.error();
+        secrets.keyring_items = *items;
+        return secrets;
+    }
+    auto written = storage::make_private_folder(folder / "secrets");
+    if (written) written = storage::write_private_file(secrets_path(folder, secrets), *text);
+    if (!written) return written.error();
+    return secrets;
+}
+
+/// A failure is only logged, because no context refers to these secrets any more.
+void delete_secrets(const fs::path& folder, const SecretsRef& secrets) {
+    if (secrets.id.empty()) return;
+    std::error_code error;
+    if (secrets.keyring_items == 0)
+        fs::remove(secrets_path(folder, secrets), error);
+    else if (const auto removed = remove_from_keyring(secrets.id); !removed)
+        base::log::warn("contexts", "{}", removed.error().detail);
+    if (error)
+        base::log::warn("contexts", "Cannot delete {}: {}.", secrets_path(folder, secrets).string(),
+                        error.message());
+}
+
+base::Result<> check_saveable(const api::Context& context) {
+    if (!is_valid_name(context.name))
+        return config_error(
+            fmt::format("\"{}\" is not a valid context name. Use up to {} letters, digits, '.', '_' and "
+                        "'-', and do not start with '.' or '-'.",
+                        context.name, max_context_name_length));
+    if (const auto servers = parse_bootstrap_servers(context.bootstrap_servers); !servers)
+        return servers.error();
+    if (!context.socks_proxy.empty())
+        if (const auto proxy = parse_socks_proxy(context.socks_proxy); !proxy) return proxy.error();
+    return {};
+}
+
+/// Whether saving `context` leaves the stored secrets as they are, so that the keyring is not needed.
+bool keeps_secrets(const api::Context& context, const api::Context& stored) {
+    const auto changes = [&](const auto& property) {
+        return is_secret_property(property.first, property.second) ||
+               std::ranges::count(stored.secret_keys, property.first) > 0;
+    };
+    return std::ranges::is_permutation(context.secret_keys, stored.secret_keys) &&
+           std::ranges::none_of(context.properties, changes);
+}
+
+base::Result<api::Context> add_secrets(const fs::path& folder, api::Context context) {
+    std::erase_if(context.secret_keys,
+                  [&](const std::string& key) { return context.properties.contains(key); });
+    if (context.secret_keys.empty()) return context;
+    const auto file = read_context_file(folder, context.name);
+    if (!file) return file.error();
+    auto secrets = read_secrets(folder, file->secrets);
+    if (!secrets) return secrets.error();
+    for (const auto& [key, value] : file->context.properties) (*secrets)[key] = value; // See list().
+    for (const std::string& key : std::exchange(context.secret_keys, {})) {
+        const auto secret = secrets->find(key);
+        if (secret == secrets->end())
+            return config_error(
+                fmt::format("Context \"{}\" has no stored {}. Enter it again.", context.name, key));
+        context.properties.insert(*secret);
+    }
+    return context;
+}
+
+/// Moves the secrets of `file.context` into a new entry of the keyring or a new file.
+base::Result<> split_off_secrets(const fs::path& folder, ContextFile& file) {
+    auto complete = add_secrets(folder, file.context);
+    if (!complete) return complete.error();
+    file.context = std::move(*complete);
+    SecretsFile secrets;
+    for (const auto& [key, value] : file.context.properties)
+        if (is_secret_property(key, value)) secrets.properties.emplace(key, value);
+    for (const auto& [key, value] : secrets.properties) {
+        file.context.properties.erase(key);
+        file.context.secret_keys.push_back(key);
+    }
+    const auto stored = write_secrets(folder, file.context.name, secrets);
+    if (!stored) return stored.error();
+    file.secrets = *stored;
+    return {};
+}
+
+} // namespace
+
+fs::path ContextStore::default_folder() {
+    return xdg_folder("XDG_CONFIG_HOME", ".config");
+}
+
+ContextStore::ContextStore(fs::path folder) : folder_(std::move(folder)) {}
+
+base::Result<std::vector<api::Context>> ContextStore::list() const {
+    std::error_code error;
+    const std::vector<std::string> names = context_names(folder_, error);
+    if (error && error != std::errc::no_such_file_or_directory)
+        return config_error(fmt::format("Cannot read {}: {}.", folder_.string(), error.message()));
+    std::vector<api::Context> contexts;
+    for (const std::string& name : names) {
+        auto file = read_context_file(folder_, name);
+        if (!file) {
+            base::log::warn("contexts", "{}",
+                            file.error().detail); // One damaged file must not hide the others.
+            continue;
+        }
+        // The user may have written a secret into the file.
+        for (const auto& [key, value] : std::exchange(file->context.properties, {}))
+            if (is_secret_property(key, value))
+                file->context.secret_keys.push_back(key);
+            else
+                file->context.properties.emplace(key, value);
+        contexts.push_back(std::move(file->context));
+    }
+    return contexts;
+}
+
+base::Result<api::Context> ContextStore::load(const std::string& name) const {
+    auto file = read_context_file(folder_, name);
+    if (!file) return file.error();
+    auto context = add_secrets(folder_, file->context);
+    if (context) return context;
+    // Reading takes no lock, so another process may just have replaced the secrets.
+    auto again = read_context_file(folder_, name);
+    if (!again || again->secrets.id == file->secrets.id) return context;
+    return add_secrets(folder_, std::move(again->context));
+}
+
+base::Result<api::Context> ContextStore::with_secrets(api::Context context) const {
+    return add_secrets(folder_, std::move(context));
+}
+
+base::Result<> ContextStore::save(const api::Context& context) const {
+    if (const auto valid = check_saveable(context); !valid) return valid;
+    if (const auto made = create_private_folder(folder_); !made) return made;
+    (void)create_private_folder(state_folder(context.name).parent_path()); // Its user reports a failure.
+    const storage::DirectoryLock lock(folder_);
+    const auto previous = read_context_file(folder_, context.name);
+    ContextFile file;
+    file.context = context;
+    make_paths_absolute(file.context.properties);
+    const bool kept = previous && keeps_secrets(context, previous->context);
+    if (kept)
+        file.secrets = previous->secrets;
+    else if (const auto split = split_off_secrets(folder_, file); !split)
+        return split;
+    const auto text = storable_text(base::to_json(file));
+    if (!text) {
+        if (!kept) delete_secrets(folder_, file.secrets);
+        return text.error();
+    }
+    const auto written = storage::write_private_file(context_path(folder_, context.name), *text);
+    if (kept) return written;
+    // The file may have been replaced even if syncing it failed.
+    const auto saved = read_context_file(folder_, context.name);
+    if (!written && (!saved || saved->secrets.id != file.secrets.id))
+        delete_secrets(folder_, file.secrets);
+    else if (previous)
+        delete_secrets(folder_, previous->secrets);
+    return written;
+}
+
+base::Result<> ContextStore::remove(const std::string& name) const {
+    if (const auto exists = require_context(folder_, name); !exists) return exists;
+    const storage::DirectoryLock lock(folder_);
+    const auto file = read_context_file(folder_, name);
+    std::error_code error;
+    if (const auto in_use = current(); in_use && *in_use == name) fs::remove(folder_ / "current", error);
+    if (!error) fs::remove(context_path(folder_, name), error);
+    if (!error && file) delete_secrets(folder_, file->secrets);
+    if (!error) fs::remove_all(state_folder(name), error);
+    if (!error) return {};
+    return base::Error(kafka::ErrorCode::kafka_storage_error,
+                       fmt::format("Cannot remove all files of context \"{}\": {}.", name, error.message()));
+}
+
+base::Result<ContextStore::SecretLocation> ContextStore::secret_location(const std::string& name) const {
+    const auto file = read_context_file(folder_, name);
+    if (!file) return file.error();
+    if (file->secrets.id.empty()) return SecretLocation::none;
+    return file->secrets.keyring_items > 0 ? SecretLocation::keyring : SecretLocation::file;
+}
+
+base::Result<std::string> ContextStore::current() const {
+    const fs::path path = folder_ / "current";
+    std::error_code ignored;
+    if (folder_.empty() || !fs::exists(path, ignored)) return std::string();
+    const auto text = read_small_file(path);
+    if (!text) return config_error(fmt::format("Cannot read {}: {}.", path.string(), text.error().detail));
+    return std::string(base::trimmed(*text));
+}
+
+base::Result<> ContextStore::set_current(const std::string& name) const {
+    if (const auto made = create_private_folder(folder_); !made) return made;
+    const storage::DirectoryLock lock(folder_);
+    if (!name.empty())
+        if (const auto exists = require_context(folder_, name); !exists) return exists;
+    return storage::write_private_file(folder_ / "current", name + '\n');
+}
+
+fs::path ContextStore::state_folder(const std::string& name) const {
+    if (folder_.empty() || !is_valid_name(name)) return {};
+    const fs::path state =
+        folder_ == default_folder() ? xdg_folder("XDG_STATE_HOME", ".local/state") : fs::path();
+    // If both variables name one folder, a context's state must not collide with the store's files.
+    return (state.empty() || state == folder_ ? folder_ / "state" : state) / name;
+}
+
+} // namespace contexts

@@ -1,0 +1,20 @@
+#pragma once
+// Parses the value of sasl.jaas.config. Pure; any thread.
+// Source: org.apache.kafka.common.security.JaasConfig.
+
+#include "base/result.h"
+
+#include <map>
+
+namespace contexts {
+
+struct JaasConfig {
+    std::string login_module;
+    std::map<std::string, std::string> options;
+};
+
+/// Parses `MODULE required key="value" ...;`. The final semicolon is optional. An error never quotes the
+/// text.
+base::Result<JaasConfig> parse_jaas(std::string_view text);
+
+} // namespace contexts

@@ -1,0 +1,61 @@
+#include "session/local/control/cluster_access.h"
+
+#include "kafka/storage/disk/posix_disk.h"
+#include "session/contexts/client_options.h"
+#include "session/contexts/context_store.h"
+#include "session/local/control/control_socket.h"
+#include "session/local/security/admin_connection.h"
+#include "session/local/topology/node_list.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+namespace local {
+namespace {
+
+base::Result<client::ClusterOptions> options_of_saved_context(const std::string& name, AccessMode mode) {
+    const auto context = contexts::ContextStore().load(name);
+    if (!context) return context.error();
+    if (mode == AccessMode::write && context->read_only)
+        return base::Error(
+            kafka::ErrorCode::policy_violation,
+            fmt::format("Context \"{}\" is read-only. Allow changes in its settings first.", name));
+    return contexts::client_options(*context);
+}
+
+base::Result<client::ClusterOptions> options_of_running_cluster(const std::filesystem::path& data_dir) {
+    // Another cluster may have taken over the addresses of a stopped one.
+    const auto socket = connect_control_socket(data_dir);
+    if (!socket)
+        return base::Error(
+            kafka::ErrorCode::broker_not_available,
+            fmt::format("The cluster in {} is not running. Start it first.", data_dir.string()));
+    ::close(*socket);
+    const auto owner = load_admin_connection(data_dir);
+    if (!owner) return owner.error();
+    client::ClusterOptions options;
+    options.bootstrap_timeout = std::chrono::seconds(5);
+    if (*owner) {
+        options.bootstrap = (*owner)->bootstrap;
+        options.connection.tls = (*owner)->tls;
+        return options;
+    }
+    storage::PosixDisk disk;
+    const auto list = load_node_list(disk, data_dir);
+    if (!list) return list.error();
+    for (const NodeList::Node& node : list->nodes)
+        if (node.ref.kind == api::NodeKind::broker) options.bootstrap.push_back(node.endpoint);
+    return options;
+}
+
+} // namespace
+
+base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& cluster, AccessMode mode) {
+    if (cluster.context.empty() == cluster.data_dir.empty())
+        return base::Error(kafka::ErrorCode::invalid_request,
+                           "Name either a context or a local cluster's data folder.");
+    return cluster.context.empty() ? options_of_running_cluster(cluster.data_dir)
+                                   : options_of_saved_context(cluster.context, mode);
+}
+
+} // namespace local
