@@ -1,1 +1,2 @@
 riparium_library(external ASIO LINKS riparium_admin riparium_contexts riparium_monitoring riparium_workload)
+riparium_cold(riparium_external)
