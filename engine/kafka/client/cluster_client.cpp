@@ -309,6 +309,13 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
                                           const wire::ListOffsetsRequest& request, Offsets& found) {
     const auto connection = co_await state->connection_to(std::move(endpoint));
     if (!connection) co_return connection.error();
+    // Older brokers take max_timestamp for a time, and return their first record (KIP-734).
+    constexpr std::int16_t first_version_with_max_timestamp = 7;
+    const auto version = (*connection)->version_for(wire::ListOffsetsRequest::api);
+    if (version && *version < first_version_with_max_timestamp &&
+        request.topics[0].partitions[0].timestamp == max_timestamp)
+        co_return base::Error(kafka::ErrorCode::unsupported_version,
+                              "looking up the largest timestamp needs Kafka 3.0 or later");
     wire::ListOffsetsResponse response;
     const auto done = co_await (*connection)->call(request, response);
     if (!done) co_return done.error();

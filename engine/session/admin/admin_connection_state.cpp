@@ -31,6 +31,7 @@ void ConnectionState::spawn(client::Awaitable<void> task) {
 }
 
 void ConnectionState::close() {
+    closed = true;
     for (const auto& [request_id, scan] : std::exchange(scans, {})) {
         scan->cancel();
         api::RecordsResponse last_page;

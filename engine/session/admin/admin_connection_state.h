@@ -26,6 +26,7 @@ struct ConnectionState {
     net::Loop& loop;
     client::ClusterClient client;
     router::Responder& responder;
+    bool closed = false;
     std::set<api::RequestId> unfinished;
     std::map<std::uint64_t, OperationCallback> operations;
     std::uint64_t next_operation = 0;

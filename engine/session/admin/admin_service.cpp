@@ -5,10 +5,12 @@
 #include "api/commands/topic_commands.h"
 #include "kafka/client/admin/topics.h"
 #include "kafka/client/admin/users.h"
+#include "kafka/client/drop_connections.h"
 #include "session/admin/admin_connection_state.h"
 #include "session/admin/config_admin.h"
 #include "session/admin/group_admin.h"
 #include "session/admin/quota_admin.h"
+#include "session/admin/reassignment_admin.h"
 #include "session/admin/record_admin.h"
 #include "session/admin/security_admin.h"
 #include "session/admin/transaction_admin.h"
@@ -52,17 +54,6 @@ Awaitable<base::Result<>> delete_records(ClusterClient& client, api::DeleteRecor
         co_await client.delete_records(std::move(command.topic), command.partition, command.offset);
     if (!low_watermark) co_return low_watermark.error();
     co_return base::Result<>();
-}
-
-Awaitable<base::Result<>> reassign_partitions(ClusterClient& client, const api::ReassignPartitions& command) {
-    std::vector<client::Reassignment> reassignments;
-    for (const api::ReplicaMove& move : command.moves) {
-        client::Reassignment& reassignment = reassignments.emplace_back();
-        reassignment.topic = move.topic;
-        reassignment.partition = move.partition;
-        reassignment.replicas = move.replicas;
-    }
-    return client.reassign(std::move(reassignments));
 }
 
 Awaitable<base::Result<>> elect_leaders(ClusterClient& client, const api::ElectLeaders& command) {
@@ -111,6 +102,10 @@ void AdminService::connect(client::ClusterOptions options) {
 
 void AdminService::disconnect() {
     if (const auto old = std::exchange(connection_, nullptr)) old->close();
+}
+
+void AdminService::drop_connections(const std::set<net::Endpoint>& brokers) {
+    if (connection_) client::drop_connections(connection_->client, brokers);
 }
 
 void AdminService::execute(Operation operation, OperationCallback done) {
@@ -172,7 +167,7 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
         return client.create_partitions(command.topic, command.total);
     });
     add_action<api::DeleteRecords>(router, delete_records);
-    add_action<api::ReassignPartitions>(router, reassign_partitions);
+    add_handler<api::ReassignPartitions>(router, reassign_partitions);
     add_action<api::ElectLeaders>(router, elect_leaders);
     add_query<api::DescribeConfig>(router, describe_config);
     add_action<api::AlterConfig>(router, alter_config);
@@ -186,10 +181,7 @@ void AdminService::register_record_commands(router::CommandRouter& router) {
     add_handler<api::PauseScan>(router, pause_scan);
     add_query<api::CountByTime>(router, count_records_by_time);
     add_query<api::DescribeTransactions>(router, describe_transactions);
-    add_action<api::AbortTransaction>(router,
-                                      [](ClusterClient& client, const api::AbortTransaction& command) {
-                                          return client::abort_transaction(client, command.id);
-                                      });
+    add_action<api::AbortTransaction>(router, abort_transaction);
     add_action<api::AbortHangingTransaction>(router, abort_hanging);
 }
 

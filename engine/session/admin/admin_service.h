@@ -6,6 +6,8 @@
 #include "kafka/client/cluster_client.h"
 #include "session/router/service.h"
 
+#include <set>
+
 namespace admin {
 
 struct ConnectionState;
@@ -25,6 +27,8 @@ public:
     void connect(client::ClusterOptions options);
     /// Commands in progress fail with OPERATION_NOT_ATTEMPTED.
     void disconnect();
+    /// Stops waiting for these brokers, which are known to be unreachable. Their requests are retried.
+    void drop_connections(const std::set<net::Endpoint>& brokers);
 
     /// Runs an operation for another service. `done` is called exactly once, with an error if the connection
     /// is closed first. If there is no connection, it is called before this returns.

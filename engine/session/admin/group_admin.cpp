@@ -1,14 +1,14 @@
 #include "session/admin/group_admin.h"
 
+#include "kafka/client/admin/group_batch.h"
 #include "kafka/client/scan/record_time.h"
 
+#include <algorithm>
 #include <map>
 
 namespace admin {
 
 using client::Awaitable;
-
-namespace {
 
 api::Group to_api_group(const client::GroupRow& row, client::GroupDetails& details,
                         const std::vector<client::GroupOffset>& offsets) {
@@ -33,21 +33,31 @@ api::Group to_api_group(const client::GroupRow& row, client::GroupDetails& detai
     return group;
 }
 
-} // namespace
-
 Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::ClusterClient& client,
                                                              api::DescribeGroups command) {
     // A named group is requested from its coordinator. ListGroups needs every broker, and silently omits a
-    // group while its partition of __consumer_offsets has no leader.
-    std::vector<client::GroupRow> rows;
-    if (command.id.empty()) {
+    // group while its partition of __consumer_offsets has no leader. But looking for a coordinator would
+    // create that topic.
+    bool lists = command.id.empty();
+    if (!lists) lists = co_await client::lacks_offsets_topic(client);
+    api::GroupsResponse response;
+    std::vector<client::GroupRow> rows; // The groups to read one by one, with retries.
+    base::Result<std::vector<client::GroupSnapshot>> snapshots = base::Error();
+    if (command.id.empty()) snapshots = co_await client::read_all_groups(client);
+    if (snapshots) {
+        for (client::GroupSnapshot& group : *snapshots)
+            if (group.error == kafka::ErrorCode::none)
+                response.groups.push_back(to_api_group(group.row, group.details, group.offsets));
+            else if (group.error != kafka::ErrorCode::group_authorization_failed)
+                rows.push_back(group.row);
+    } else if (lists) {
         auto listed = co_await client::list_groups(client);
         if (!listed) co_return listed.error();
-        rows = std::move(*listed);
+        for (client::GroupRow& row : *listed)
+            if (command.id.empty() || row.id == command.id) rows.push_back(std::move(row));
     } else {
         rows.emplace_back().id = command.id;
     }
-    api::GroupsResponse response;
     for (const client::GroupRow& row : rows) {
         auto details = co_await client::describe_group(client, row.id);
         // The group does not exist, or is not a consumer group.
@@ -57,6 +67,7 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
         if (!offsets) co_return offsets.error();
         response.groups.push_back(to_api_group(row, *details, *offsets));
     }
+    std::ranges::sort(response.groups, {}, &api::Group::id);
     co_return std::move(response);
 }
 

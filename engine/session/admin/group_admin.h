@@ -7,6 +7,10 @@
 
 namespace admin {
 
+/// Moves the strings out of `details`. Any thread.
+api::Group to_api_group(const client::GroupRow& row, client::GroupDetails& details,
+                        const std::vector<client::GroupOffset>& offsets);
+
 client::Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::ClusterClient& client,
                                                                      api::DescribeGroups command);
 client::Awaitable<base::Result<api::OffsetsResponse>> find_offsets(client::ClusterClient& client,

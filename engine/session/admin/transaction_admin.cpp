@@ -49,6 +49,14 @@ api::Transaction to_api_transaction(const TransactionRow& row, const std::vector
     return transaction;
 }
 
+/// The APIs of KIP-664 arrived together, so one message explains the lack of any of them.
+base::Error explain_missing_api(base::Error error) {
+    if (error.code == kafka::ErrorCode::unsupported_version)
+        error.detail =
+            "Listing and aborting transactions needs Kafka 3.0 or later (KIP-664): " + error.detail;
+    return error;
+}
+
 } // namespace
 
 api::TransactionsResponse merge_transactions(const std::vector<TransactionRow>& known,
@@ -80,12 +88,19 @@ Awaitable<base::Result<api::TransactionsResponse>> describe_transactions(client:
         command.held_back = std::move(*partitions);
     }
     const auto before = co_await client::open_producers(client, command.held_back);
-    if (!before) co_return before.error();
+    if (!before) co_return explain_missing_api(before.error());
     const auto known = co_await client::list_transactions(client);
-    if (!known) co_return known.error();
+    if (!known) co_return explain_missing_api(known.error());
     const auto after = co_await client::open_producers(client, command.held_back);
     if (!after) co_return after.error();
     co_return merge_transactions(*known, *before, *after);
+}
+
+Awaitable<base::Result<>> abort_transaction(const client::ClusterClient& client,
+                                            const api::AbortTransaction& command) {
+    const auto aborted = co_await client::abort_transaction(client, command.id);
+    if (!aborted) co_return explain_missing_api(aborted.error());
+    co_return aborted;
 }
 
 Awaitable<base::Result<>> abort_hanging(const client::ClusterClient& client,

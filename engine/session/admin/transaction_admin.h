@@ -9,6 +9,9 @@ namespace admin {
 
 client::Awaitable<base::Result<api::TransactionsResponse>>
 describe_transactions(client::ClusterClient& client, api::DescribeTransactions command);
+/// `command` must outlive the call.
+client::Awaitable<base::Result<>> abort_transaction(const client::ClusterClient& client,
+                                                    const api::AbortTransaction& command);
 client::Awaitable<base::Result<>> abort_hanging(const client::ClusterClient& client,
                                                 const api::AbortHangingTransaction& command);
 

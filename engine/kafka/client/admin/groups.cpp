@@ -1,8 +1,8 @@
 #include "kafka/client/admin/groups.h"
 
+#include "kafka/client/admin/group_details.h"
 #include "kafka/client/admin/share_groups.h"
 #include "kafka/client/coordinators.h"
-#include "kafka/client/group_protocol.h"
 #include "kafka/wire/messages/groups/consumer_groups.h"
 #include "kafka/wire/messages/groups/group_admin.h"
 #include "kafka/wire/messages/groups/group_offsets.h"
@@ -14,42 +14,6 @@ namespace {
 
 // Later versions ask for several groups at once, or name topics by id.
 constexpr std::int16_t max_single_group_version = 7, max_commit_by_name_version = 9;
-
-GroupDetails details_of(const wire::DescribeGroupsResponse::DescribedGroup& from) {
-    GroupDetails group;
-    group.id = from.group_id;
-    group.state = from.group_state;
-    group.assignor = from.protocol_data;
-    for (const auto& entry : from.members) {
-        GroupMember& member = group.members.emplace_back();
-        member.id = entry.member_id;
-        member.client_id = entry.client_id;
-        member.host = entry.client_host;
-        member.instance = entry.group_instance_id;
-        member.rack = decode_rack(entry.member_metadata);
-        member.partitions = decode_assignment(entry.member_assignment);
-    }
-    return group;
-}
-
-GroupDetails details_of(const wire::ConsumerGroupDescribeResponse::DescribedGroup& from) {
-    GroupDetails group;
-    group.id = from.group_id;
-    group.state = from.group_state;
-    group.assignor = from.assignor_name;
-    for (const auto& entry : from.members) {
-        GroupMember& member = group.members.emplace_back();
-        member.id = entry.member_id;
-        member.client_id = entry.client_id;
-        member.host = entry.client_host;
-        member.instance = entry.instance_id;
-        member.rack = entry.rack_id;
-        for (const auto& topic : entry.assignment.topic_partitions)
-            for (const std::int32_t partition : topic.partitions)
-                member.partitions.emplace_back(topic.topic_name, partition);
-    }
-    return group;
-}
 
 base::Error first_rejection(const wire::OffsetCommitResponse& response) {
     for (const auto& topic : response.topics)
@@ -66,14 +30,7 @@ Awaitable<base::Result<std::vector<GroupRow>>> list_groups(const ClusterClient& 
     const auto responses = co_await call_all_brokers<wire::ListGroupsResponse>(state, request);
     if (!responses) co_return responses.error();
     std::vector<GroupRow> rows;
-    for (const auto& response : *responses)
-        for (const auto& entry : response.groups) {
-            GroupRow& row = rows.emplace_back();
-            row.id = entry.group_id;
-            row.state = entry.group_state;
-            row.type = entry.group_type;
-            row.protocol = entry.protocol_type;
-        }
+    for (const auto& response : *responses) std::ranges::move(rows_of(response), std::back_inserter(rows));
     std::ranges::sort(rows, {}, &GroupRow::id);
     co_return rows;
 }

@@ -1,10 +1,12 @@
 // Partition reassignment, leader election and broker unregistration.
 
+#include "kafka/client/admin/reassignments.h"
 #include "kafka/client/admin_call.h"
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/reassignments.h"
 
 #include <fmt/format.h>
+#include <set>
 
 namespace client {
 namespace {
@@ -61,6 +63,25 @@ Awaitable<base::Result<>> ClusterClient::reassign(std::vector<Reassignment> move
         state, request, error_of, topic_timeout);
     if (!done) co_return done.error();
     co_return base::Result<>();
+}
+
+Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::vector<Reassignment> moves) {
+    const auto state = cluster.state();
+    wire::ListPartitionReassignmentsRequest request;
+    request.timeout_ms = admin_timeout_ms;
+    const auto error_of = [](const wire::ListPartitionReassignmentsResponse& response, bool) {
+        return response.error_code == 0 ? no_error()
+                                        : broker_error(response.error_code, response.error_message);
+    };
+    const auto done = co_await call_with_retries<wire::ListPartitionReassignmentsResponse>(
+        state, request, error_of, base::Duration());
+    if (!done) co_return done.error();
+    std::set<ClusterClient::TopicPartition> ongoing;
+    for (const auto& topic : done->topics)
+        for (const auto& partition : topic.partitions) ongoing.emplace(topic.name, partition.partition_index);
+    for (const Reassignment& move : moves)
+        if (ongoing.contains(std::pair(move.topic, move.partition))) co_return true;
+    co_return false;
 }
 
 Awaitable<base::Result<>> ClusterClient::elect_leaders(bool unclean, std::vector<TopicPartition> partitions) {

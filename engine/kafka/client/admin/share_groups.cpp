@@ -1,5 +1,6 @@
 #include "kafka/client/admin/share_groups.h"
 
+#include "kafka/client/admin/group_details.h"
 #include "kafka/client/coordinators.h"
 #include "kafka/wire/messages/groups/share_group_offsets.h"
 #include "kafka/wire/messages/groups/share_groups.h"
@@ -8,24 +9,6 @@
 
 namespace client {
 namespace {
-
-GroupDetails details_of(const wire::ShareGroupDescribeResponse::DescribedGroup& from) {
-    GroupDetails group;
-    group.id = from.group_id;
-    group.state = from.group_state;
-    group.assignor = from.assignor_name;
-    for (const auto& entry : from.members) {
-        GroupMember& member = group.members.emplace_back();
-        member.id = entry.member_id;
-        member.client_id = entry.client_id;
-        member.host = entry.client_host;
-        member.rack = entry.rack_id;
-        for (const auto& topic : entry.assignment.topic_partitions)
-            for (const std::int32_t partition : topic.partitions)
-                member.partitions.emplace_back(topic.topic_name, partition);
-    }
-    return group;
-}
 
 base::Error first_rejection(const wire::AlterShareGroupOffsetsResponse& response) {
     if (response.error_code != 0) return broker_error(response.error_code, response.error_message);

@@ -67,7 +67,7 @@ void Membership::reassign(api::RequestId request_id, const api::ReassignPartitio
 }
 
 void Membership::move(std::vector<client::Reassignment> moves, std::int64_t throttle, Done accepted) {
-    ReassignmentThrottle throttled;
+    admin::ReassignmentThrottle throttled;
     throttled.bytes_per_second = throttle;
     for (const NodeHost* node : cluster_.fleet.brokers()) throttled.brokers.push_back(node->ref().id);
     for (const client::Reassignment& entry : moves) throttled.topics.insert(entry.topic);
@@ -129,7 +129,7 @@ void Membership::await_reassignment(api::RequestId request_id, const std::vector
     });
 }
 
-void Membership::clear_throttle(ReassignmentThrottle throttled) {
+void Membership::clear_throttle(admin::ReassignmentThrottle throttled) {
     if (cluster_.waits.closed()) return;
     throttled.bytes_per_second = 0;
     const auto free = [throttled](client::ClusterClient& client) { return set_throttle(client, throttled); };

@@ -4,9 +4,9 @@
 // Source: KIP-455; api/commands/fault_commands.h.
 
 #include "session/admin/admin_service.h"
+#include "session/admin/reassignment_throttle.h"
 #include "session/local/faults/node_commands.h"
 #include "session/local/topology/node_plan.h"
-#include "session/local/topology/throttle.h"
 
 namespace local {
 
@@ -51,7 +51,7 @@ private:
     std::function<bool()> completion_check(std::vector<client::Reassignment> moves) const;
     void await_reassignment(api::RequestId request_id, const std::vector<client::Reassignment>& moves,
                             std::function<bool()> ended);
-    void clear_throttle(ReassignmentThrottle throttled);
+    void clear_throttle(admin::ReassignmentThrottle throttled);
     void await_drained(api::RequestId request_id, std::int32_t broker);
     void decommission(api::RequestId request_id, std::int32_t broker);
     void remove_broker_state(api::RequestId request_id, std::int32_t broker);

@@ -1,8 +1,6 @@
-#include "session/local/topology/throttle.h"
+#include "session/admin/reassignment_throttle.h"
 
-namespace local {
-
-using Changes = std::map<std::string, std::optional<std::string>>;
+namespace admin {
 
 client::Awaitable<base::Result<>> set_throttle(client::ClusterClient& client,
                                                ReassignmentThrottle throttled) {
@@ -11,7 +9,7 @@ client::Awaitable<base::Result<>> set_throttle(client::ClusterClient& client,
         rate = std::to_string(throttled.bytes_per_second);
         replicas = "*";
     }
-    Changes of_broker, of_topic;
+    client::ConfigChanges of_broker, of_topic;
     base::Result<> first;
     for (const char* side : {"leader", "follower"}) {
         of_broker[std::string(side) + ".replication.throttled.rate"] = rate;
@@ -28,4 +26,4 @@ client::Awaitable<base::Result<>> set_throttle(client::ClusterClient& client,
     co_return first;
 }
 
-} // namespace local
+} // namespace admin

@@ -6,7 +6,7 @@
 
 #include <set>
 
-namespace local {
+namespace admin {
 
 struct ReassignmentThrottle {
     std::vector<std::int32_t> brokers;
@@ -19,4 +19,4 @@ struct ReassignmentThrottle {
 /// Continues after an error, and returns the first one.
 client::Awaitable<base::Result<>> set_throttle(client::ClusterClient& client, ReassignmentThrottle throttled);
 
-} // namespace local
+} // namespace admin

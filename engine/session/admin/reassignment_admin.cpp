@@ -1,0 +1,116 @@
+#include "session/admin/reassignment_admin.h"
+
+#include "base/log.h"
+#include "io/net/completion_token.h"
+#include "kafka/client/admin/reassignments.h"
+#include "session/admin/reassignment_throttle.h"
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <fmt/format.h>
+
+namespace admin {
+
+using client::Awaitable;
+
+namespace {
+
+using Reassignments = std::vector<client::Reassignment>;
+
+Awaitable<void> pause_between_checks(ConnectionPtr connection) {
+    boost::asio::steady_timer timer(connection->loop.context(), std::chrono::milliseconds(500));
+    co_await timer.async_wait(net::awaiting);
+}
+
+Awaitable<base::Result<>> await_reassignments_end(ConnectionPtr connection, const Reassignments& moves) {
+    while (!connection->closed) {
+        const auto ongoing = co_await client::is_reassigning(connection->client, moves);
+        if (ongoing && !*ongoing) co_return base::Result<>();
+        if (!ongoing && !kafka::retriable(ongoing.error().code)) co_return ongoing.error();
+        co_await pause_between_checks(connection);
+    }
+    co_return connection_closed();
+}
+
+base::Result<> check_assignments(const client::Metadata& metadata, const Reassignments& moves) {
+    for (const client::Reassignment& move : moves) {
+        const auto topic = std::ranges::find(metadata.topics, move.topic, &client::Topic::name);
+        const auto index = static_cast<std::size_t>(move.partition);
+        if (move.replicas.empty() || (topic != metadata.topics.end() && index < topic->partitions.size() &&
+                                      topic->partitions[index].replicas == move.replicas))
+            continue;
+        return base::Error(
+            kafka::ErrorCode::operation_not_attempted,
+            fmt::format(
+                "The reassignment of {}-{} did not complete: it was cancelled or replaced by another.",
+                move.topic, move.partition));
+    }
+    return {};
+}
+
+/// A broker's metadata may lag behind the controller's, so a difference counts only if it lasts.
+Awaitable<base::Result<>> verify_assignments(ConnectionPtr connection, const Reassignments& moves,
+                                             const std::set<std::string>& topics) {
+    constexpr int max_checks = 10;
+    const std::vector<std::string> names(topics.begin(), topics.end());
+    for (int check = 1;; ++check) {
+        const auto metadata = co_await connection->client.metadata(names);
+        if (!metadata) co_return metadata.error();
+        const base::Result<> matches = check_assignments(*metadata, moves);
+        if (matches || check == max_checks) co_return matches;
+        co_await pause_between_checks(connection);
+    }
+}
+
+Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId request_id, Reassignments moves,
+                                 std::int64_t bytes_per_second, bool waits) {
+    client::ClusterClient& client = connection->client;
+    ReassignmentThrottle throttle;
+    for (const client::Reassignment& move : moves) throttle.topics.insert(move.topic);
+    const bool throttles = bytes_per_second > 0;
+    base::Result<> result;
+    if (throttles) {
+        const std::vector<std::string> no_topics;
+        const auto metadata = co_await client.metadata(no_topics);
+        if (!metadata) co_return connection->fail(request_id, metadata.error());
+        for (const client::Node& node : metadata->nodes) throttle.brokers.push_back(node.id);
+        throttle.bytes_per_second = bytes_per_second;
+        result = co_await set_throttle(client, throttle);
+    }
+    if (result) result = co_await client.reassign(moves);
+    if (result && !waits) connection->finish(request_id, api::Done());
+    if (!result && !(throttles && waits)) connection->fail(request_id, result.error());
+    if (!throttles && (!waits || !result)) co_return;
+    // Some partitions may be moving although another was rejected, and they still need the throttle.
+    const auto ended = co_await await_reassignments_end(connection, moves);
+    if (result) result = ended;
+    if (throttles && !connection->closed) {
+        throttle.bytes_per_second = 0;
+        const auto removed = co_await set_throttle(client, throttle);
+        if (!removed)
+            base::log::warn("cluster", "a replication throttle could not be removed: {}",
+                            removed.error().detail);
+    }
+    if (!connection->unfinished.contains(request_id)) co_return;
+    if (result) result = co_await verify_assignments(connection, moves, throttle.topics);
+    if (!result) co_return connection->fail(request_id, result.error());
+    connection->finish(request_id, api::Done());
+}
+
+} // namespace
+
+void reassign_partitions(const ConnectionPtr& connection, api::RequestId request_id,
+                         api::ReassignPartitions command) {
+    Reassignments moves;
+    for (api::ReplicaMove& move : command.moves) {
+        client::Reassignment& reassignment = moves.emplace_back();
+        reassignment.topic = std::move(move.topic);
+        reassignment.partition = move.partition;
+        reassignment.replicas = std::move(move.replicas);
+    }
+    connection->spawn(run_reassignment(connection, request_id, std::move(moves), command.throttle,
+                                       command.wait_for_completion));
+}
+
+} // namespace admin
