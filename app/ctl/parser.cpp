@@ -3,12 +3,12 @@
 #include "app/ctl/aliases.h"
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
+#include "base/spelling.h"
 
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <iostream>
-#include <numeric>
 
 namespace ctl {
 
@@ -53,33 +53,6 @@ bool is_alternative(std::string_view text, std::string_view word) {
     return std::ranges::find(all, word) != all.end();
 }
 
-/// The Levenshtein distance, used for spelling suggestions.
-std::size_t edit_distance(std::string_view a, std::string_view b) {
-    std::vector<std::size_t> row(b.size() + 1);
-    std::iota(row.begin(), row.end(), 0U);
-    for (std::size_t i = 0; i < a.size(); ++i) {
-        std::size_t diagonal = row[0]++;
-        for (std::size_t j = 0; j < b.size(); ++j) {
-            const std::size_t same = diagonal + (a[i] == b[j] ? 0U : 1U);
-            diagonal = row[j + 1];
-            row[j + 1] = std::min({same, row[j] + 1, row[j + 1] + 1});
-        }
-    }
-    return row.back();
-}
-
-/// Returns the closest spelling, or an empty one if none is close.
-std::string_view closest_spelling(std::string_view word, const std::vector<std::string_view>& known) {
-    std::string_view nearest;
-    std::size_t best_distance = word.size() < 4 ? 2 : 3; // Exclusive upper bound.
-    for (const std::string_view one : known)
-        if (const std::size_t changes = edit_distance(word, one); changes < best_distance) {
-            best_distance = changes;
-            nearest = one;
-        }
-    return nearest;
-}
-
 std::string suggestion(std::string_view spelling) {
     return spelling.empty() ? "" : fmt::format(" Did you mean {}?", spelling);
 }
@@ -107,7 +80,8 @@ std::string unknown_command(const std::vector<std::string>& words) {
         if (!command.section.empty())
             for (const std::string_view one : alternatives(split_words(command.name)[0]))
                 firsts.push_back(one);
-    return fmt::format("unknown command \"{}\".{}", words[0], suggestion(closest_spelling(words[0], firsts)));
+    return fmt::format("unknown command \"{}\".{}", words[0],
+                       suggestion(base::closest_spelling(words[0], firsts)));
 }
 
 std::string unknown_option(const Invocation& call, const std::string& name) {
@@ -117,7 +91,8 @@ std::string unknown_option(const Invocation& call, const std::string& name) {
         return fmt::format("{} works only on a local cluster. Use --data-dir DIR instead of {}.",
                            call.command_name, name);
     // For a misspelled alias, suggest the documented spelling.
-    const auto [option, value] = resolve_option(command, closest_spelling(name, option_spellings(command)));
+    const auto [option, value] =
+        resolve_option(command, base::closest_spelling(name, option_spellings(command)));
     const std::string meant =
         option ? fmt::format("{}{}{}", option->name, value.empty() ? "" : " ", value) : "";
     return fmt::format("{}: unknown option {}.{}", call.command_name, name, suggestion(meant));

@@ -5,8 +5,33 @@
 
 namespace api {
 
+/// Whether Kafka, Riparium or a vendor owns the topic. Such topics are never declared, dumped or pruned.
+bool is_system_topic(std::string_view name);
+
+/// Stands for the default entity of a quota, as in Kafka's tools.
+inline constexpr std::string_view default_quota_entity = "<default>";
+
+/// Returns "topic", "user", "acl" or "quota".
+std::string_view resource_type_name(ResourceType type);
+/// Returns "SCRAM-SHA-256" or "SCRAM-SHA-512".
+std::string_view scram_mechanism_name(ScramMechanism mechanism);
+/// These return the ResourceChange::name of an ACL and of a quota.
+std::string acl_description(const Acl& acl);
+std::string quota_description(const ClientQuotaEntity& entity);
+/// The key in ClusterResources::locations of a resource, or of one of its fields.
+std::string location_key(ResourceType type, std::string_view name, std::string_view field = {});
+/// Prefixes `message` with the place where the document declares the field, or else the resource.
+std::string located_message(const ClusterResources& resources, ResourceType type, std::string_view name,
+                            std::string_view field, std::string_view message);
+
+/// A FieldChange of a topic's override has this prefix, followed by Kafka's key.
+inline constexpr std::string_view config_field_prefix = "config.";
+/// Whether the step deletes a resource, an override, a limit or a credential.
+bool deletes_something(const ResourceChange& change);
+
 /// Returns the steps that make `current` match `desired`, in the order in which they are applied. It is
-/// empty, or has only `keep` entries, if there is nothing to do.
+/// empty, or has only `keep` entries, if there is nothing to do. Without `prune`, undeclared overrides,
+/// limits and credentials of a declared resource stay too.
 std::vector<ResourceChange> plan_changes(const ClusterResources& current, const ClusterResources& desired,
                                          bool prune);
 

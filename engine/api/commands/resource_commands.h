@@ -30,6 +30,9 @@ struct ClusterResources {
     std::optional<std::vector<UserSpec>> users;
     std::optional<std::vector<Acl>> acls;
     std::optional<std::vector<Quota>> quotas;
+    /// Where a document declares each resource and field, by location_key() of api/analysis/resource_diff.h.
+    /// A value such as "shop.yaml:12: topics[0].partitions" starts the errors about that field.
+    std::map<std::string, std::string> locations{};
 };
 
 /// The contents of a `.riparium` document.
@@ -79,6 +82,8 @@ struct ApplyResources {
     bool prune = false;
     /// The plan that the user confirmed. If set, the command fails rather than delete anything else.
     std::optional<std::vector<ResourceChange>> confirmed;
+    /// Accepts an existing topic that has more partitions or another replication factor than declared.
+    bool tolerate_drift = false;
 };
 
 // ---- responses
@@ -89,6 +94,9 @@ struct ResourcesResponse {
     std::vector<AzLayout> azs;
     std::map<std::string, std::string> broker_config; ///< The brokers' non-default settings, without secrets.
     std::vector<std::string> warnings;                ///< Why a list is unset or incomplete.
+    std::optional<ClusterLayout> layout{};            ///< Only of a local cluster, without secrets.
+    /// By topic, the keys of the overrides that a local cluster would reject.
+    std::map<std::string, std::vector<std::string>> foreign_configs{};
 };
 struct PlanResponse {
     std::vector<ResourceChange> changes;

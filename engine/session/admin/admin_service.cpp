@@ -10,6 +10,8 @@
 #include "session/admin/group_admin.h"
 #include "session/admin/quota_admin.h"
 #include "session/admin/record_admin.h"
+#include "session/admin/resources/resource_admin.h"
+#include "session/admin/resources/resource_reader.h"
 #include "session/admin/security_admin.h"
 #include "session/admin/transaction_admin.h"
 
@@ -176,6 +178,9 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_action<api::ElectLeaders>(router, elect_leaders);
     add_query<api::DescribeConfig>(router, describe_config);
     add_action<api::AlterConfig>(router, alter_config);
+    add_query<api::DumpResources>(router, dump_resources);
+    add_query<api::PlanResources>(router, plan_resources);
+    add_query<api::ApplyResources>(router, apply_resources);
 }
 
 void AdminService::register_record_commands(router::CommandRouter& router) {

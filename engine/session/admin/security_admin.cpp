@@ -10,8 +10,6 @@ namespace admin {
 
 using client::Awaitable;
 
-namespace {
-
 security::Acl to_kafka_acl(const api::Acl& from) {
     security::Acl acl;
     acl.resource = static_cast<wire::ResourceType>(from.resource.kind);
@@ -35,6 +33,8 @@ api::Acl to_api_acl(const security::Acl& from) {
     acl.allow = from.permission == wire::AclPermission::allow;
     return acl;
 }
+
+namespace {
 
 client::AclQuery exact_acl_query(const security::Acl& acl) {
     client::AclQuery query;

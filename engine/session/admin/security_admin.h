@@ -3,8 +3,12 @@
 
 #include "api/commands/security_commands.h"
 #include "kafka/client/cluster_client.h"
+#include "kafka/security/authorizer.h"
 
 namespace admin {
+
+security::Acl to_kafka_acl(const api::Acl& from);
+api::Acl to_api_acl(const security::Acl& from);
 
 client::Awaitable<base::Result<api::UsersResponse>> describe_users(client::ClusterClient& client);
 client::Awaitable<base::Result<>> set_user(client::ClusterClient& client, api::SetUser command);

@@ -21,8 +21,9 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption, &account,  &security,      &local_admin, &monitoring, &faults,
-                            &topology,   &restarts, &static_config, &workload,    &history,    &ipc};
+        cluster.services = {&encryption, &account, &security, &local_admin, &document,
+                            &monitoring, &faults,  &topology, &restarts,    &static_config,
+                            &workload,   &history, &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -41,6 +42,7 @@ struct EmbeddedCluster::Services {
     AccountService account{cluster};
     SecurityService security{cluster, approvals, account, admin};
     LocalAdminService local_admin{cluster, admin};
+    DocumentService document{cluster};
     HistoryService history{cluster};
     IpcService ipc{cluster, history};
     MonitoringService monitoring{cluster, approvals, [this] { history.save_new_events(); }};
@@ -49,7 +51,7 @@ struct EmbeddedCluster::Services {
     RollingRestartService restarts{cluster, {approvals, encryption, account, security, faults}};
     StaticConfigService static_config{cluster, restarts};
     WorkloadService workload{cluster, security};
-    Lifecycle lifecycle{cluster, approvals, encryption, [this] { on_stopped(); }};
+    Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 
     bool shutting_down = false;
     std::promise<void> shut_down;

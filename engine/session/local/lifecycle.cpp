@@ -40,9 +40,10 @@ std::vector<ClusterService*> reversed(const std::vector<ClusterService*>& servic
 } // namespace
 
 Lifecycle::Lifecycle(ClusterContext& cluster, const ClusterApprovals& approvals,
-                     EncryptionService& encryption, std::function<void()> on_stopped)
-    : cluster_(cluster), approvals_(approvals), encryption_(encryption), on_stopped_(std::move(on_stopped)),
-      planner_(cluster), tick_timer_(cluster.control) {}
+                     EncryptionService& encryption, DocumentService& document,
+                     std::function<void()> on_stopped)
+    : cluster_(cluster), approvals_(approvals), encryption_(encryption), document_(document),
+      on_stopped_(std::move(on_stopped)), planner_(cluster), tick_timer_(cluster.control) {}
 
 void Lifecycle::register_commands(router::CommandRouter& router) {
     router.add<api::StartCluster>({}, std::bind_front(&Lifecycle::start, this));
@@ -163,13 +164,21 @@ void Lifecycle::await_online() {
         // After an unclean shutdown, leaders are elected one round of heartbeats later (decision 0047).
         const auto all_have_leaders = [this] { return !cluster_.state.has_offline_partitions(); };
         cluster_.waits.until(all_have_leaders, std::chrono::seconds(2), [this](bool) {
-            if (!cluster_.waits.closed()) finish_start();
+            if (!cluster_.waits.closed()) start_services();
         });
     });
 }
 
-void Lifecycle::finish_start() {
+void Lifecycle::start_services() {
     for (ClusterService* service : cluster_.services) service->start();
+    document_.apply([this](const base::Result<>& applied) {
+        if (failure_ || cluster_.row.state != api::ClusterState::starting) return; // A stop has cancelled it.
+        if (!applied) return fail(applied.error());
+        finish_start();
+    });
+}
+
+void Lifecycle::finish_start() {
     tick();
     set_state(api::ClusterState::running);
     for (const api::RequestId request_id : std::exchange(start_requests_, {}))

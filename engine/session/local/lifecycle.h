@@ -1,9 +1,11 @@
 #pragma once
 // Lifecycle starts and stops a local cluster, and calls the hooks of its services at each step.
-// A start locks the data folder, plans the nodes, opens and starts them, and waits until all brokers are
-// online. A stop or a failed start tears down whatever exists. Thread: control.
+// A start locks the data folder, plans the nodes, opens and starts them, waits until all brokers are
+// online, and creates the resources of the document. A stop or a failed start tears down whatever exists.
+// Thread: control.
 
 #include "api/commands/lifecycle_commands.h"
+#include "session/local/services/document_service.h"
 #include "session/local/services/encryption_service.h"
 #include "session/local/topology/node_planner.h"
 
@@ -13,7 +15,7 @@ class Lifecycle final : public router::Service {
 public:
     /// `on_stopped` is called after each stop or failed start, when all its requests have their responses.
     Lifecycle(ClusterContext& cluster, const ClusterApprovals& approvals, EncryptionService& encryption,
-              std::function<void()> on_stopped);
+              DocumentService& document, std::function<void()> on_stopped);
 
     void register_commands(router::CommandRouter& router) override;
     /// Publishes the nodes and addresses of the stopped cluster. REQUIRES: all commands are registered.
@@ -33,6 +35,7 @@ private:
     void open_other_nodes();
     void start_nodes();
     void await_online();
+    void start_services();
     void finish_start();
     void tick();
 
@@ -44,6 +47,7 @@ private:
     ClusterContext& cluster_;
     const ClusterApprovals& approvals_;
     EncryptionService& encryption_;
+    DocumentService& document_;
     std::function<void()> on_stopped_;
     NodePlanner planner_;
     DataDirLock data_dir_lock_; ///< Held from the start of the cluster until it has stopped.

@@ -38,7 +38,8 @@ Acl acl_of(const Resource& resource, const Entry& entry) {
 
 } // namespace
 
-Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& cluster, AclQuery query) {
+Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& cluster, AclQuery query,
+                                                        std::optional<std::int32_t> broker) {
     const auto state = cluster.state();
     wire::DescribeAclsRequest request;
     fill_acl_filter(request, query);
@@ -46,8 +47,8 @@ Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& clu
         return response.error_code == 0 ? no_error()
                                         : broker_error(response.error_code, response.error_message);
     };
-    const auto done =
-        co_await call_with_retries<wire::DescribeAclsResponse>(state, request, error_of, base::Duration());
+    const auto done = co_await call_with_retries<wire::DescribeAclsResponse>(state, request, error_of,
+                                                                             base::Duration(), broker);
     if (!done) co_return done.error();
     std::vector<Acl> acls;
     for (const auto& resource : done->resources)

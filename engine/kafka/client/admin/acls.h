@@ -21,7 +21,8 @@ struct AclQuery {
     AclQuery() = default;
 };
 
-Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& cluster, AclQuery query);
+Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& cluster, AclQuery query,
+                                                        std::optional<std::int32_t> broker = {});
 /// Creating an existing ACL succeeds. Returns the first rejection as the error.
 Awaitable<base::Result<>> create_acls(const ClusterClient& cluster, std::vector<Acl> acls);
 /// Returns the deleted ACLs.

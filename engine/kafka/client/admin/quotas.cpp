@@ -5,15 +5,16 @@
 
 namespace client {
 
-Awaitable<base::Result<std::vector<Quota>>> describe_quotas(const ClusterClient& cluster) {
+Awaitable<base::Result<std::vector<Quota>>> describe_quotas(const ClusterClient& cluster,
+                                                            std::optional<std::int32_t> broker) {
     const auto state = cluster.state();
     const wire::DescribeClientQuotasRequest request;
     const auto error_of = [](const wire::DescribeClientQuotasResponse& response, bool) {
         return response.error_code == 0 ? no_error()
                                         : broker_error(response.error_code, response.error_message);
     };
-    const auto done = co_await call_with_retries<wire::DescribeClientQuotasResponse>(state, request, error_of,
-                                                                                     base::Duration());
+    const auto done = co_await call_with_retries<wire::DescribeClientQuotasResponse>(
+        state, request, error_of, base::Duration(), broker);
     if (!done) co_return done.error();
     std::vector<Quota> quotas;
     if (!done->entries) co_return quotas;

@@ -16,7 +16,8 @@ struct Quota {
 };
 
 /// Returns the quotas of all entities.
-Awaitable<base::Result<std::vector<Quota>>> describe_quotas(const ClusterClient& cluster);
+Awaitable<base::Result<std::vector<Quota>>> describe_quotas(const ClusterClient& cluster,
+                                                            std::optional<std::int32_t> broker = {});
 /// A value sets a limit; nullopt removes it.
 Awaitable<base::Result<>> alter_quota(const ClusterClient& cluster, ClientQuotaEntity owner,
                                       std::map<std::string, std::optional<double>> changes);

@@ -43,7 +43,8 @@ Awaitable<base::Result<>> broker_has_credential(std::shared_ptr<ClusterClient::S
 
 } // namespace
 
-Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& cluster) {
+Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& cluster,
+                                                          std::optional<std::int32_t> broker) {
     const auto state = cluster.state();
     const wire::DescribeUserScramCredentialsRequest request;
     const auto error_of = [](const wire::DescribeUserScramCredentialsResponse& response, bool) {
@@ -51,7 +52,7 @@ Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& c
                                         : broker_error(response.error_code, response.error_message);
     };
     const auto done = co_await call_with_retries<wire::DescribeUserScramCredentialsResponse>(
-        state, request, error_of, base::Duration());
+        state, request, error_of, base::Duration(), broker);
     if (!done) co_return done.error();
     std::vector<User> users;
     for (const auto& result : done->results) {

@@ -14,7 +14,8 @@ struct User {
 };
 
 /// Returns the users sorted by name.
-Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& cluster);
+Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& cluster,
+                                                          std::optional<std::int32_t> broker = {});
 /// Creates or updates a credential. Only the salted hash is sent. Returns when every broker has a credential
 /// for `mechanism`; a changed password may take a moment longer to propagate.
 Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string user, std::string password,

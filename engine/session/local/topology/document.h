@@ -1,19 +1,12 @@
 #pragma once
-// A cluster document: a `.riparium` file, the JSON form of an api::ClusterLayout.
-//
-//   { "version": 1, "name": "orders-lab",
-//     "azs": [ { "name": "a", "brokers": [ { "id": 1, "storage_gib": 10 } ] } ],
-//     "listeners": { "plaintext": 9092, "tls": true, "client_certificates": "accepted", "scram": true,
-//                    "iam": true, "in_cluster_tls": true },
-//     "network_rules": [ "127.0.0.0/8:9092-9096" ], "addresses": "127.12.0.0/16",
-//     "broker_config": { "num.partitions": "3" } }
-//
-// `listeners`, `network_rules`, `addresses` and `broker_config` are optional. The plaintext listener is
-// enabled unless it is `false`; `client_certificates` is none, accepted or required. Errors name the JSON
-// path, such as "azs[1].brokers[0].id". Loading never modifies the file. Any thread; reads and writes files.
+// A cluster document: a file in JSON or YAML that declares a local cluster's layout, the resources of any
+// cluster, or both. resources/cluster.schema.json describes its keys. An error names the file, the line and
+// the field, as in "shop.yaml:7: azs[1].brokers[0].id: ...". Loading never modifies the file. Any thread;
+// reads and writes files. Source: decision 0071.
 
-#include "api/rows/layout.h"
+#include "api/commands/resource_commands.h"
 #include "base/result.h"
+#include "session/local/document/document_tree.h"
 
 #include <filesystem>
 #include <string>
@@ -24,18 +17,39 @@ namespace local {
 inline constexpr int document_version = 1;
 inline constexpr const char* document_suffix = ".riparium";
 
-/// Fails for invalid JSON, an unknown or missing key, a wrong type, a newer version or an invalid layout.
+/// Also checks the seed files, which must be in the document's folder or below it, and reads the passwords
+/// from the environment. The password of a missing variable stays unset.
+base::Result<api::ClusterDocument> load_cluster_document(const std::filesystem::path& path);
+/// Replaces the file atomically, with YAML if its extension is .yaml or .yml and otherwise with JSON.
+base::Result<> save_cluster_document(const std::filesystem::path& path, const api::ClusterDocument& document);
+/// The text never contains the users' passwords.
+std::string print_cluster_document(const api::ClusterDocument& document, DocumentFormat format);
+
+/// Fails if a local cluster with this layout would reject a topic's replication factor or configs.
+base::Result<> check_local_resources(const api::ClusterResources& resources,
+                                     const api::ClusterLayout& layout);
+
+// ---- The layout alone
+
+/// Fails for invalid syntax, an unknown or missing key, a wrong type, a newer version, or an invalid or
+/// missing layout. An error starts with the field.
 base::Result<api::ClusterLayout> parse_document(std::string_view text);
+/// Returns JSON.
 std::string print_document(const api::ClusterLayout& layout);
 
 /// Whether a setting may be a password, in which case files that contain the layout must be private.
 bool has_secret(const api::ClusterLayout& layout);
 
-/// Also fails with KAFKA_STORAGE_ERROR if the file cannot be read. The message names the file.
+/// Reads no seed file. Also fails with KAFKA_STORAGE_ERROR if the file cannot be read.
 base::Result<api::ClusterLayout> load_document(const std::filesystem::path& path);
-/// Replaces the file atomically. REQUIRES: problems_of(layout) is empty.
+/// Whether the file holds something that save_document() would lose: anything but JSON with only a layout.
+bool is_hand_written(const std::filesystem::path& path);
+/// Replaces the file atomically. A hand-written file is never replaced, which is an error if its layout
+/// differs. REQUIRES: problems_of(layout) is empty.
 base::Result<> save_document(const std::filesystem::path& path, const api::ClusterLayout& layout);
 
+/// Whether the extension is .riparium, .json, .yaml or .yml.
+bool has_document_extension(const std::filesystem::path& path);
 /// Returns the default data folder of a document: "orders.data" beside "orders.riparium".
 std::filesystem::path default_data_dir(const std::filesystem::path& document);
 /// Resolves a document, a data folder or a folder that contains one data folder to that data folder.

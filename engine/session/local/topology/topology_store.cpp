@@ -117,7 +117,7 @@ Result<> TopologyStore::save(const fs::path& data_dir, const ClusterLayout& layo
     ClusterLayout meant = layout;
     // If the document specifies no range, a chosen range alone is no reason to rewrite it.
     if (configured_layout_.address_range == 0) meant.address_range = 0;
-    const bool follow = !document_.empty() && meant != configured_layout_;
+    const bool follow = !document_.empty() && meant != configured_layout_ && !is_hand_written(document_);
     NodeList list = node_list_of(layout, plan);
     list.document = follow ? layout : configured_layout_;
     list.document_file = absolute_name(document_);

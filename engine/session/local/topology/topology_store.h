@@ -26,8 +26,8 @@ public:
     /// A quick version for display before a start. It skips the metadata log and all validation.
     StoredTopology load_preview(const std::filesystem::path& data_dir, const api::ClusterLayout& given);
 
-    /// Saves durably, or fails without changes. The document is written only if it differs. If that write
-    /// fails, the document becomes stale and `nodes.json` takes precedence.
+    /// Saves durably, or fails without changes. The document is written only if it differs. If it is
+    /// hand-written or that write fails, the document becomes stale and `nodes.json` takes precedence.
     base::Result<> save(const std::filesystem::path& data_dir, const api::ClusterLayout& layout,
                         const NodePlan& plan);
 

@@ -1,0 +1,163 @@
+// document_of() and clone_of() of resource_diff.h: they fit any cluster into the limits of a local one.
+
+#include "api/analysis/resource_diff.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+
+namespace api {
+namespace {
+
+constexpr std::size_t local_az_limit = 3, local_broker_limit = 30, local_name_limit = 64;
+constexpr std::int32_t local_broker_id_limit = 99;
+
+/// The prefixes of the broker settings that shape what clients see. The others describe the machines.
+constexpr std::string_view portable_broker_settings[] = {"auto.create.topics.enable",
+                                                         "auto.leader.rebalance.enable",
+                                                         "compression.",
+                                                         "default.replication.factor",
+                                                         "delete.topic.enable",
+                                                         "group.max.",
+                                                         "group.min.",
+                                                         "log.cleaner.delete.",
+                                                         "log.cleaner.max.",
+                                                         "log.cleaner.min.",
+                                                         "log.cleanup.policy",
+                                                         "log.message.timestamp.",
+                                                         "log.retention.",
+                                                         "log.roll.",
+                                                         "log.segment.bytes",
+                                                         "message.max.bytes",
+                                                         "min.insync.replicas",
+                                                         "num.partitions",
+                                                         "offsets.retention.minutes",
+                                                         "replica.fetch.max.bytes",
+                                                         "replica.lag.time.max.ms",
+                                                         "transaction.max.timeout.ms",
+                                                         "unclean.leader.election.enable"};
+
+std::string local_name(std::string name, std::string_view fallback) {
+    for (char& c : name)
+        if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z') && !(c >= '0' && c <= '9') && c != '_')
+            c = '-';
+    return name.empty() ? std::string(fallback) : name.substr(0, local_name_limit);
+}
+
+std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<std::string>& notes) {
+    std::vector<AzLayout> azs;
+    std::size_t next = 0;
+    for (const AzLayout& rack : racks) {
+        if (rack.brokers.empty()) continue;
+        const std::string name = local_name(rack.name, "a");
+        auto az = std::ranges::find(azs, name, &AzLayout::name);
+        if (az == azs.end() && azs.size() < local_az_limit) az = azs.insert(az, {name, {}});
+        if (az == azs.end()) {
+            az = azs.begin() + static_cast<std::ptrdiff_t>(next++ % local_az_limit);
+            notes.push_back(
+                fmt::format("A local cluster has at most {} AZs, so the brokers of rack {} are in {}.",
+                            local_az_limit, rack.name, az->name));
+        }
+        for (const BrokerLayout& broker : rack.brokers) az->brokers.push_back({.id = broker.id});
+    }
+    if (azs.empty()) azs.push_back({"a", {{.id = 1}}});
+    return azs;
+}
+
+void fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
+    if (layout.broker_count() > local_broker_limit)
+        notes.push_back(fmt::format("A local cluster has at most {} brokers, not {}.", local_broker_limit,
+                                    layout.broker_count()));
+    while (layout.broker_count() > local_broker_limit)
+        std::ranges::max_element(layout.azs, {}, [](const AzLayout& az) {
+            return az.brokers.size();
+        })->brokers.pop_back();
+    std::set<std::int32_t> ids;
+    for (const AzLayout& az : layout.azs)
+        for (const BrokerLayout& broker : az.brokers) ids.insert(broker.id);
+    if (ids.size() == layout.broker_count() && *ids.begin() >= 1 && *ids.rbegin() <= local_broker_id_limit)
+        return;
+    std::int32_t id = 0;
+    for (AzLayout& az : layout.azs)
+        for (BrokerLayout& broker : az.brokers) broker.id = ++id;
+    notes.push_back(fmt::format("The brokers were renumbered, because local broker IDs are 1 to {}.",
+                                local_broker_id_limit));
+}
+
+ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& name,
+                             std::vector<std::string>& notes) {
+    ClusterLayout layout = dump.layout.value_or(ClusterLayout());
+    layout.name = local_name(name, dump.layout ? dump.layout->name : "cluster");
+    // These two belong to one machine.
+    layout.address_range = 0;
+    layout.listeners.reach = ListenerReach::machine;
+    if (!dump.layout) {
+        layout.azs = local_azs(dump.azs, notes);
+        fit_brokers(layout, notes);
+    }
+    std::vector<std::string_view> omitted;
+    for (const auto& setting : dump.broker_config) {
+        const auto matches = [&](std::string_view prefix) { return setting.first.starts_with(prefix); };
+        if (std::ranges::any_of(portable_broker_settings, matches))
+            layout.broker_config[setting.first] = setting.second;
+        else if (!dump.layout)
+            omitted.push_back(setting.first);
+    }
+    if (!omitted.empty())
+        notes.push_back(fmt::format("These broker settings were left out: {}.", fmt::join(omitted, ", ")));
+    return layout;
+}
+
+void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
+    const auto brokers = static_cast<std::int16_t>(clone.document.layout->broker_count());
+    std::set<std::string> dropped;
+    for (TopicSpec& topic : *clone.document.resources.topics) {
+        if (topic.replication_factor > brokers) {
+            clone.notes.push_back(fmt::format("Topic {} has replication factor {} instead of {}.", topic.name,
+                                              brokers, topic.replication_factor));
+            topic.replication_factor = brokers;
+        }
+        // These list the replicas of a reassignment in the source cluster.
+        topic.config.erase("leader.replication.throttled.replicas");
+        topic.config.erase("follower.replication.throttled.replicas");
+        if (const auto foreign = dump.foreign_configs.find(topic.name); foreign != dump.foreign_configs.end())
+            for (const std::string& key : foreign->second)
+                if (topic.config.erase(key) > 0) dropped.insert(key);
+    }
+    if (!dropped.empty())
+        clone.notes.push_back(
+            fmt::format("These topic configs are not supported locally and were left out: {}.",
+                        fmt::join(dropped, ", ")));
+}
+
+} // namespace
+
+LocalDocument document_of(const ResourcesResponse& dump, const std::string& name) {
+    LocalDocument result;
+    result.document.layout = closest_layout(dump, name, result.notes);
+    result.document.resources = dump.resources;
+    std::set<std::string> foreign;
+    for (const auto& [topic, keys] : dump.foreign_configs) foreign.insert(keys.begin(), keys.end());
+    if (!foreign.empty())
+        result.notes.push_back(fmt::format("To start the file locally, remove these topic configs: {}.",
+                                           fmt::join(foreign, ", ")));
+    return result;
+}
+
+LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
+    LocalDocument clone;
+    ClusterLayout& layout = clone.document.layout.emplace(closest_layout(dump, name, clone.notes));
+    ClusterResources& resources = clone.document.resources = dump.resources;
+    if (resources.topics) adapt_topics(dump, clone);
+    if (resources.users && !resources.users->empty())
+        clone.notes.push_back("The SCRAM users were left out, because their passwords cannot be read.");
+    resources.users.reset();
+    if (!dump.layout && resources.acls && !resources.acls->empty()) {
+        layout.broker_config["super.users"] = "User:ANONYMOUS";
+        clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "
+                              "enforce the ACLs for them, remove super.users from the cluster file.");
+    }
+    return clone;
+}
+
+} // namespace api

@@ -1,0 +1,227 @@
+#include "api/analysis/resource_diff.h"
+
+#include "api/acl_text.h"
+#include "base/text.h"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+
+namespace api {
+namespace {
+
+using ChangeAction = ResourceChange::Action;
+/// A resource's settings by field name, and all resources of one type by name.
+using ResourceFields = std::map<std::string, std::string>;
+using ResourceTable = std::map<std::string, ResourceFields>;
+
+template <class Number>
+std::optional<Number> whole_text_as(std::string_view text) {
+    Number number{};
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+    return number;
+}
+
+/// Brokers return a value as they parsed it: "compact, delete" as "compact,delete", and "0.50" as "0.5".
+std::string canonical_config_value(std::string_view value) {
+    std::string canonical;
+    for (const std::string& part : base::split(value, ',')) {
+        const std::string_view word = base::trimmed(part);
+        const std::string lower = base::lower_case(word);
+        if (const auto integer = whole_text_as<std::int64_t>(word))
+            canonical += std::to_string(*integer);
+        else if (const auto real = whole_text_as<double>(word))
+            canonical += fmt::format("{}", *real);
+        else
+            canonical += lower == "true" || lower == "false" ? std::string_view(lower) : word;
+        canonical += ',';
+    }
+    return canonical;
+}
+
+ResourceTable resource_table(const std::vector<TopicSpec>& topics) {
+    ResourceTable table;
+    for (const TopicSpec& topic : topics) {
+        if (is_system_topic(topic.name)) continue;
+        ResourceFields& fields = table[topic.name];
+        if (topic.partitions > 0) fields["partitions"] = std::to_string(topic.partitions);
+        if (topic.replication_factor > 0)
+            fields["replication_factor"] = std::to_string(topic.replication_factor);
+        for (const auto& [key, value] : topic.config) fields[std::string(config_field_prefix) + key] = value;
+        if (!topic.seed.empty()) fields["seed"] = topic.seed;
+    }
+    return table;
+}
+
+ResourceTable resource_table(const std::vector<UserSpec>& users) {
+    ResourceTable table;
+    for (const UserSpec& user : users)
+        table[user.name][std::string(scram_mechanism_name(user.mechanism))] = "(password)";
+    return table;
+}
+
+ResourceTable resource_table(const std::vector<Acl>& acls) {
+    ResourceTable table;
+    for (const Acl& acl : acls) table.try_emplace(acl_description(acl));
+    return table;
+}
+
+ResourceTable resource_table(const std::vector<Quota>& quotas) {
+    ResourceTable table;
+    for (const Quota& quota : quotas)
+        for (const auto& [key, limit] : quota.limits)
+            table[quota_description(quota.owner)][key] = fmt::format("{}", limit);
+    return table;
+}
+
+enum class DiffMode { keep_undeclared, prune, compare };
+
+/// A count that one side leaves to the broker's default matches any count.
+bool is_count_field(std::string_view field) {
+    return field == "partitions" || field == "replication_factor";
+}
+
+std::vector<FieldChange> changed_fields(const ResourceFields& before, const ResourceFields& after,
+                                        DiffMode mode) {
+    std::vector<FieldChange> changes;
+    for (const auto& [field, value] : after) {
+        const auto old = before.find(field);
+        if (old == before.end()) {
+            if (!is_count_field(field)) changes.push_back({field, std::nullopt, value});
+        } else if (old->second != value &&
+                   canonical_config_value(old->second) != canonical_config_value(value)) {
+            changes.push_back({field, old->second, value});
+        }
+    }
+    if (mode != DiffMode::keep_undeclared)
+        for (const auto& [field, value] : before)
+            if (!after.contains(field) && !is_count_field(field))
+                changes.push_back({field, value, std::nullopt});
+    // A seed is not a property of a cluster, and is never taken back.
+    std::erase_if(changes, [mode](const FieldChange& change) {
+        return change.field == "seed" && (mode == DiffMode::compare || !change.after);
+    });
+    return changes;
+}
+
+void append_differences(ResourceType type, const ResourceTable& before, const ResourceTable& after,
+                        DiffMode mode, std::vector<ResourceChange>& changes) {
+    for (const auto& [name, fields] : after) {
+        ResourceChange change{ChangeAction::create, type, name, {}, {}};
+        if (const auto old = before.find(name); old != before.end()) {
+            change.action = ChangeAction::update;
+            change.fields = changed_fields(old->second, fields, mode);
+            if (change.fields.empty()) continue;
+        } else {
+            for (const auto& [field, value] : fields) change.fields.push_back({field, std::nullopt, value});
+        }
+        std::ranges::stable_partition(change.fields,
+                                      [](const FieldChange& one) { return is_count_field(one.field); });
+        changes.push_back(std::move(change));
+    }
+    const ChangeAction undeclared =
+        mode == DiffMode::keep_undeclared ? ChangeAction::keep : ChangeAction::remove;
+    for (const auto& [name, fields] : before)
+        if (!after.contains(name)) changes.push_back({undeclared, type, name, {}, {}});
+}
+
+/// ACLs come last, because they may take away the permissions that the other steps need.
+std::vector<ResourceChange> all_differences(const ClusterResources& before, const ClusterResources& after,
+                                            DiffMode mode) {
+    std::vector<ResourceChange> changes;
+    const auto append = [&](ResourceType type, const auto& old, const auto& wanted) {
+        if (old && wanted)
+            append_differences(type, resource_table(*old), resource_table(*wanted), mode, changes);
+    };
+    append(ResourceType::topic, before.topics, after.topics);
+    append(ResourceType::user, before.users, after.users);
+    append(ResourceType::quota, before.quotas, after.quotas);
+    append(ResourceType::acl, before.acls, after.acls);
+    return changes;
+}
+
+/// Returns why Kafka cannot make this change to an existing topic, or an empty string.
+std::string why_impossible(const std::string& topic, const FieldChange& change) {
+    if (change.field == "replication_factor")
+        return fmt::format("Topic {} has replication factor {}. Changing it to {} copies data, so reassign "
+                           "its partitions first, or declare {}.",
+                           topic, *change.before, *change.after, *change.before);
+    if (change.field == "partitions" &&
+        whole_text_as<int>(*change.after) < whole_text_as<int>(*change.before))
+        return fmt::format("Topic {0} has {1} partitions, and Kafka cannot reduce them to {2}. Declare {1}, "
+                           "or delete the topic first.",
+                           topic, *change.before, *change.after);
+    return {};
+}
+
+} // namespace
+
+bool is_system_topic(std::string_view name) {
+    return name.starts_with("__") || name.starts_with("_confluent") || name.starts_with("_redpanda") ||
+           name == "_schemas";
+}
+
+std::string_view resource_type_name(ResourceType type) {
+    constexpr std::string_view names[] = {"topic", "user", "acl", "quota"};
+    return names[static_cast<std::size_t>(type)];
+}
+
+std::string_view scram_mechanism_name(ScramMechanism mechanism) {
+    return mechanism == ScramMechanism::sha_256 ? "SCRAM-SHA-256" : "SCRAM-SHA-512";
+}
+
+std::string acl_description(const Acl& acl) {
+    return fmt::format(
+        "{} {} {} on {}{} {}{}", acl.allow ? "ALLOW" : "DENY", acl.principal, kafka_name(acl.operation),
+        acl.resource.pattern == PatternKind::prefixed ? "PREFIXED " : "", kafka_name(acl.resource.kind),
+        acl.resource.name, acl.host == "*" ? "" : " from " + acl.host);
+}
+
+std::string quota_description(const ClientQuotaEntity& entity) {
+    std::string text;
+    for (auto part = entity.rbegin(); part != entity.rend(); ++part) // The user precedes the client ID.
+        text += fmt::format("{}{}={}", text.empty() ? "" : ", ", part->first,
+                            part->second.value_or(std::string(default_quota_entity)));
+    return text;
+}
+
+std::string location_key(ResourceType type, std::string_view name, std::string_view field) {
+    return fmt::format("{}\n{}\n{}", resource_type_name(type), name, field);
+}
+
+std::string located_message(const ClusterResources& resources, ResourceType type, std::string_view name,
+                            std::string_view field, std::string_view message) {
+    auto found = resources.locations.find(location_key(type, name, field));
+    if (found == resources.locations.end()) found = resources.locations.find(location_key(type, name));
+    if (found == resources.locations.end()) return std::string(message);
+    return fmt::format("{}: {}", found->second, message);
+}
+
+bool deletes_something(const ResourceChange& change) {
+    return change.action == ChangeAction::remove ||
+           (change.action == ChangeAction::update &&
+            std::ranges::any_of(change.fields, [](const FieldChange& field) { return !field.after; }));
+}
+
+std::vector<ResourceChange> plan_changes(const ClusterResources& current, const ClusterResources& desired,
+                                         bool prune) {
+    auto changes = all_differences(current, desired, prune ? DiffMode::prune : DiffMode::keep_undeclared);
+    for (ResourceChange& change : changes) {
+        if (change.type != ResourceType::topic || change.action != ChangeAction::update) continue;
+        for (const FieldChange& field : change.fields) {
+            const std::string reason = why_impossible(change.name, field);
+            if (reason.empty()) continue;
+            change.action = ChangeAction::impossible;
+            change.note = located_message(desired, change.type, change.name, field.field, reason);
+            break;
+        }
+    }
+    return changes;
+}
+
+std::vector<ResourceChange> compare_resources(const ClusterResources& left, const ClusterResources& right) {
+    return all_differences(left, right, DiffMode::compare);
+}
+
+} // namespace api

@@ -1,0 +1,287 @@
+#include "kafka/client/admin/bulk.h"
+
+#include "kafka/client/admin_call.h"
+#include "kafka/wire/messages/admin/acls.h"
+#include "kafka/wire/messages/admin/configs.h"
+#include "kafka/wire/messages/admin/quotas.h"
+#include "kafka/wire/messages/admin/topics.h"
+#include "kafka/wire/messages/metadata.h"
+#include "kafka/wire/messages/sasl.h"
+
+#include <algorithm>
+
+namespace client {
+namespace {
+
+// A KRaft controller writes at most 10,000 records for one request.
+constexpr std::size_t bulk_items = 250;
+constexpr std::int64_t bulk_partitions = 4000;
+constexpr std::int8_t bulk_topic_resource = 2, bulk_topic_source = 1;
+
+/// Returns the request to which the next item is added. `items` is the request's list.
+template <class Request, class Items>
+Request& request_with_room(std::vector<Request>& requests, Items items) {
+    if (requests.empty() || (requests.back().*items).size() >= bulk_items) requests.emplace_back();
+    return requests.back();
+}
+
+std::string bulk_key(const std::optional<std::string>& name) {
+    return name.value_or("");
+}
+ClientQuotaEntity bulk_key(const std::vector<wire::AlterClientQuotasResponse::EntityData>& parts) {
+    ClientQuotaEntity entity;
+    for (const auto& part : parts) entity[part.entity_type] = part.entity_name;
+    return entity;
+}
+
+/// Sends the requests in turn, and repeats one while any of its `results` has a retriable error.
+/// `when_repeated` is the error of an item that an earlier attempt has completed.
+template <class Rejected, class Request, class Response, class Item, class Key>
+Awaitable<base::Result<Rejected>>
+send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> requests,
+             std::vector<Item> Response::*results, Key Item::*key, kafka::ErrorCode when_repeated) {
+    Rejected rejected;
+    bool repeated = false;
+    const auto error_of = [&](const Response& response, bool again) {
+        repeated = again;
+        for (const Item& item : response.*results) {
+            const auto code = static_cast<kafka::ErrorCode>(item.error_code);
+            if (kafka::retriable(code) && code != kafka::ErrorCode::unknown_topic_or_partition)
+                return broker_error(item.error_code, item.error_message);
+        }
+        return no_error();
+    };
+    for (const Request& request : requests) {
+        const auto done = co_await call_with_retries<Response>(state, request, error_of, base::Duration());
+        if (!done) co_return done.error();
+        for (const Item& item : (*done).*results) {
+            const auto code = static_cast<kafka::ErrorCode>(item.error_code);
+            if (code != kafka::ErrorCode::none && !(repeated && code == when_repeated))
+                rejected[bulk_key(item.*key)] = broker_error(item.error_code, item.error_message);
+        }
+    }
+    state->topics.clear();
+    co_return rejected;
+}
+
+} // namespace
+
+Awaitable<base::Result<Rejections>> create_topics(const ClusterClient& cluster,
+                                                  const std::vector<NewTopic>& topics, bool validate_only) {
+    using Response = wire::CreateTopicsResponse;
+    std::vector<wire::CreateTopicsRequest> requests;
+    std::int64_t partitions = 0;
+    for (const NewTopic& topic : topics) {
+        const std::int64_t weight = std::max(topic.partitions, 1) + std::ssize(topic.configs);
+        if (partitions > 0 && partitions + weight > bulk_partitions) requests.emplace_back();
+        auto& request = request_with_room(requests, &wire::CreateTopicsRequest::topics);
+        partitions = weight + (request.topics.empty() ? 0 : partitions);
+        request.timeout_ms = admin_timeout_ms;
+        request.validate_only = validate_only;
+        auto& wanted = request.topics.emplace_back();
+        wanted.name = topic.name;
+        wanted.num_partitions = topic.partitions;
+        wanted.replication_factor = topic.replication_factor;
+        for (const auto& [name, value] : topic.configs) {
+            auto& config = wanted.configs.emplace_back();
+            config.name = name;
+            config.value = value;
+        }
+    }
+    return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::topics,
+                                    &Response::CreatableTopicResult::name,
+                                    kafka::ErrorCode::topic_already_exists);
+}
+
+Awaitable<base::Result<Rejections>> delete_topics(const ClusterClient& cluster,
+                                                  const std::vector<std::string>& names) {
+    using Response = wire::DeleteTopicsResponse;
+    std::vector<wire::DeleteTopicsRequest> requests;
+    for (const std::string& name : names) {
+        auto& request = request_with_room(requests, &wire::DeleteTopicsRequest::topics);
+        request.timeout_ms = admin_timeout_ms;
+        request.topics.emplace_back().name = name; // Version 6 and later.
+        request.topic_names.push_back(name);       // Before version 6.
+    }
+    return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::responses,
+                                    &Response::DeletableTopicResult::name,
+                                    kafka::ErrorCode::unknown_topic_or_partition);
+}
+
+Awaitable<base::Result<Rejections>> grow_topics(const ClusterClient& cluster,
+                                                const std::map<std::string, std::int32_t>& totals,
+                                                bool validate_only) {
+    using Response = wire::CreatePartitionsResponse;
+    std::vector<wire::CreatePartitionsRequest> requests;
+    std::int64_t partitions = 0;
+    for (const auto& [name, total] : totals) {
+        if (partitions > 0 && partitions + total > bulk_partitions) requests.emplace_back();
+        auto& request = request_with_room(requests, &wire::CreatePartitionsRequest::topics);
+        partitions = total + (request.topics.empty() ? 0 : partitions);
+        request.timeout_ms = admin_timeout_ms;
+        request.validate_only = validate_only;
+        auto& wanted = request.topics.emplace_back();
+        wanted.name = name;
+        wanted.count = total;
+    }
+    return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::results,
+                                    &Response::CreatePartitionsTopicResult::name,
+                                    kafka::ErrorCode::invalid_partitions);
+}
+
+Awaitable<base::Result<Rejections>> alter_topic_configs(const ClusterClient& cluster,
+                                                        const std::map<std::string, ConfigChanges>& changes,
+                                                        bool validate_only) {
+    using Response = wire::IncrementalAlterConfigsResponse;
+    std::vector<wire::IncrementalAlterConfigsRequest> requests;
+    for (const auto& [topic, configs] : changes) {
+        auto& request = request_with_room(requests, &wire::IncrementalAlterConfigsRequest::resources);
+        request.validate_only = validate_only;
+        auto& resource = request.resources.emplace_back();
+        resource.resource_type = bulk_topic_resource;
+        resource.resource_name = topic;
+        for (const auto& [name, value] : configs) {
+            auto& change = resource.configs.emplace_back();
+            change.name = name;
+            change.config_operation = value ? set_operation : delete_operation;
+            change.value = value;
+        }
+    }
+    return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::responses,
+                                    &Response::AlterConfigsResourceResponse::resource_name,
+                                    kafka::ErrorCode::none);
+}
+
+Awaitable<base::Result<std::map<std::string, TopicShape>>>
+list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> broker) {
+    const auto state = cluster.state();
+    const wire::MetadataRequest request;
+    const auto error_of = [](const wire::MetadataResponse& response, bool) {
+        return response.error_code == 0 ? no_error() : broker_error(response.error_code);
+    };
+    const auto done = co_await call_with_retries<wire::MetadataResponse>(state, request, error_of,
+                                                                         base::Duration(), broker);
+    if (!done) co_return done.error();
+    std::map<std::string, TopicShape> shapes;
+    for (const auto& topic : done->topics) {
+        if (!topic.name || topic.partitions.empty()) continue;
+        TopicShape& shape = shapes[*topic.name];
+        shape.partitions = static_cast<std::int32_t>(topic.partitions.size());
+        shape.internal = topic.is_internal;
+        std::size_t replicas = INT16_MAX;
+        for (const auto& partition : topic.partitions) {
+            replicas = std::min(replicas, partition.replica_nodes.size());
+            if (partition.leader_id < 0) shape.has_offline_partition = true;
+        }
+        shape.replication_factor = static_cast<std::int16_t>(replicas);
+    }
+    co_return shapes;
+}
+
+Awaitable<base::Result<TopicOverrides>> describe_topic_overrides(const ClusterClient& cluster,
+                                                                 const std::vector<std::string>& names,
+                                                                 std::optional<std::int32_t> broker) {
+    const auto state = cluster.state();
+    std::vector<wire::DescribeConfigsRequest> requests;
+    for (const std::string& name : names) {
+        auto& resource =
+            request_with_room(requests, &wire::DescribeConfigsRequest::resources).resources.emplace_back();
+        resource.resource_type = bulk_topic_resource;
+        resource.resource_name = name;
+    }
+    const auto error_of = [](const wire::DescribeConfigsResponse&, bool) { return no_error(); };
+    TopicOverrides overrides;
+    for (const auto& request : requests) {
+        const auto done = co_await call_with_retries<wire::DescribeConfigsResponse>(state, request, error_of,
+                                                                                    base::Duration(), broker);
+        if (!done) co_return done.error();
+        if (done->results.size() != request.resources.size()) co_return missing_in_response("every topic");
+        for (const auto& result : done->results) {
+            if (result.error_code != 0)
+                overrides.rejections[result.resource_name] =
+                    broker_error(result.error_code, result.error_message);
+            for (const auto& config : result.configs)
+                if (config.config_source == bulk_topic_source && config.value && !config.is_sensitive)
+                    overrides.by_topic[result.resource_name][config.name] = *config.value;
+        }
+    }
+    co_return overrides;
+}
+
+Awaitable<base::Result<QuotaRejections>> alter_quotas(const ClusterClient& cluster,
+                                                      const QuotaChanges& changes, bool validate_only) {
+    using Response = wire::AlterClientQuotasResponse;
+    std::vector<wire::AlterClientQuotasRequest> requests;
+    for (const auto& [entity, limits] : changes) {
+        auto& request = request_with_room(requests, &wire::AlterClientQuotasRequest::entries);
+        request.validate_only = validate_only;
+        auto& entry = request.entries.emplace_back();
+        for (const auto& [type, name] : entity) {
+            auto& part = entry.entity.emplace_back();
+            part.entity_type = type;
+            part.entity_name = name;
+        }
+        for (const auto& [key, value] : limits) {
+            auto& change = entry.ops.emplace_back();
+            change.key = key;
+            change.value = value.value_or(0);
+            change.remove = !value;
+        }
+    }
+    return send_in_bulk<QuotaRejections>(cluster.state(), std::move(requests), &Response::entries,
+                                         &Response::EntryData::entity, kafka::ErrorCode::none);
+}
+
+Awaitable<base::Result<>> create_many_acls(const ClusterClient& cluster, const std::vector<Acl>& acls) {
+    for (auto from = acls.begin(); from != acls.end();) {
+        const auto to = from + std::min<std::ptrdiff_t>(acls.end() - from, bulk_items);
+        const std::vector<Acl> part(std::exchange(from, to), to);
+        const auto done = co_await create_acls(cluster, part);
+        if (!done) co_return done;
+    }
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> delete_exact_acls(const ClusterClient& cluster, const std::vector<Acl>& acls) {
+    const auto state = cluster.state();
+    std::vector<wire::DeleteAclsRequest> requests;
+    for (const Acl& acl : acls) {
+        auto& filter = request_with_room(requests, &wire::DeleteAclsRequest::filters).filters.emplace_back();
+        filter.resource_type_filter = static_cast<std::int8_t>(acl.resource);
+        filter.resource_name_filter = acl.name;
+        filter.pattern_type_filter = static_cast<std::int8_t>(acl.pattern);
+        filter.principal_filter = acl.principal;
+        filter.host_filter = acl.host;
+        filter.operation = static_cast<std::int8_t>(acl.operation);
+        filter.permission_type = static_cast<std::int8_t>(acl.permission);
+    }
+    const auto error_of = [](const wire::DeleteAclsResponse& response, bool) {
+        for (const auto& result : response.filter_results)
+            if (result.error_code != 0) return broker_error(result.error_code, result.error_message);
+        return no_error();
+    };
+    for (const auto& request : requests) {
+        const auto done =
+            co_await call_with_retries<wire::DeleteAclsResponse>(state, request, error_of, base::Duration());
+        if (!done) co_return done.error();
+    }
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> delete_credential(const ClusterClient& cluster, const std::string& user,
+                                            security::ScramMechanism mechanism) {
+    const auto state = cluster.state();
+    wire::AlterUserScramCredentialsRequest request;
+    auto& deletion = request.deletions.emplace_back();
+    deletion.name = user;
+    deletion.mechanism = static_cast<std::int8_t>(mechanism);
+    const auto error_of = [](const wire::AlterUserScramCredentialsResponse& response, bool) {
+        return first_error(response.results, "the user");
+    };
+    const auto done = co_await call_with_retries<wire::AlterUserScramCredentialsResponse>(
+        state, request, error_of, base::Duration());
+    if (!done && done.error().code != kafka::ErrorCode::resource_not_found) co_return done.error();
+    co_return base::Result<>();
+}
+
+} // namespace client

@@ -1,0 +1,63 @@
+#pragma once
+// Admin operations on thousands of resources, in as few requests as brokers accept. Threading and retries are
+// those of ClusterClient. The arguments must outlive the operation.
+
+#include "kafka/client/admin/acls.h"
+#include "kafka/client/admin/quotas.h"
+#include "kafka/security/scram.h"
+
+namespace client {
+
+/// The items that the cluster rejected, by topic name. The other items have succeeded. The operation itself
+/// fails only if a request could not be completed.
+using Rejections = std::map<std::string, base::Error>;
+
+Awaitable<base::Result<Rejections>> create_topics(const ClusterClient& cluster,
+                                                  const std::vector<NewTopic>& topics, bool validate_only);
+Awaitable<base::Result<Rejections>> delete_topics(const ClusterClient& cluster,
+                                                  const std::vector<std::string>& names);
+/// `totals` holds the new partition count of each topic.
+Awaitable<base::Result<Rejections>> grow_topics(const ClusterClient& cluster,
+                                                const std::map<std::string, std::int32_t>& totals,
+                                                bool validate_only);
+Awaitable<base::Result<Rejections>> alter_topic_configs(const ClusterClient& cluster,
+                                                        const std::map<std::string, ConfigChanges>& changes,
+                                                        bool validate_only);
+
+struct TopicShape {
+    std::int32_t partitions = 0;
+    std::int16_t replication_factor = 0; ///< The smallest, because a reassignment adds replicas for a while.
+    bool internal = false;
+    bool has_offline_partition = false;
+
+    TopicShape() = default;
+};
+/// Lists all topics, as `broker` knows them if it is given and reachable.
+Awaitable<base::Result<std::map<std::string, TopicShape>>>
+list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> broker);
+
+struct TopicOverrides {
+    std::map<std::string, std::map<std::string, std::string>> by_topic; ///< Without sensitive values.
+    Rejections rejections;
+
+    TopicOverrides() = default;
+};
+Awaitable<base::Result<TopicOverrides>> describe_topic_overrides(const ClusterClient& cluster,
+                                                                 const std::vector<std::string>& names,
+                                                                 std::optional<std::int32_t> broker);
+
+/// A value sets a limit; nullopt removes it.
+using QuotaChanges = std::map<ClientQuotaEntity, std::map<std::string, std::optional<double>>>;
+using QuotaRejections = std::map<ClientQuotaEntity, base::Error>;
+Awaitable<base::Result<QuotaRejections>> alter_quotas(const ClusterClient& cluster,
+                                                      const QuotaChanges& changes, bool validate_only);
+
+/// These two return the first rejection as the error.
+Awaitable<base::Result<>> create_many_acls(const ClusterClient& cluster, const std::vector<Acl>& acls);
+Awaitable<base::Result<>> delete_exact_acls(const ClusterClient& cluster, const std::vector<Acl>& acls);
+
+/// Deletes one of a user's SCRAM credentials. A missing one is not an error.
+Awaitable<base::Result<>> delete_credential(const ClusterClient& cluster, const std::string& user,
+                                            security::ScramMechanism mechanism);
+
+} // namespace client

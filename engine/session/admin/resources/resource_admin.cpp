@@ -1,0 +1,309 @@
+#include "session/admin/resources/resource_admin.h"
+
+#include "api/analysis/resource_diff.h"
+#include "io/net/completion_token.h"
+#include "kafka/client/admin/topics.h"
+#include "kafka/client/admin/users.h"
+#include "session/admin/resources/resource_reader.h"
+#include "session/admin/resources/resource_requests.h"
+#include "session/admin/resources/seed_file.h"
+#include "session/admin/resources/seeding.h"
+
+#include <algorithm>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <fmt/format.h>
+
+namespace admin {
+
+using client::Awaitable;
+
+namespace {
+
+using PlanAction = api::ResourceChange::Action;
+
+bool is_kept(const api::ResourceChange& step) {
+    return step.action == PlanAction::keep;
+}
+
+std::string with_error_name(const base::Error& error) {
+    std::string_view detail = error.detail;
+    if (detail.ends_with('.')) detail.remove_suffix(1);
+    return fmt::format("{} ({}).", detail, kafka::name(error.code));
+}
+
+/// Plans one command, and carries out that plan.
+class ResourceReconciler {
+public:
+    ResourceReconciler(client::ClusterClient& client, api::ApplyResources& command)
+        : client_(client), command_(command), desired_(command.resources) {}
+
+    Awaitable<base::Result<>> plan();
+    /// Fails if a step is impossible, or deletes something that was not confirmed.
+    base::Result<> check_applicable() const;
+    Awaitable<base::Result<>> apply();
+    std::vector<api::ResourceChange>& changes() { return changes_; }
+
+private:
+    base::Result<> check_readable() const;
+    Awaitable<base::Result<>> inspect_existing_topics();
+    void check_seeds_and_passwords(const ResourceRequests& requests);
+    /// Sends the requests that Kafka can also validate. What it rejects becomes an impossible step.
+    Awaitable<base::Result<>> send_validatable(const ResourceRequests& requests, bool validate_only);
+    Awaitable<base::Result<>> apply_security(const ResourceRequests& requests);
+    Awaitable<base::Result<>> await_propagation();
+    void reject(api::ResourceType type, const std::string& name, std::string_view field,
+                std::string_view why);
+    base::Result<> reject_topics(const base::Result<client::Rejections>& rejections);
+    base::Result<> first_impossible() const;
+
+    client::ClusterClient& client_;
+    const api::ApplyResources& command_;
+    api::ClusterResources& desired_;
+    ResourceSnapshot current_;
+    std::vector<api::ResourceChange> changes_;
+    std::map<std::pair<api::ResourceType, std::string>, api::ResourceChange*> steps_;
+};
+
+base::Result<> ResourceReconciler::check_readable() const {
+    const auto declares = [](const auto& list) { return list && !list->empty(); };
+    for (const auto& [type, error] : current_.unavailable) {
+        const bool needed = type == api::ResourceType::user  ? declares(desired_.users)
+                            : type == api::ResourceType::acl ? declares(desired_.acls)
+                                                             : declares(desired_.quotas);
+        if (!needed) continue;
+        const std::string message = unavailable_message(type, error) +
+                                    " Remove this section, or enable the feature and permit access to it.";
+        return base::Error(error.code, api::located_message(desired_, type, {}, {}, message));
+    }
+    if (!desired_.topics) return {};
+    for (const api::TopicSpec& topic : *desired_.topics) {
+        const auto found = current_.unreadable_configs.find(topic.name);
+        if (found == current_.unreadable_configs.end() || (topic.config.empty() && !command_.prune)) continue;
+        const std::string message = fmt::format("The configs of topic {} cannot be read: {}", topic.name,
+                                                with_error_name(found->second));
+        return base::Error(found->second.code, api::located_message(desired_, api::ResourceType::topic,
+                                                                    topic.name, "config", message));
+    }
+    return {};
+}
+
+/// Marks the seeds that need no writing as present, and drops the counts whose drift is tolerated.
+Awaitable<base::Result<>> ResourceReconciler::inspect_existing_topics() {
+    auto& existing = *current_.resources.topics; // Sorted by name.
+    for (api::TopicSpec& topic : *desired_.topics) {
+        const auto found = std::ranges::lower_bound(existing, topic.name, {}, &api::TopicSpec::name);
+        if (found == existing.end() || found->name != topic.name) continue;
+        if (command_.tolerate_drift) {
+            topic.partitions = std::max(topic.partitions, found->partitions);
+            topic.replication_factor = found->replication_factor;
+            if (current_.offline_topics.contains(topic.name)) topic.seed.clear();
+        }
+        if (topic.seed.empty()) continue;
+        const auto missing = co_await missing_seed_records(client_, topic);
+        if (!missing)
+            co_return base::Error(missing.error().code,
+                                  api::located_message(desired_, api::ResourceType::topic, topic.name, "seed",
+                                                       missing.error().detail));
+        if (missing->empty()) found->seed = topic.seed;
+    }
+    co_return base::Result<>();
+}
+
+void ResourceReconciler::check_seeds_and_passwords(const ResourceRequests& requests) {
+    for (const api::TopicSpec* topic : requests.seeded_topics)
+        if (const auto records = read_seed_file(topic->seed); !records)
+            reject(api::ResourceType::topic, topic->name, "seed", records.error().detail);
+    for (const api::UserSpec* user : requests.new_credentials)
+        if (user->password.value_or("").empty())
+            reject(api::ResourceType::user, user->name, "password_env",
+                   fmt::format("The environment variable {} is not set. Set it to the password of user {}.",
+                               user->password_env, user->name));
+}
+
+void ResourceReconciler::reject(api::ResourceType type, const std::string& name, std::string_view field,
+                                std::string_view why) {
+    const auto found = steps_.find({type, name});
+    if (found == steps_.end()) return;
+    api::ResourceChange& step = *found->second;
+    // Kafka's message names the config that it rejects.
+    if (field.empty())
+        for (const api::FieldChange& change : step.fields)
+            if (change.field.starts_with(api::config_field_prefix) && change.field.size() > field.size() &&
+                why.find(change.field.substr(api::config_field_prefix.size())) != std::string_view::npos)
+                field = change.field;
+    step.action = PlanAction::impossible;
+    step.note = api::located_message(desired_, type, name, field, why);
+}
+
+base::Result<> ResourceReconciler::reject_topics(const base::Result<client::Rejections>& rejections) {
+    if (!rejections) return rejections.error();
+    for (const auto& [name, error] : *rejections) {
+        const char* field = error.code == kafka::ErrorCode::invalid_replication_factor ? "replication_factor"
+                            : error.code == kafka::ErrorCode::invalid_partitions       ? "partitions"
+                                                                                       : "";
+        reject(api::ResourceType::topic, name, field,
+               fmt::format("The cluster rejects topic {}: {}", name, with_error_name(error)));
+    }
+    return {};
+}
+
+Awaitable<base::Result<>> ResourceReconciler::send_validatable(const ResourceRequests& requests,
+                                                               bool validate_only) {
+    const auto created = co_await client::create_topics(client_, requests.new_topics, validate_only);
+    if (const auto sent = reject_topics(created); !sent) co_return sent;
+    const auto grown = co_await client::grow_topics(client_, requests.partition_counts, validate_only);
+    if (const auto sent = reject_topics(grown); !sent) co_return sent;
+    const auto altered =
+        co_await client::alter_topic_configs(client_, requests.config_changes, validate_only);
+    if (const auto sent = reject_topics(altered); !sent) co_return sent;
+    const auto quotas = co_await client::alter_quotas(client_, requests.quota_changes, validate_only);
+    if (!quotas) co_return quotas.error();
+    for (const auto& [entity, error] : *quotas)
+        reject(api::ResourceType::quota, api::quota_description(entity), {},
+               "The cluster rejects the quota: " + with_error_name(error));
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> ResourceReconciler::plan() {
+    auto snapshot = co_await read_resources(client_, &desired_, std::nullopt);
+    if (!snapshot) co_return snapshot.error();
+    current_ = std::move(*snapshot);
+    base::Result<> done = check_readable();
+    if (done && desired_.topics) done = co_await inspect_existing_topics();
+    if (!done) co_return done;
+    changes_ = api::plan_changes(current_.resources, desired_, command_.prune);
+    for (api::ResourceChange& step : changes_) steps_[std::pair(step.type, step.name)] = &step;
+    const ResourceRequests requests = requests_for(changes_, current_.resources, desired_);
+    check_seeds_and_passwords(requests);
+    done = co_await send_validatable(requests, true);
+    co_return done;
+}
+
+base::Result<> ResourceReconciler::first_impossible() const {
+    const auto found = std::ranges::find(changes_, PlanAction::impossible, &api::ResourceChange::action);
+    if (found == changes_.end()) return {};
+    return base::Error(kafka::ErrorCode::invalid_request, found->note);
+}
+
+base::Result<> ResourceReconciler::check_applicable() const {
+    if (const auto possible = first_impossible(); !possible) return possible;
+    if (!command_.confirmed) return {};
+    std::map<std::pair<api::ResourceType, std::string>, const api::ResourceChange*> confirmed;
+    for (const api::ResourceChange& step : *command_.confirmed) confirmed[{step.type, step.name}] = &step;
+    for (const api::ResourceChange& step : changes_) {
+        const auto found = confirmed.find({step.type, step.name});
+        if (api::deletes_something(step) && (found == confirmed.end() || *found->second != step))
+            return base::Error(
+                kafka::ErrorCode::invalid_request,
+                fmt::format("The cluster has changed since the plan was made: {} {} would now be "
+                            "pruned. Review the new plan.",
+                            api::resource_type_name(step.type), step.name));
+    }
+    return {};
+}
+
+/// Polls each broker until it has every change, so that a client or a second apply sees them all. A broker
+/// that lags or cannot be read is no reason to fail.
+Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+    const auto is_pending = [](const api::ResourceChange& step) {
+        const auto is_seed = [](const api::FieldChange& change) { return change.field == "seed"; };
+        return step.action != PlanAction::keep &&
+               (step.action != PlanAction::update || !std::ranges::all_of(step.fields, is_seed));
+    };
+    const std::vector<std::string> no_topics;
+    const auto brokers = co_await client_.metadata(no_topics);
+    if (!brokers) co_return brokers.error();
+    const auto executor = co_await boost::asio::this_coro::executor;
+    boost::asio::steady_timer timer(executor);
+    base::Duration pause = std::chrono::milliseconds(10);
+    for (const client::Node& node : brokers->nodes)
+        while (std::chrono::steady_clock::now() < deadline) {
+            const auto seen = co_await read_resources(client_, &desired_, node.id);
+            if (!seen || std::ranges::none_of(api::plan_changes(seen->resources, desired_, command_.prune),
+                                              is_pending))
+                break;
+            timer.expires_after(pause);
+            pause += pause / 2;
+            co_await timer.async_wait(net::awaiting);
+        }
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> ResourceReconciler::apply_security(const ResourceRequests& requests) {
+    const auto about = [](const std::string& what, const base::Error& error) {
+        return base::Error(error.code, fmt::format("Cannot {}: {}", what, with_error_name(error)));
+    };
+    for (const api::UserSpec* user : requests.new_credentials) {
+        const auto mechanism = static_cast<security::ScramMechanism>(user->mechanism);
+        const auto done = co_await client::set_password(client_, user->name, *user->password, mechanism);
+        if (!done) co_return about("create user " + user->name, done.error());
+    }
+    for (const api::UserSpec* user : requests.deleted_credentials) {
+        const auto mechanism = static_cast<security::ScramMechanism>(user->mechanism);
+        const auto done = co_await client::delete_credential(client_, user->name, mechanism);
+        if (!done) co_return about("delete user " + user->name, done.error());
+    }
+    const auto created = co_await client::create_many_acls(client_, requests.new_acls);
+    if (!created) co_return about("create the ACLs", created.error());
+    const auto deleted = co_await client::delete_exact_acls(client_, requests.deleted_acls);
+    if (!deleted) co_return about("delete the ACLs", deleted.error());
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> ResourceReconciler::apply() {
+    if (std::ranges::all_of(changes_, is_kept)) co_return base::Result<>();
+    const ResourceRequests requests = requests_for(changes_, current_.resources, desired_);
+    base::Result<> done = co_await send_validatable(requests, false);
+    if (done) done = first_impossible();
+    if (!done) co_return done;
+    for (const api::TopicSpec* topic : requests.seeded_topics) {
+        done = co_await client::await_topic(client_, topic->name);
+        if (done) done = co_await write_seed(client_, *topic);
+        if (done) continue;
+        reject(api::ResourceType::topic, topic->name, "seed",
+               fmt::format("Cannot seed topic {}: {}", topic->name, with_error_name(done.error())));
+        co_return first_impossible();
+    }
+    const auto deleted = co_await client::delete_topics(client_, requests.deleted_topics);
+    done = reject_topics(deleted);
+    if (done) done = first_impossible();
+    if (done) done = co_await apply_security(requests);
+    if (done) done = co_await await_propagation();
+    co_return done;
+}
+
+} // namespace
+
+Awaitable<base::Result<api::PlanResponse>> plan_resources(client::ClusterClient& client,
+                                                          api::PlanResources command) {
+    api::ApplyResources request;
+    request.resources = std::move(command.resources);
+    request.prune = command.prune;
+    ResourceReconciler reconciler(client, request);
+    const auto planned = co_await reconciler.plan();
+    if (!planned) co_return planned.error();
+    api::PlanResponse response;
+    response.changes = std::move(reconciler.changes());
+    co_return response;
+}
+
+Awaitable<base::Result<api::PlanResponse>> apply_resources(client::ClusterClient& client,
+                                                           api::ApplyResources command) {
+    ResourceReconciler reconciler(client, command);
+    base::Result<> done = co_await reconciler.plan();
+    if (done) done = reconciler.check_applicable();
+    if (!done) co_return done.error();
+    done = co_await reconciler.apply();
+    if (!done)
+        co_return base::Error(done.error().code,
+                              done.error().detail +
+                                  " Other steps may have been carried out. Apply again to do the rest.");
+    api::PlanResponse response;
+    response.changes = std::move(reconciler.changes());
+    std::erase_if(response.changes, is_kept);
+    co_return response;
+}
+
+} // namespace admin

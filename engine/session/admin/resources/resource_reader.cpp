@@ -1,0 +1,202 @@
+#include "session/admin/resources/resource_reader.h"
+
+#include "api/acl_text.h"
+#include "api/analysis/resource_diff.h"
+#include "kafka/client/admin/users.h"
+#include "kafka/metadata/configs/configs.h"
+#include "session/admin/config_admin.h"
+#include "session/admin/security_admin.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace admin {
+
+using client::Awaitable;
+
+namespace {
+
+/// Records why a list cannot be read. Returns any other error, such as a lost connection.
+base::Result<> note_unavailable(ResourceSnapshot& snapshot, api::ResourceType type,
+                                const base::Error& error) {
+    if (kafka::retriable(error.code)) return error;
+    snapshot.unavailable[type] = error;
+    return {};
+}
+
+Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const api::ClusterResources* scope,
+                                           std::optional<std::int32_t> broker, ResourceSnapshot& snapshot) {
+    auto shapes = co_await client::list_topic_shapes(client, broker);
+    if (!shapes) co_return shapes.error();
+    std::erase_if(*shapes,
+                  [](const auto& one) { return one.second.internal || api::is_system_topic(one.first); });
+    std::vector<std::string> names;
+    if (scope) {
+        for (const api::TopicSpec& topic : *scope->topics)
+            if (shapes->contains(topic.name)) names.push_back(topic.name);
+    } else {
+        for (const auto& shape : *shapes) names.push_back(shape.first);
+    }
+    auto overrides = co_await client::describe_topic_overrides(client, names, broker);
+    if (!overrides) co_return overrides.error();
+    snapshot.unreadable_configs = std::move(overrides->rejections);
+    auto& topics = snapshot.resources.topics.emplace();
+    for (const auto& [name, shape] : *shapes) {
+        api::TopicSpec& topic = topics.emplace_back();
+        topic.name = name;
+        topic.partitions = shape.partitions;
+        topic.replication_factor = shape.replication_factor;
+        topic.config = std::move(overrides->by_topic[name]);
+        if (shape.has_offline_partition) snapshot.offline_topics.insert(name);
+    }
+    co_return base::Result<>();
+}
+
+std::string password_variable(const std::string& user) {
+    std::string name = "KAFKA_PASSWORD_";
+    for (const char c : user) {
+        const char upper = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+        name += (upper >= 'A' && upper <= 'Z') || (upper >= '0' && upper <= '9') ? upper : '_';
+    }
+    return name;
+}
+
+Awaitable<base::Result<>> read_user_specs(client::ClusterClient& client, std::optional<std::int32_t> broker,
+                                          ResourceSnapshot& snapshot) {
+    const auto users = co_await client::describe_users(client, broker);
+    if (!users) co_return note_unavailable(snapshot, api::ResourceType::user, users.error());
+    auto& specs = snapshot.resources.users.emplace();
+    for (const client::User& user : *users)
+        for (const auto& credential : user.iterations) {
+            api::UserSpec& spec = specs.emplace_back();
+            spec.name = user.name;
+            spec.mechanism = static_cast<api::ScramMechanism>(credential.first);
+            spec.password_env = password_variable(user.name);
+        }
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> read_acl_specs(client::ClusterClient& client, std::optional<std::int32_t> broker,
+                                         ResourceSnapshot& snapshot) {
+    const client::AclQuery all;
+    const auto acls = co_await client::describe_acls(client, all, broker);
+    if (!acls) co_return note_unavailable(snapshot, api::ResourceType::acl, acls.error());
+    auto& specs = snapshot.resources.acls.emplace();
+    for (const security::Acl& from : *acls) {
+        const api::Acl acl = to_api_acl(from);
+        if (api::kafka_name(acl.operation) == "UNKNOWN" || api::kafka_name(acl.resource.kind) == "UNKNOWN" ||
+            api::kafka_name(acl.resource.pattern) == "UNKNOWN")
+            snapshot.warnings.push_back("An ACL of an unknown kind was left out: " +
+                                        api::acl_description(acl));
+        else
+            specs.push_back(acl);
+    }
+    std::ranges::sort(specs);
+    specs.erase(std::unique(specs.begin(), specs.end()), specs.end());
+    co_return base::Result<>();
+}
+
+Awaitable<base::Result<>> read_quota_specs(client::ClusterClient& client, std::optional<std::int32_t> broker,
+                                           ResourceSnapshot& snapshot) {
+    const auto quotas = co_await client::describe_quotas(client, broker);
+    if (!quotas) co_return note_unavailable(snapshot, api::ResourceType::quota, quotas.error());
+    const auto is_standard = [](const auto& part) {
+        return part.first == "user" || part.first == "client-id" || part.first == "ip";
+    };
+    auto& specs = snapshot.resources.quotas.emplace();
+    for (const client::Quota& quota : *quotas) {
+        if (!std::ranges::all_of(quota.owner, is_standard))
+            snapshot.warnings.push_back("A quota of an unknown kind was left out: " +
+                                        api::quota_description(quota.owner));
+        else if (!quota.limits.empty())
+            specs.push_back(api::Quota{quota.owner, quota.limits});
+    }
+    std::ranges::sort(specs, {}, &api::Quota::owner);
+    co_return base::Result<>();
+}
+
+std::vector<api::AzLayout> brokers_by_rack(const std::vector<client::Node>& nodes) {
+    std::map<std::string, std::set<std::int32_t>> racks;
+    for (const client::Node& node : nodes) racks[node.rack.value_or("")].insert(node.id);
+    std::vector<api::AzLayout> azs;
+    for (const auto& [rack, ids] : racks) {
+        azs.emplace_back().name = rack;
+        for (const std::int32_t id : ids) azs.back().brokers.emplace_back().id = id;
+    }
+    return azs;
+}
+
+/// Returns the settings that a local cluster accepts and would not have anyway.
+std::map<std::string, std::string> notable_broker_config(const api::ConfigResponse& config) {
+    // A local cluster has Amazon MSK's defaults for these, which differ from Apache Kafka's.
+    constexpr std::string_view always[] = {"auto.create.topics.enable", "default.replication.factor",
+                                           "min.insync.replicas", "unclean.leader.election.enable"};
+    std::map<std::string, std::string> settings;
+    for (const api::ConfigEntry& entry : config.entries) {
+        const metadata::ConfigDefinition* key = metadata::find_broker_config(entry.name);
+        if (!entry.value || entry.sensitive || !key || key->sensitive()) continue;
+        if (entry.source == api::ConfigSource::default_value && std::ranges::count(always, entry.name) == 0)
+            continue;
+        if (metadata::validate_static_broker_configs({{entry.name, *entry.value}}))
+            settings[entry.name] = *entry.value;
+    }
+    return settings;
+}
+
+void find_foreign_configs(api::ResourcesResponse& dump) {
+    for (const api::TopicSpec& topic : *dump.resources.topics)
+        for (const auto& [key, value] : topic.config)
+            if (!metadata::validate_topic_configs({{key, value}}))
+                dump.foreign_configs[topic.name].push_back(key);
+}
+
+} // namespace
+
+Awaitable<base::Result<ResourceSnapshot>> read_resources(client::ClusterClient& client,
+                                                         const api::ClusterResources* scope,
+                                                         std::optional<std::int32_t> broker) {
+    ResourceSnapshot snapshot;
+    base::Result<> done;
+    if (!scope || scope->topics) done = co_await read_topic_specs(client, scope, broker, snapshot);
+    if (done && (!scope || scope->users)) done = co_await read_user_specs(client, broker, snapshot);
+    if (done && (!scope || scope->acls)) done = co_await read_acl_specs(client, broker, snapshot);
+    if (done && (!scope || scope->quotas)) done = co_await read_quota_specs(client, broker, snapshot);
+    if (!done) co_return done.error();
+    co_return snapshot;
+}
+
+std::string unavailable_message(api::ResourceType type, const base::Error& error) {
+    constexpr std::string_view lists[] = {"topics", "SCRAM users", "ACLs", "quotas"};
+    return fmt::format("The cluster's {} cannot be read ({}): {}{}", lists[static_cast<std::size_t>(type)],
+                       kafka::name(error.code), error.detail, error.detail.ends_with('.') ? "" : ".");
+}
+
+Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterClient& client,
+                                                               api::DumpResources) {
+    const std::vector<std::string> no_topics;
+    const auto brokers = co_await client.metadata(no_topics);
+    if (!brokers) co_return brokers.error();
+    auto snapshot = co_await read_resources(client, nullptr, std::nullopt);
+    if (!snapshot) co_return snapshot.error();
+    api::ResourcesResponse dump;
+    dump.resources = std::move(snapshot->resources);
+    dump.azs = brokers_by_rack(brokers->nodes);
+    dump.warnings = std::move(snapshot->warnings);
+    for (const auto& [type, error] : snapshot->unavailable)
+        dump.warnings.push_back(unavailable_message(type, error));
+    if (const auto& unreadable = snapshot->unreadable_configs; !unreadable.empty())
+        dump.warnings.push_back(
+            fmt::format("The configs of {} of the topics cannot be read, such as those of {}: {}",
+                        unreadable.size(), unreadable.begin()->first, unreadable.begin()->second.detail));
+    find_foreign_configs(dump);
+    api::DescribeConfig of_brokers;
+    of_brokers.owner.kind = api::ConfigResource::all_brokers;
+    const auto config = co_await describe_config(client, of_brokers);
+    if (config)
+        dump.broker_config = notable_broker_config(*config);
+    else
+        dump.warnings.push_back("The brokers' configuration cannot be read: " + config.error().detail);
+    co_return dump;
+}
+
+} // namespace admin

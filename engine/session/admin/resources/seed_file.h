@@ -1,0 +1,18 @@
+#pragma once
+// Reads a topic's seed file, and assigns its records to partitions. Any thread that may read files.
+
+#include "serde/record_draft.h"
+
+namespace admin {
+
+/// Reads a JSON Lines file of records or of bare values (see serde::RecordFile). Fails if it is not a regular
+/// file of at most 64 MiB. An error names the file and the line.
+base::Result<std::vector<serde::RecordDraft>> read_seed_file(const std::string& path);
+
+/// Returns the records of each partition. The result depends only on the arguments, so an interrupted seed
+/// can be resumed. The records' own partitions are used if they all exist. Other records are placed by the
+/// hash of their key, or round robin. REQUIRES: partitions > 0.
+std::vector<std::vector<serde::RecordDraft>> assign_seed(std::vector<serde::RecordDraft> records,
+                                                         std::int32_t partitions);
+
+} // namespace admin

@@ -1,0 +1,268 @@
+#include "session/local/document/document_tree.h"
+
+#include "base/text.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <charconv>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <sstream>
+#include <yaml-cpp/eventhandler.h>
+#include <yaml-cpp/exceptions.h>
+#include <yaml-cpp/parser.h>
+
+namespace local {
+namespace {
+
+using NodeKind = DocumentNode::Kind;
+
+constexpr std::size_t max_tree_depth = 32;
+/// yaml-cpp may hold a token of a few hundred bytes for each of these characters.
+constexpr std::string_view tree_indicators = ",[{:?-";
+constexpr std::ptrdiff_t max_tree_indicators = 400'000;
+
+std::string_view without_byte_order_mark(std::string_view text) {
+    return text.starts_with("\xef\xbb\xbf") ? text.substr(3) : text;
+}
+
+/// Builds the tree of JSON text that Boost.JSON has accepted, because that library reports no positions.
+class JsonTreeBuilder {
+public:
+    explicit JsonTreeBuilder(std::string_view text) : rest_(text) {}
+
+    DocumentNode value() {
+        DocumentNode node;
+        const char first = peek();
+        node.line = line_;
+        if (first == '"') {
+            node.kind = NodeKind::string;
+            node.text = string();
+        } else if (first == '{' || first == '[') {
+            node.kind = first == '{' ? NodeKind::map : NodeKind::list;
+            rest_.remove_prefix(1);
+            while (peek() != '}' && peek() != ']') node.children.push_back(first == '{' ? member() : value());
+            rest_.remove_prefix(1);
+        } else {
+            node.text = rest_.substr(0, rest_.find_first_of(",]} \t\r\n"));
+            node.kind = node.text == "null"            ? NodeKind::null
+                        : first == 't' || first == 'f' ? NodeKind::boolean
+                                                       : NodeKind::number;
+            rest_.remove_prefix(node.text.size());
+        }
+        return node;
+    }
+
+private:
+    /// Skips white space and separators.
+    char peek() {
+        for (; std::string_view(",: \t\r\n").find(rest_.front()) != std::string_view::npos;
+             rest_.remove_prefix(1))
+            if (rest_.front() == '\n') ++line_;
+        return rest_.front();
+    }
+    DocumentNode member() {
+        const int line = line_;
+        std::string key = string();
+        DocumentNode node = value();
+        node.key = std::move(key);
+        node.line = line;
+        return node;
+    }
+    std::string string() {
+        std::size_t end = 1;
+        while (rest_[end] != '"') end += rest_[end] == '\\' ? 2U : 1U;
+        const std::string_view literal = rest_.substr(0, end + 1);
+        rest_.remove_prefix(literal.size());
+        return std::string(boost::json::parse(literal).as_string());
+    }
+
+    std::string_view rest_;
+    int line_ = 1;
+};
+
+/// Its functions throw YAML::Exception when the text exceeds a limit or cannot be a cluster document.
+class YamlTreeBuilder final : public YAML::EventHandler {
+public:
+    DocumentNode root;
+
+    void OnDocumentStart(const YAML::Mark& mark) override {
+        if (std::exchange(started_, true))
+            throw YAML::Exception(mark, "only one document is allowed in a file");
+    }
+    void OnDocumentEnd() override {}
+    void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+        finish(mark, node_at(mark, "", NodeKind::null), anchor);
+    }
+    void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                  const std::string& value) override {
+        DocumentNode node = node_at(mark, tag, tag == "?" ? plain_scalar_kind(value) : NodeKind::string);
+        node.text = value;
+        finish(mark, std::move(node), anchor);
+    }
+    void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+        const auto found = anchors_.find(anchor);
+        if (found == anchors_.end())
+            throw YAML::Exception(mark, "an alias refers to a node that contains it");
+        charge_copy(mark, found->second, open_.size());
+        finish(mark, found->second, YAML::NullAnchor);
+    }
+    void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                         YAML::EmitterStyle::value) override {
+        open(mark, node_at(mark, tag, NodeKind::list), anchor);
+    }
+    void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                    YAML::EmitterStyle::value) override {
+        open(mark, node_at(mark, tag, NodeKind::map), anchor);
+    }
+    void OnSequenceEnd() override { close(); }
+    void OnMapEnd() override { close(); }
+
+private:
+    struct OpenNode {
+        YAML::Mark mark;
+        DocumentNode node;
+        YAML::anchor_t anchor;
+        std::optional<DocumentNode> key; ///< In a map, the key whose value comes next.
+    };
+
+    DocumentNode node_at(const YAML::Mark& mark, const std::string& tag, NodeKind kind) {
+        if (tag.size() > 1 && tag != "tag:yaml.org,2002:str")
+            throw YAML::Exception(mark, "tags are not supported");
+        charge(mark, 0);
+        DocumentNode node;
+        node.kind = kind;
+        node.line = mark.line + 1;
+        return node;
+    }
+    void charge(const YAML::Mark& mark, std::size_t text_bytes) {
+        constexpr std::size_t max_bytes = 64U << 20U;
+        bytes_ += sizeof(DocumentNode) + text_bytes;
+        if (bytes_ > max_bytes) throw YAML::Exception(mark, "its values and aliases take more than 64 MiB");
+    }
+    void charge_copy(const YAML::Mark& mark, const DocumentNode& node, std::size_t depth) {
+        if (depth > max_tree_depth) throw YAML::Exception(mark, "the nesting is too deep");
+        charge(mark, node.key.size() + node.text.size());
+        for (const DocumentNode& child : node.children) charge_copy(mark, child, depth + 1);
+    }
+    void open(const YAML::Mark& mark, DocumentNode node, YAML::anchor_t anchor) {
+        if (open_.size() >= max_tree_depth) throw YAML::Exception(mark, "the nesting is too deep");
+        open_.push_back({mark, std::move(node), anchor, std::nullopt});
+    }
+    void close() {
+        OpenNode closed = std::move(open_.back());
+        open_.pop_back();
+        if (closed.node.kind == NodeKind::map) merge(closed.mark, closed.node);
+        finish(closed.mark, std::move(closed.node), closed.anchor);
+    }
+    /// Replaces the member "<<" with the members of its map that `map` lacks.
+    static void merge(const YAML::Mark& mark, DocumentNode& map) {
+        const auto found = std::ranges::find(map.children, "<<", &DocumentNode::key);
+        if (found == map.children.end()) return;
+        DocumentNode merged = std::move(*found);
+        map.children.erase(found);
+        if (merged.kind != NodeKind::map) throw YAML::Exception(mark, "the merge key << takes one map");
+        std::set<std::string> own;
+        for (const DocumentNode& child : map.children) own.insert(child.key);
+        for (DocumentNode& child : merged.children)
+            if (!own.contains(child.key)) map.children.push_back(std::move(child));
+    }
+    void finish(const YAML::Mark& mark, DocumentNode node, YAML::anchor_t anchor) {
+        if (anchor != YAML::NullAnchor) {
+            charge_copy(mark, node, 0);
+            anchors_[anchor] = node;
+        }
+        if (open_.empty()) {
+            root = std::move(node);
+            return;
+        }
+        OpenNode& parent = open_.back();
+        if (parent.node.kind == NodeKind::map && !parent.key) {
+            if (node.kind == NodeKind::list || node.kind == NodeKind::map)
+                throw YAML::Exception(mark, "a key must be a word");
+            parent.key = std::move(node);
+            return;
+        }
+        if (auto key = std::exchange(parent.key, std::nullopt)) {
+            node.key = std::move(key->text);
+            node.line = key->line;
+        }
+        parent.node.children.push_back(std::move(node));
+    }
+
+    std::vector<OpenNode> open_;
+    std::map<YAML::anchor_t, DocumentNode> anchors_;
+    std::size_t bytes_ = 0;
+    bool started_ = false;
+};
+
+int line_at(std::string_view text, std::size_t offset) {
+    return 1 + static_cast<int>(std::ranges::count(text.substr(0, offset), '\n'));
+}
+
+boost::system::result<DocumentNode, SyntaxError> parse_json_tree(std::string_view text) {
+    boost::json::parser parser; // It limits the depth to 32.
+    boost::json::error_code failed;
+    const std::size_t read = parser.write(text, failed);
+    if (failed)
+        return SyntaxError{line_at(text, read), fmt::format("this is not valid JSON: {}.", failed.message())};
+    return JsonTreeBuilder(text).value();
+}
+
+boost::system::result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text) {
+    // yaml-cpp copies the prefix of a %TAG directive into every node that uses it. It also reads UTF-16 and
+    // UTF-32, which have zero bytes and could hide the directive.
+    if (const auto at = std::min(text.find("%TAG"), text.find('\0')); at != std::string_view::npos)
+        return SyntaxError{line_at(text, at), "the file must be UTF-8, without a %TAG directive."};
+    try {
+        std::istringstream stream{std::string(text)};
+        YAML::Parser parser(stream);
+        YamlTreeBuilder builder;
+        while (parser.HandleNextDocument(builder)) {
+        }
+        return std::move(builder.root);
+    } catch (const YAML::Exception& error) {
+        return SyntaxError{std::max(error.mark.line + 1, 1),
+                           fmt::format("this is not valid YAML: {}.", error.msg)};
+    }
+}
+
+} // namespace
+
+const DocumentNode* DocumentNode::find(std::string_view name) const {
+    if (kind != Kind::map) return nullptr;
+    const auto found = std::ranges::find(children, name, &DocumentNode::key);
+    return found == children.end() ? nullptr : &*found;
+}
+
+DocumentNode& DocumentNode::add(std::string name, Kind child_kind, std::string child_text) {
+    return children.emplace_back(DocumentNode{child_kind, line, std::move(name), std::move(child_text), {}});
+}
+
+DocumentNode::Kind plain_scalar_kind(std::string_view text) {
+    const std::string lower = base::lower_case(text);
+    if (lower == "true" || lower == "false") return NodeKind::boolean;
+    if (lower.empty() || lower == "null" || lower == "~") return NodeKind::null;
+    double number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    const bool is_number = error == std::errc() && end == text.data() + text.size() &&
+                           lower.find('n') == std::string::npos; // Neither "inf" nor "nan".
+    return is_number ? NodeKind::number : NodeKind::string;
+}
+
+DocumentFormat format_of_text(std::string_view text) {
+    return base::trimmed(without_byte_order_mark(text)).starts_with('{') ? DocumentFormat::json
+                                                                         : DocumentFormat::yaml;
+}
+
+boost::system::result<DocumentNode, SyntaxError> parse_tree(std::string_view text) {
+    if (text.size() > max_document_bytes) return SyntaxError{1, "the cluster file is larger than 4 MiB."};
+    const auto is_indicator = [](char c) { return tree_indicators.find(c) != std::string_view::npos; };
+    if (std::ranges::count_if(text, is_indicator) > max_tree_indicators)
+        return SyntaxError{1, "the cluster file has too many values. Divide it into several files."};
+    text = without_byte_order_mark(text);
+    return format_of_text(text) == DocumentFormat::json ? parse_json_tree(text) : parse_yaml_tree(text);
+}
+
+} // namespace local

@@ -1,0 +1,45 @@
+#pragma once
+// The syntax of a cluster document: JSON or YAML text as a tree that knows its line numbers. It is safe for
+// text from strangers. Pure; any thread.
+
+#include <boost/system/result.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace local {
+
+inline constexpr std::size_t max_document_bytes = 4U << 20U;
+
+enum class DocumentFormat { json, yaml };
+
+struct DocumentNode {
+    enum class Kind { null, boolean, number, string, list, map };
+    Kind kind = Kind::null;
+    int line = 1;     ///< Of the key, if the node has one.
+    std::string key;  ///< Set for a member of a map.
+    std::string text; ///< A scalar as it was written, without quotes and escapes.
+    std::vector<DocumentNode> children;
+
+    /// Returns the member of a map, or null.
+    const DocumentNode* find(std::string_view name) const;
+    /// Appends a child. The result is valid until the next one is appended.
+    DocumentNode& add(std::string name, Kind child_kind, std::string child_text = {});
+};
+
+struct SyntaxError {
+    int line = 1;
+    std::string message;
+};
+
+/// Text that starts with "{" is JSON, and any other is YAML.
+DocumentFormat format_of_text(std::string_view text);
+/// Expands YAML's aliases and merge keys. Limits the size, the depth and the result of that expansion.
+boost::system::result<DocumentNode, SyntaxError> parse_tree(std::string_view text);
+/// REQUIRES: `root` is a map.
+std::string print_tree(const DocumentNode& root, DocumentFormat format);
+
+/// Returns what YAML takes a scalar without quotes for.
+DocumentNode::Kind plain_scalar_kind(std::string_view text);
+
+} // namespace local

@@ -1,0 +1,55 @@
+#include "session/local/services/document_service.h"
+
+#include "base/log.h"
+#include "kafka/metadata/configs/config_definition.h"
+#include "session/local/topology/document.h"
+
+namespace local {
+
+void DocumentService::register_commands(router::CommandRouter& router) {
+    router.decorate<api::DumpResources>({}, [this](api::RequestId request_id, api::DumpResources command,
+                                                   const router::CommandRouter::Handler& next) {
+        const auto add_layout = [this, request_id](api::ResponseBody body) {
+            if (auto* dump = body.get_if<api::ResourcesResponse>()) {
+                dump->layout = cluster_.layout;
+                std::erase_if(dump->layout->broker_config, [](const auto& setting) {
+                    const metadata::ConfigDefinition* key = metadata::find_listener_config(setting.first);
+                    return !key || key->sensitive();
+                });
+            }
+            cluster_.responder.respond(request_id, std::move(body));
+        };
+        next(cluster_.responder.request_with_callback(add_layout), command);
+    });
+}
+
+base::Result<> DocumentService::prepare() {
+    resources_ = {};
+    const std::filesystem::path& path = cluster_.options.document;
+    if (path.empty() || !cluster_.posix_disk.exists(path)) return {};
+    auto document = load_cluster_document(path);
+    if (!document) return document.error();
+    resources_ = std::move(document->resources);
+    return check_local_resources(resources_, cluster_.layout);
+}
+
+void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
+    if (resources_.locations.empty()) return done({});
+    api::ApplyResources command;
+    command.resources = std::exchange(resources_, {});
+    // The user may have added partitions or replicas since the last start, which must not prevent this one.
+    command.tolerate_drift = true;
+    const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {
+        base::Result<> result;
+        if (const auto* failed = body.get_if<api::Failed>())
+            result = base::Error(failed->code, failed->detail);
+        if (const auto* plan = body.get_if<api::PlanResponse>(); plan && !plan->changes.empty())
+            base::log::info("cluster", "resources created or updated from {}: {}",
+                            cluster_.options.document.string(), plan->changes.size());
+        // A failure closes the admin connection, whose callback this is.
+        cluster_.control.post([done, result] { done(result); });
+    };
+    cluster_.commands.dispatch(cluster_.responder.request_with_callback(finish), std::move(command));
+}
+
+} // namespace local

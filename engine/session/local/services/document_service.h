@@ -1,0 +1,26 @@
+#pragma once
+// DocumentService creates the resources that the cluster's document declares, at every start and before the
+// cluster counts as running. It deletes nothing. It also adds the layout to a dump. Thread: control.
+// Source: decision 0071.
+
+#include "api/commands/resource_commands.h"
+#include "session/local/cluster_context.h"
+
+namespace local {
+
+class DocumentService final : public ClusterService {
+public:
+    explicit DocumentService(ClusterContext& cluster) : cluster_(cluster) {}
+
+    void register_commands(router::CommandRouter& router) override;
+    /// Reads and checks the document, so that an invalid one fails before any node starts.
+    base::Result<> prepare() override;
+    /// Calls `done` once, at once if nothing is declared. REQUIRES: the admin service is connected.
+    void apply(std::function<void(const base::Result<>&)> done);
+
+private:
+    ClusterContext& cluster_;
+    api::ClusterResources resources_; ///< Held from prepare() to apply().
+};
+
+} // namespace local
