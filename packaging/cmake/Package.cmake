@@ -17,6 +17,9 @@ endfunction()
 if(TARGET ripariumctl)
     install(TARGETS ripariumctl COMPONENT ripariumctl)
     install(FILES "${packaging}/systemd/riparium@.service" DESTINATION lib/systemd/user COMPONENT ripariumctl)
+    install(FILES "${CMAKE_SOURCE_DIR}/resources/cluster.schema.json" DESTINATION "${CMAKE_INSTALL_DATADIR}/riparium"
+            COMPONENT ripariumctl)
+    install(DIRECTORY "${CMAKE_SOURCE_DIR}/resources/examples" DESTINATION "${CMAKE_INSTALL_DATADIR}/riparium" COMPONENT ripariumctl)
     # ripariumctl generates its man page and shell completion scripts, so they always match its commands.
     install(CODE "
         file(MAKE_DIRECTORY \"${pages}\")

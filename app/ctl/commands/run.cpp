@@ -65,11 +65,16 @@ base::Result<> check_reach(const std::string& document, api::ListenerReach reach
 
 base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     const auto preset = call.value("--preset");
-    const auto document = call.value("--document");
-    if (preset && document)
-        return base::Error(kafka::ErrorCode::invalid_request, "run takes --preset or --document, not both.");
-    auto layout = document ? local::load_document(*document) : api::preset(preset.value_or("ha"));
+    const auto document = call.value("--file");
+    auto declared = document ? local::load_cluster_document(*document) : api::ClusterDocument();
+    if (!declared) return declared.error();
+    if (preset && declared->layout)
+        return base::Error(kafka::ErrorCode::invalid_request,
+                           "run takes --preset or a --file with a layout, not both.");
+    auto layout = declared->layout ? *declared->layout : api::preset(preset.value_or("ha"));
     if (!layout) return layout.error();
+    if (const auto fits = local::check_local_resources(declared->resources, *layout); !fits)
+        return fits.error();
     if (document && !call.has("--reach"))
         if (const auto approved = check_reach(*document, layout->listeners.reach); !approved)
             return approved.error();
@@ -78,6 +83,7 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     if (!parsed) return parsed.error();
     TemporaryCluster plan;
     plan.serve_options = std::move(*parsed);
+    plan.resources = std::move(declared->resources);
     for (const std::string& text : call.values("--topic")) {
         auto topic = parse_topic_spec(text);
         if (!topic) return topic.error();
@@ -307,7 +313,7 @@ Commands run_commands() {
     return {
         {section::clusters, "run", "[-- COMMAND...]", "Run a command against a temporary cluster", Target::no_cluster, run,
          {{"--preset", "single|dev|ha|ha6", "Cluster layout: 1 broker, 3 brokers in 1 AZ, 3 brokers in 3 AZs, or 6 brokers in 3 AZs (default: ha)"},
-          {"--document", "FILE", "Use the layout and configs of a cluster file (.riparium) instead of a preset"},
+          {"--file", "FILE", "Create the layout, topics, seeds, users, ACLs and quotas of a cluster file"},
           {"--topic", "NAME:PARTITIONS", "Create a topic at startup, e.g. orders:6, or orders:6:3 with a replication factor", true},
           listeners_option, inter_broker_option, reach_option, broker_config_option, timings_option, threads_option,
           {"--log-level", log_levels, "Log level for standard error (default: error)"}},

@@ -5,6 +5,7 @@
 
 #include "app/ctl/layouts.h"
 
+#include "api/commands/resource_commands.h"
 #include "api/commands/topic_commands.h"
 #include "app/ctl/cluster_runner.h"
 
@@ -14,7 +15,8 @@ namespace ctl {
 
 struct TemporaryCluster {
     ServeOptions serve_options;
-    std::filesystem::path folder; ///< Temporary folder for everything that the cluster writes.
+    std::filesystem::path folder;    ///< Temporary folder for everything that the cluster writes.
+    api::ClusterResources resources; ///< Those of --file.
     std::vector<api::CreateTopic> topics;
 };
 
@@ -28,6 +30,7 @@ void remove_temporary_cluster(const std::filesystem::path& folder);
 /// A subfolder of the data folder, with one folder per listener and one file per client type.
 inline constexpr const char* client_configs_folder = "clients";
 /// Creates the user `app` and the certificate CN=app as needed, and writes configurations that use them.
-base::Result<> write_client_configs(ClusterRunner& runner);
+/// If `declared` has that user, its password is kept.
+base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterResources& declared);
 
 } // namespace ctl

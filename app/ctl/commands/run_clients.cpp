@@ -41,11 +41,14 @@ base::Result<> write_configs_for_all_languages(const fs::path& folder, const api
 
 } // namespace
 
-base::Result<> write_client_configs(ClusterRunner& runner) {
+base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterResources& declared) {
     const api::ClusterRow row = runner.cluster();
     const api::ListenerPlan& plan = row.security.plan;
     const fs::path folder = fs::path(row.data_dir) / client_configs_folder;
-    const std::string password = client::generated_password();
+    std::string password = client::generated_password();
+    if (declared.users)
+        for (const api::UserSpec& user : *declared.users)
+            if (user.name == default_client_name) password = user.password.value_or(password);
     base::Result<> done = storage::make_private_folder(folder);
     if (done && (plan.scram || plan.sasl_plaintext))
         done = runner.execute(api::SetUser{default_client_name, password});

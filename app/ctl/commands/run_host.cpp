@@ -18,14 +18,17 @@ std::string failure_line(const std::string& message) {
     return boost::json::serialize(boost::json::object{{"failure", message}});
 }
 
-base::Result<> provision(ClusterRunner& runner, const std::vector<api::CreateTopic>& topics) {
+base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
+    if (const auto applied = runner.execute(api::ApplyResources{plan.resources, false, std::nullopt});
+        !applied)
+        return applied;
     if (runner.cluster().security.plan != api::ListenerPlan())
-        if (const auto written = write_client_configs(runner); !written) return written;
-    for (const api::CreateTopic& topic : topics)
+        if (const auto written = write_client_configs(runner, plan.resources); !written) return written;
+    for (const api::CreateTopic& topic : plan.topics)
         if (const auto created = runner.execute(topic); !created)
             return base::Error(created.error().code,
                                fmt::format("topic {}: {}", topic.name, created.error().detail));
-    for (const api::CreateTopic& topic : topics)
+    for (const api::CreateTopic& topic : plan.topics)
         if (const auto ready = runner.execute(api::AwaitTopic{topic.name}); !ready) return ready;
     return {};
 }
@@ -54,7 +57,7 @@ int run_until_peer_closes(ClusterRunner& runner, const TemporaryCluster& plan, i
             return exit_failed;
         }
         if (row.state != api::ClusterState::running || std::exchange(ready_sent, true)) continue;
-        const auto made = provision(runner, plan.topics);
+        const auto made = provision(runner, plan);
         send_line_to(socket, made ? runner.ready_line() : failure_line(made.error().detail));
     }
 }

@@ -150,7 +150,7 @@ Commands serve_commands() {
           {"--new-addresses", "", "Move the cluster to new addresses permanently; use it if another program has taken one"},
           listeners_option, inter_broker_option, reach_option, master_key_option, broker_config_option, timings_option, threads_option,
           {"--log-level", log_levels, "Log level for standard error (default: info)"}},
-         "FILE is a cluster file (.riparium). Without --data-dir, the data is stored next to that file, and a preset uses a temporary folder that is deleted on exit. One line of JSON is printed when the cluster is ready. SIGTERM or SIGINT stops it cleanly.\n  ripariumctl serve --preset ha --data-dir shop.data"},
+         "FILE is a cluster file in JSON or YAML. Its topics, seeds, users, ACLs and quotas are created before the cluster is ready. Without --data-dir, the data is stored next to that file, and a preset uses a temporary folder that is deleted on exit. One line of JSON is printed when the cluster is ready. SIGTERM or SIGINT stops it cleanly.\n  ripariumctl serve --preset ha --data-dir shop.data"},
     };
 }
 // clang-format on

@@ -1,0 +1,221 @@
+#!/usr/bin/env python3
+"""Cluster files: their errors and schema, and serve, run, apply, dump, compare and clone."""
+import copy
+import json
+import os
+import pathlib
+import subprocess
+import unittest
+
+from server import CTL, ROOT, Folder, Server, temporary_state_dir
+
+os.environ.update(XDG_CONFIG_HOME=temporary_state_dir(), CHECKOUT_PASSWORD='hunter2-secret')
+for variable in ('KAFKA_BOOTSTRAP_SERVERS', 'RIPARIUM_DATA_DIR', 'RIPARIUM_CONTEXT'):
+    os.environ.pop(variable, None)
+
+EXAMPLE = ROOT / 'resources/examples/shop.yaml'
+
+
+class DocumentTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(Folder()))
+
+    def ctl(self, *arguments, code=0, stdin=''):
+        done = subprocess.run([CTL, *map(str, arguments)], cwd=self.folder, input=stdin, capture_output=True, text=True,
+                              timeout=120, check=False)
+        if code is not None:
+            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done
+
+    def write(self, name, content):
+        (self.folder / name).write_text(content if isinstance(content, str) else json.dumps(content, indent=1))
+        return name
+
+    def error(self, content, name='bad.yaml'):
+        return self.ctl('document', 'validate', self.write(name, content), code=1).stderr
+
+    def values(self, topic, *cluster):
+        return sorted(self.ctl('consume', topic, '--format', r'%s\n', *cluster).stdout.splitlines())
+
+
+class InvalidFiles(DocumentTest):
+    def test_an_error_names_the_file_the_line_and_the_field(self):
+        self.write('broken.jsonl', '{"a": 1}\n\n{"a": \n')
+        topic, cluster = 'topics:\n- name: a\n', 'name: x\npreset: single\n'
+        for text, *expected in [
+                (topic + '  partitons: 3', 'bad.yaml:3: topics[0].partitons: unknown key. Did you mean partitions?'),
+                (topic + '  partitions: many', ':3: topics[0].partitions: '),
+                (topic + '  name: b', ':3: topics[0].name: this key appears twice'),
+                (topic + '- name: a', ':3: topics[1].name: topic a is declared twice'),
+                (topic + '- name: a b', ':3: topics[1].name: '),
+                (topic + '- name: __consumer_offsets', ':3: topics[1].name: '),
+                (topic + '  seed: broken.jsonl', ':3: topics[0].seed: ', 'broken.jsonl: line 3'),
+                (topic + '  seed: missing.jsonl', ':3: topics[0].seed: ', 'missing'),
+                (cluster + topic + '  replication_factor: 2', ':5: topics[0].replication_factor: '),
+                (cluster + topic + '  config:\n    retention.ms: soon', ':6: topics[0].config.retention.ms: '),
+                (cluster + 'broker_config:\n  num.partitions: 1\n  nonsense: 1', ':5: broker_config: ', 'nonsense'),
+                ('users:\n- name: a\n  password: hunter2', ':3: users[0].password: ', 'password_env'),
+                ('acls:\n- principal: User:a\n  topic: t\n  operations:\n  - READ', ':5: acls[0].operations[0]: ', 'Did you mean read?'),
+                ('quotas:\n- user: a', ':2: quotas[0]: '),
+                ('topics:\n- name: [\n', 'bad.yaml:', 'not valid YAML'),
+                ('{"topics": [\n{"name": "a\\"]"},\n{"name": 5}], "x": 1}', ':3: x: unknown key'),
+                ('{"topics": [\n\n}', ':3: this is not valid JSON')]:
+            with self.subTest(text):
+                error = self.error(text)
+                for part in expected:
+                    self.assertIn(part, error)
+                self.assertNotIn('hunter2', error)
+
+    def test_hostile_files_are_rejected(self):
+        bomb = 'a0: &a0 [x, x]\n' + ''.join(f'a{i}: &a{i} [{", ".join([f"*a{i - 1}"] * 9)}]\n' for i in range(1, 12))
+        for text, message in [(bomb, 'aliases'), ('a: &a [*a]', 'alias'), ('a: ' + '[' * 5000, 'not valid YAML'), (',', 'bad.yaml:1'),
+                              ('{"a":' * 5000, 'too deep'), ('#' * (5 << 20), 'exceeds'), ('a: [' + ',' * 500000, 'too many values'),
+                              ('topics: []\n---\ntopics: []', 'one document'), ('topics: !include x', 'tags')]:
+            with self.subTest(text[:20]):
+                self.assertIn(message, self.error(text))
+        os.mkfifo(self.folder / 'pipe.yaml')
+        self.assertIn('not a regular file', self.ctl('serve', 'pipe.yaml', code=1).stderr)
+
+    def test_a_seed_cannot_leave_the_folder_of_the_file(self):
+        inner = self.folder / 'inner'
+        inner.mkdir()
+        for name in 'secret.jsonl', 'inner/.hidden.jsonl':
+            self.write(name, '{"token": 1}\n')
+        (inner / 'link.jsonl').symlink_to('../secret.jsonl')
+        (inner / 'up').symlink_to('..')
+        os.mkfifo(inner / 'pipe.jsonl')
+        for seed in '../secret.jsonl', str(self.folder / 'secret.jsonl'), 'link.jsonl', 'up/secret.jsonl', '.hidden.jsonl', 'pipe.jsonl':
+            with self.subTest(seed):
+                self.assertIn('topics[0].seed', self.error({'topics': [{'name': 'a', 'seed': seed}]}, 'inner/a.json'))
+
+
+class Schema(DocumentTest):
+    VALID = {'version': 1, 'name': 'x', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}], 'listeners': {'scram': True},
+             'topics': [{'name': 't'}], 'users': [{'name': 'u', 'password_env': 'P'}], 'quotas': [{'user': 'u', 'request_percentage': 1}],
+             'acls': [{'principal': 'User:u', 'topic': 't', 'operations': ['read']}]}
+
+    def error_with(self, path, value):
+        """Sets one value of a valid file, or removes it if it is None. Returns the error, or nothing."""
+        document = parent = copy.deepcopy(self.VALID)
+        if path == ['preset']:
+            del document['azs']
+        for step in path[:-1]:
+            parent = parent[step]
+        parent[path[-1]] = value
+        if value is None:
+            del parent[path[-1]]
+        done = self.ctl('document', 'validate', self.write('a.json', document), code=None)
+        return done.stderr if done.returncode else ''
+
+    def check(self, schema, path, present):
+        if 'properties' in schema:
+            known = self.error_with([*path, 'zzzzzzzz'], 1).strip().rstrip('.').split('The keys here are: ')[1]
+            self.assertCountEqual(known.split(', '), schema['properties'], path)
+            for key in schema.get('required', []):
+                self.assertIn('missing', self.error_with([*path, key], None), key)
+            for key, member in schema['properties'].items():
+                self.check(member, [*path, key], present.get(key))
+        elif 'items' in schema and present:
+            self.check(schema['items'], [*path, 0], present[0])
+        elif 'enum' in schema:
+            self.assertIn(f'one of {", ".join(schema["enum"])} is expected', self.error_with(path, 'zzzzzzzz'))
+        elif 'maximum' in schema:
+            self.assertEqual(self.error_with(path, schema['minimum']), '', path)
+            self.assertTrue(self.error_with(path, schema['minimum'] - 1) and self.error_with(path, schema['maximum'] + 1), path)
+            if path[-1] != 'replication_factor':  # The brokers limit it further.
+                self.assertEqual(self.error_with(path, schema['maximum']), '', path)
+        else:
+            self.assertIn('is expected here', self.error_with(path, 7 if schema.get('type') != 'number' else 'text'), path)
+
+    def test_the_schema_has_the_keys_words_and_limits_of_the_parser(self):
+        schema = json.loads(self.ctl('document', 'schema').stdout)
+        self.assertEqual(schema, json.loads((ROOT / 'resources/cluster.schema.json').read_text()))
+        self.check(schema, [], self.VALID)
+
+
+class Starting(DocumentTest):
+    def test_run_creates_the_example_before_the_command(self):
+        script = '"$0" dump -o json > dump.json && "$0" consume customers --format "%k\\n"'
+        self.assertCountEqual(self.ctl('run', '--file', EXAMPLE, '--', 'sh', '-c', script, CTL).stdout.split(), ['c-1', 'c-2'])
+        self.assertNotIn('hunter2', (self.folder / 'dump.json').read_text())
+        self.ctl('compare', 'dump.json', EXAMPLE)
+
+    def test_a_restart_keeps_the_data_and_never_rewrites_the_file(self):
+        self.write('seed.jsonl', '1\n2\n')
+        text = '# Ours.\nname: shop\npreset: single\ntopics:\n- {name: a, partitions: 1, seed: seed.jsonl}\n'
+        file = self.folder / self.write('shop.riparium', text)
+        with Server(str(file)):
+            self.assertEqual(self.values('a', '-d', file), ['1', '2'])
+            self.ctl('topic', 'alter', 'a', '--partitions', '3', '-d', file)
+            self.ctl('broker', 'add', 'a', '-d', file)
+        with Server(str(file)) as again:
+            self.assertEqual(len(again.ready['brokers']), 2)
+            self.assertEqual(self.values('a', '-d', file), ['1', '2'])
+        self.assertEqual(file.read_text(), text)
+
+    def test_a_missing_password_fails_the_start(self):
+        self.write('a.yaml', 'name: a\npreset: single\nusers:\n- name: u\n  password_env: NOT_SET_ANYWHERE\n')
+        done = self.ctl('serve', 'a.yaml', code=1)
+        self.assertIn('a.yaml:5: users[0].password_env: ', done.stderr)
+        self.assertEqual(done.stdout, '')
+
+
+class Applying(DocumentTest):
+    def setUp(self):
+        super().setUp()
+        self.server = self.enterContext(Server('--preset', 'ha', '--data-dir', str(self.folder / 'c.data')))
+        self.cluster = ('-b', self.server.bootstrap)
+
+    def apply(self, document, *options, code=0):
+        done = self.ctl('apply', '-f', self.write('a.json', document), '-o', 'json', *self.cluster, *options, code=code)
+        return [f'{step["action"]} {step["type"]}' for step in json.loads(done.stdout)['changes']], done.stderr
+
+    def test_apply_dump_and_prune(self):
+        document = {'topics': [{'name': 'a', 'config': {'retention.ms': 5000, 'cleanup.policy': ['compact', 'delete']}}, {'name': 'true'}],
+                    'users': [{'name': 'u', 'password_env': 'CHECKOUT_PASSWORD'}],
+                    'acls': [{'principal': 'User:CN=u, O=x', 'group': '*', 'operations': ['read', 'delete'], 'permission': 'deny'}],
+                    'quotas': [{'user': '<default>', 'client_id': 'c', 'producer_byte_rate': 1e9, 'request_percentage': 12.5}]}
+        created = ['create topic'] * 2 + ['create user', 'create quota'] + ['create acl'] * 2
+        self.assertEqual(self.apply(document, '--dry-run')[0], created)
+        self.assertEqual(self.apply(document)[0], created)
+        self.assertEqual(self.apply(document, '--prune')[0], [])
+        for form in 'yaml', 'json':
+            text = self.ctl('dump', '-o', form, *self.cluster).stdout
+            self.assertIn('"true"', text)
+            self.assertIn('No changes', self.ctl('apply', '-f', self.write('dump', text), '--prune', *self.cluster).stdout)
+
+        rejected = {'topics': [{'name': 'new'}, {'name': 'wide', 'replication_factor': 4}, {'name': 'a', 'config': {'retention.ms': 'x'}}]}
+        _, error = self.apply(rejected, '--prune', code=1)
+        self.assertRegex(error, r'a.json:\d+: topics\[1\].replication_factor: ')
+        self.assertRegex(error, r'a.json:\d+: topics\[2\].config.retention.ms: ')
+        self.ctl('compare', 'dump', 'c.data')
+
+        smaller = {'topics': [{'name': 'a', 'partitions': 4}], 'users': [], 'acls': [], 'quotas': []}
+        self.assertEqual(self.apply(smaller)[0], ['update topic'])
+        self.assertEqual(self.ctl('compare', 'dump', 'c.data', code=1).stdout.splitlines()[2:], ['~ topic a', '    ~ partitions = 1 -> 4'])
+        self.assertEqual(self.apply(smaller, '--prune')[0], ['update topic', 'delete topic', 'delete user', 'delete quota'] + ['delete acl'] * 2)
+        self.ctl('compare', 'a.json', 'c.data')
+        self.ctl('compare', 'a.json', 'nothing', code=2)
+
+    def test_a_seed_is_resumed_but_never_mixed_with_other_records_and_a_clone_has_the_newest(self):
+        lines = [json.dumps({'key': f'k{i}', 'value': f'v{i:02}'}) + '\n' for i in range(30)]
+        document = {'topics': [{'name': name, 'partitions': count, 'seed': 's.jsonl'} for name, count in (('half', 3), ('used', 1))]}
+        self.apply({'topics': [{'name': 'half', 'partitions': 3}, {'name': 'used', 'partitions': 1}]})
+        self.ctl('produce', 'half', '--json', *self.cluster, stdin=''.join(lines[:11]))  # What an interrupted apply leaves.
+        self.ctl('produce', 'used', *self.cluster, stdin='old\nnew\n')
+        self.write('s.jsonl', ''.join(lines))
+        self.assertEqual(self.apply(document)[0], ['update topic'])
+        self.assertEqual(self.apply(document)[0], [])
+        self.assertEqual(self.values('half', *self.cluster), [f'v{i:02}' for i in range(30)])
+        self.assertEqual(self.values('used', *self.cluster), ['new', 'old'])
+
+        self.ctl('clone', '--from', 'c.data', 'twin', '--records', '1')
+        self.assertIn('exists', self.ctl('clone', '--from', 'c.data', 'twin', code=1).stderr)
+        with Server(str(self.folder / 'twin/twin.riparium')) as twin:
+            self.assertEqual([broker['az'] for broker in twin.ready['brokers']], ['a', 'b', 'c'])
+            self.assertEqual(self.values('used', '-d', 'twin'), ['new'])
+            self.ctl('compare', 'c.data', 'twin')
+
+
+if __name__ == '__main__':
+    unittest.main()
