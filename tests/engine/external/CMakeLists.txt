@@ -1,0 +1,1 @@
+riparium_tests(CLUSTERS LABEL unit LINKS riparium_external riparium_local)
