@@ -17,9 +17,10 @@ base::Result<client::ClusterOptions> options_of_saved_context(const std::string&
     const auto context = contexts::ContextStore().load(name);
     if (!context) return context.error();
     if (mode == AccessMode::write && context->read_only)
-        return base::Error(
-            kafka::ErrorCode::policy_violation,
-            fmt::format("Context \"{}\" is read-only. Allow changes in its settings first.", name));
+        return base::Error(kafka::ErrorCode::policy_violation,
+                           fmt::format("The context {0} is read-only. Allow writes in the window, or with: "
+                                       "ripariumctl context set {0} --read-write",
+                                       name));
     return contexts::client_options(*context);
 }
 
