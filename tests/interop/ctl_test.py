@@ -86,7 +86,7 @@ class Ctl(unittest.TestCase):
 
     def test_an_unreachable_address_fails_quickly(self):
         error = self.ctl('topic', 'list', '--bootstrap', '127.0.0.1:1', code=1, where=())
-        self.assertIn('No broker answers at 127.0.0.1:1', error)
+        self.assertRegex(error, r'failed at the TCP step.*127\.0\.0\.1:1')
 
     def test_settings_of_topics_brokers_and_the_cluster(self):
         name = self.topic()
