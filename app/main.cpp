@@ -5,6 +5,7 @@
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
 #include "app/keychain.h"
+#include "app/migration.h"
 #include "app/quit_on_signal.h"
 #include "app/sessions.h"
 #include "app/shell.h"
@@ -99,6 +100,7 @@ int main(int argc, char** argv) {
     ui::style::Theme::instance().start(app);
 
     ui::SessionFactory sessions = app::engineSessions();
+    sessions.migration = app::engineMigration();
     sessions.keyring = app::keychain();
     sessions.account = app::engineAccount(arguments.account);
     app::Shell shell(std::move(sessions));

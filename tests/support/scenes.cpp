@@ -1,5 +1,6 @@
 #include "support/scenes.h"
 
+#include "support/migration_scenes.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/widgets/data_table.h"
@@ -566,7 +567,7 @@ const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
         for (const auto& family : {homeScenes(), topicScenes(), pageScenes(), securityScenes(),
-                                   monitoringScenes(), accountScenes(), dialogScenes()})
+                                   monitoringScenes(), accountScenes(), migrationScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

@@ -77,7 +77,7 @@ api::RequestId ScriptedSession::submit(api::Command command) {
                       api::Failed{kafka::ErrorCode::invalid_request, *std::exchange(failure_, std::nullopt)});
         return request_id;
     }
-    run(request_id, command);
+    if (!run_resources(request_id, command)) run(request_id, command);
     return request_id;
 }
 

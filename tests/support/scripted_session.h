@@ -70,6 +70,9 @@ public:
     void shrink(const api::PartitionKey& key, std::int32_t broker);
     const std::map<api::FaultKey, api::FaultRow>& faults() const { return faults_; }
 
+    /// If set, DumpResources has this warning instead of the ACLs.
+    std::string acl_read_failure;
+
     /// Every command, as submitted.
     const std::vector<api::Command>& commands() const { return commands_; }
     template <class T>
@@ -119,6 +122,8 @@ private:
     void alter_quota(const api::AlterQuota& alter);
     api::TransactionsResponse transactions() const;
     bool run_security(api::RequestId request_id, const api::Command& command);
+    /// Defined in scripted_migration.cpp.
+    bool run_resources(api::RequestId request_id, const api::Command& command);
     void alter_security(const api::Command& command);
     api::CertificatesResponse certificates() const;
     api::ResponseBody watch(const api::Command& command);

@@ -2,6 +2,7 @@
 // A main window over scripted sessions, with temporary settings and documents. UI thread.
 
 #include "support/scripted_account.h"
+#include "support/scripted_migration.h"
 #include "support/scripted_session.h"
 #include "ui/core/style/theme.h"
 #include "ui/shell/main_window.h"
@@ -56,6 +57,7 @@ public:
     /// The most recently created session that still exists.
     ScriptedSession& session() { return *sessions_.back(); }
     const std::vector<ScriptedSession*>& sessions() const { return sessions_; }
+    ScriptedMigration migration;
     /// The documents that can be opened, by path. Other paths fail with `refusal`.
     std::map<QString, api::ClusterLayout> documents;
     std::string refusal = "azs[0].brokers: a list is expected, not a number.";
@@ -127,6 +129,7 @@ private:
             return {};
         };
         port.isServed = [this](const QString&) { return served; };
+        port.migration = migration.port();
         port.freeRange = [] { return 14; };
         port.make = [this](const api::ClusterLayout& layout, const QString&,
                            const QString& dataDir) -> std::unique_ptr<api::Session> {

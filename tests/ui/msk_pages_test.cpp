@@ -221,6 +221,39 @@ private slots:
         }));
     }
 
+    void a_replicator_is_created_watched_edited_and_deleted() {
+        ui::ClusterContext* source = window_->currentCluster();
+        source->go(u"replicators"_s);
+        QVERIFY(soon([&] { return showsText(u"It needs two local clusters"_s); }));
+        ui::ClusterContext* target = window_->openClusters().create(
+            *api::preset("dev"), dir_.filePath(u"standby.riparium"_s), dir_.filePath(u"standby.data"_s));
+        QVERIFY(press(u"createReplicator"_s));
+        fillIn(u"standby"_s);
+        QVERIFY(soon([&] { return showsText(u"Riparium.ClusterStopped"_s); }));
+        target->start();
+        const QAbstractItemModel* list = seen<ui::TableCard>(u"replicators"_s)->table().model();
+        const auto cell = [list](int column) { return list->index(0, column).data().toString(); };
+        QVERIFY(soon([&] { return cell(1) == "RUNNING"_L1 && cell(4) == "0"_L1; }));
+        QCOMPARE(cell(2) + u' ' + cell(3), u"single dev"_s);
+
+        QVERIFY(press(u"editReplicator"_s));
+        fillIn(u"orders("_s);
+        QVERIFY(soon([&] { return showsText(u"not a valid regular expression"_s); }));
+        fillIn(u"orders, a{1,3}"_s);
+        QVERIFY(soon([&] { return !seen<QDialog>(); }));
+        const QJsonValue arn =
+            call(u"kafka:ListReplicators"_s).value("replicators"_L1)[0]["replicatorArn"_L1];
+        const QJsonValue info = call(u"kafka:DescribeReplicator"_s, {{u"replicatorArn"_s, arn}})
+                                    .value("replicationInfoList"_L1)[0];
+        QCOMPARE(info["topicReplication"_L1]["topicsToReplicate"_L1].toArray(),
+                 (QJsonArray{u"orders"_s, u"a{1,3}"_s}));
+
+        QVERIFY(press(u"deleteReplicator"_s));
+        for (QPushButton* it : seen<QDialog>()->findChildren<QPushButton*>())
+            if (!it->isDefault()) it->click();
+        QVERIFY(soon([&] { return list->rowCount() == 0; }));
+    }
+
     void cleanupTestCase() { window_.reset(); }
 };
 

@@ -9,6 +9,7 @@
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/closing.h"
 #include "ui/shell/menus.h"
+#include "ui/shell/migration_support.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 #include "ui/shell/notices.h"
 #include "ui/shell/page_stack.h"
@@ -374,8 +375,7 @@ void MainWindow::quit() {
 }
 
 void MainWindow::saveWindowState() {
-    QSettings settings;
-    settings.setValue("window/geometry"_L1, saveGeometry());
+    QSettings().setValue("window/geometry"_L1, saveGeometry());
 }
 
 void MainWindow::restoreWindowState() {
@@ -389,7 +389,7 @@ void MainWindow::restoreWindowState() {
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
     for (const QUrl& url : event->mimeData()->urls())
-        if (url.isLocalFile() && url.path().endsWith(".riparium"_L1)) event->acceptProposedAction();
+        if (url.isLocalFile() && hasDocumentSuffix(url.path())) event->acceptProposedAction();
 }
 
 void MainWindow::dropEvent(QDropEvent* event) {

@@ -18,6 +18,7 @@ Menus::Menus(QMainWindow& window, const PaneRegistry& registry, RecentClusters& 
     menu(u"view"_s, tr("&View"));
     addViews();
     menu(u"faults"_s, tr("F&aults"));
+    menu(u"migration"_s, tr("&Migration"));
     menu(u"help"_s, tr("&Help"));
     // Actions without a menu still have their shortcut.
     for (const ActionInfo& info : registry_.actions()) {

@@ -6,6 +6,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/help/help_actions.h"
+#include "ui/features/migration/migration_actions.h"
 #include "ui/features/msk/msk_cluster_dialog.h"
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/bottom_panel.h"
@@ -15,6 +16,7 @@
 #include "ui/shell/help/tour.h"
 #include "ui/shell/help/welcome_page.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/migration_support.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/sidebar.h"
 
@@ -40,7 +42,7 @@ struct WindowActions {
 
 void openDialog(MainWindow& window) {
     auto* dialog = new QFileDialog(&window, WindowActions::tr("Open a cluster"), QString(),
-                                   WindowActions::tr("Riparium clusters (*.riparium)"));
+                                   WindowActions::tr("Cluster documents (*.riparium *.yaml *.yml *.json)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     QObject::connect(dialog, &QFileDialog::fileSelected, &window,
@@ -193,13 +195,13 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                                     reported.empty() ? cluster->dataDir() : QString::fromStdString(reported);
                                 QDesktopServices::openUrl(QUrl::fromLocalFile(dir));
                             }});
-    registry.add(
-        ActionInfo{.id = u"cluster.close"_s,
-                   .title = WindowActions::tr("Close cluster"),
-                   .menu = u"cluster"_s,
-                   .group = 3,
-                   .shortcut = QKeySequence::Close,
-                   .run = [&window](ClusterContext* cluster, QWidget*) { window.closeCluster(*cluster); }});
+    registry.add(ActionInfo{
+        .id = u"cluster.close"_s,
+        .title = WindowActions::tr("Close cluster"),
+        .menu = u"cluster"_s,
+        .group = 3,
+        .shortcut = QKeySequence::Close,
+        .run = [&window](ClusterContext* cluster, QWidget*) { closeClusterAfterCopies(window, *cluster); }});
     addDeleteClusterAction(registry, window.openClusters());
     registry.add(ActionInfo{.id = u"app.quit"_s,
                             .title = WindowActions::tr("Quit"),
@@ -207,7 +209,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                             .group = 3,
                             .shortcut = QKeySequence(u"Ctrl+Q"_s),
                             .needsCluster = false,
-                            .run = [&window](ClusterContext*, QWidget*) { window.quit(); }});
+                            .run = [&window](ClusterContext*, QWidget*) { quitAfterCopies(window); }});
 }
 
 void addEditAndNavigationActions(PaneRegistry& registry, MainWindow& window) {
@@ -392,6 +394,8 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
                                                         : window.navigator().current().page;
     });
     addHelp(registry, window);
+    addMigrationActions(registry, migrationHostOf(window.openClusters()));
+    confirmCloseDuringCopy(window);
 }
 
 } // namespace ui

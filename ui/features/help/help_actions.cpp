@@ -64,6 +64,9 @@ constexpr PaneTopic pane_topics[] = {
     {"account", "aws.md#behave-more-like-aws"},
     {"identities", "aws.md#authenticate-with-iam"},
     {"cost", "aws.md#estimate-the-cost-on-aws"},
+    {"replicators", "aws.md#replicate-between-clusters"},
+    {"cluster-documents", "cluster-documents.md"}, // These two are dialogs of features/migration.
+    {"migration", "migration.md"},
     {"fidelity", "../../engine/FIDELITY.md"},
 };
 

@@ -6,6 +6,7 @@
 #include "ui/features/msk/cost_page.h"
 #include "ui/features/msk/identities_page.h"
 #include "ui/features/msk/msk_page.h"
+#include "ui/features/msk/replicators_page.h"
 
 #include <QCoreApplication>
 
@@ -47,6 +48,16 @@ void addMskPanes(PaneRegistry& registry) {
                  .section = PaneSection::account,
                  .keywords = u"IAM users, roles, policy, policy simulator, credentials, access keys"_s,
                  .needs = &api::Capabilities::local_cluster});
+    registry.add(PaneInfo{.id = u"replicators"_s,
+                          .title = u"MSK Replicator"_s,
+                          .order = 95,
+                          .icon = u"copy"_s,
+                          .create = makePage<ReplicatorsPage>,
+                          .section = PaneSection::aws,
+                          .keywords = u"replication, MirrorMaker, failover, MessageLag"_s,
+                          .needs = &api::Capabilities::local_cluster});
+    registry.add(pageAction(u"msk.replicator"_s, MskPanes::tr("Create an MSK Replicator…"), {},
+                            {u"replicators"_s, {}, u"createReplicator"_s}));
     registry.add(PaneInfo{.id = u"cost"_s,
                           .title = MskPanes::tr("Cost"),
                           .order = 96,

@@ -1,0 +1,186 @@
+// Export, Apply and Compare, over scripted sessions.
+
+#include "migration_fixture.h"
+#include "support/test_program.h"
+#include "ui/features/help/guide_window.h"
+#include "ui/features/migration/apply_dialog.h"
+#include "ui/features/migration/cluster_picker.h"
+#include "ui/features/migration/compare_dialog.h"
+
+#include <QButtonGroup>
+#include <QClipboard>
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QPushButton>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Opens Apply with a document that grows "orders", adds "refunds" and does not declare "audit".
+void openApplyDialog(rig::MigrationFixture& f, std::int32_t orderPartitions = 12) {
+    f.migration.documents[u"shop.yaml"_s].resources.topics = {{"orders", orderPartitions, -1, {}, {}},
+                                                              {"orders.retry", -1, -1, {}, {}},
+                                                              {"refunds", 3, -1, {}, {}}};
+    f.run("document.apply");
+    qobject_cast<ui::ApplyDialog*>(f.dialog)->load(u"shop.yaml"_s);
+    support::settle(f);
+}
+
+QStringList changeRows(const rig::MigrationFixture& f) {
+    QStringList rows;
+    const QAbstractItemModel* model = f.dialog->findChild<ui::DataTable*>()->model();
+    for (int row = 0; row < model->rowCount(); ++row)
+        rows << model->index(row, 0).data().toString() + u' ' + model->index(row, 2).data().toString();
+    rows.sort();
+    return rows;
+}
+
+QAbstractButton* deletionButton(rig::MigrationFixture& f) {
+    for (auto* button : f.find<QDialog>("confirmDeletion")->findChildren<QPushButton*>())
+        if (button->text() == "Apply and delete"_L1) return button;
+    return nullptr;
+}
+
+} // namespace
+
+class DocumentDialogsTest : public QObject {
+    Q_OBJECT
+private slots:
+    void actions_of_a_stopped_cluster_are_disabled_with_a_reason() {
+        support::WindowFixture f;
+        const ui::ClusterContext& cluster = f.open();
+        for (const auto& id : {u"document.export"_s, u"document.apply"_s, u"migration.clone"_s})
+            QVERIFY(f.window().registry().action(id)->disabledReason(&cluster).contains(u"stopped"_s));
+        QCOMPARE(f.find<QMenu>("menu.migration")->findChildren<QAction*>(u"migration.copy"_s).size(), 1);
+    }
+    void export_shows_warnings_and_stays_open_if_saving_fails() {
+        rig::MigrationFixture f;
+        f.lab.acl_read_failure = "The ACLs could not be read.";
+        f.run("document.export");
+        QVERIFY(f.notes().contains(u"The ACLs could not be read."_s));
+        const auto saveAs = [&f](const QString& path) {
+            f.press("saveDocument");
+            auto* files = f.dialog->findChild<QFileDialog*>();
+            emit files->fileSelected(path);
+            delete files;
+        };
+        f.migration.saveError = "No space left on device.";
+        saveAs(u"lab.yaml"_s);
+        QVERIFY(f.dialog->isVisible() && f.banner().contains(u"No space left"_s));
+        f.migration.saveError.clear();
+        saveAs(u"lab.yaml"_s);
+        QVERIFY(!f.dialog || !f.dialog->isVisible());
+        const api::ClusterDocument& saved = f.migration.documents.at(u"lab.yaml"_s);
+        QCOMPARE(saved.layout->name, std::string("orders-lab"));
+        QCOMPARE(saved.resources.topics->size(), 3U);
+        QVERIFY(!saved.resources.acls);
+    }
+    void an_invalid_document_is_located_and_can_be_reloaded() {
+        rig::MigrationFixture f;
+        f.run("document.apply");
+        f.part<QLineEdit>("documentPath")->setText(u"shop.yaml"_s);
+        QTest::keyClick(f.part<QLineEdit>("documentPath"), Qt::Key_Return);
+        QVERIFY(f.dialog->isVisible());
+        QVERIFY(f.banner().startsWith(u"shop.yaml:12: topics[1].partitions"_s));
+        QVERIFY(!f.part("applyDocument")->isEnabled());
+        QCOMPARE(f.lab.count<api::PlanResources>(), 0);
+        f.migration.documents[u"shop.yaml"_s].resources.topics = {{"new", 1, -1, {}, {}}};
+        f.press("reload");
+        QVERIFY(f.part("applyDocument")->isEnabled());
+    }
+    void apply_sends_the_plan_that_was_shown_and_deletes_nothing_by_default() {
+        rig::MigrationFixture f;
+        openApplyDialog(f);
+        QCOMPARE(changeRows(f), (QStringList{u"Create refunds"_s, u"Keep audit"_s, u"Update orders"_s}));
+        QVERIFY(f.column(4).split(u'|').contains(u"6"_s) && f.column(5).split(u'|').contains(u"12"_s));
+        f.part("applyDocument")->click();
+        const auto sent = f.lab.commands().back().get<api::ApplyResources>();
+        QVERIFY(!sent.prune);
+        QCOMPARE(sent.confirmed->size(), 3U);
+        support::settle(f);
+        QCOMPARE(changeRows(f), QStringList{u"Keep audit"_s});
+        QVERIFY(!f.part("applyDocument")->isEnabled());
+    }
+    void an_impossible_step_blocks_the_plan() {
+        rig::MigrationFixture f;
+        openApplyDialog(f, 2);
+        QVERIFY(f.label("refusal").contains(u"Topic orders"_s));
+        QVERIFY(!f.part("applyDocument")->isEnabled());
+    }
+    void a_read_only_cluster_shows_the_plan_but_does_not_apply_it() {
+        rig::MigrationFixture f;
+        f.makeExternal(true, false);
+        openApplyDialog(f);
+        QCOMPARE(changeRows(f).size(), 3);
+        QVERIFY(!f.part("applyDocument")->isEnabled() && f.label("refusal").contains(u"read-only"_s));
+        f.makeExternal(false, false);
+        QVERIFY(f.part("applyDocument")->isEnabled());
+    }
+    void pruning_a_production_cluster_needs_its_typed_name() {
+        rig::MigrationFixture f;
+        f.makeExternal(false, true);
+        openApplyDialog(f);
+        f.press("prune");
+        QVERIFY(changeRows(f).contains(u"Delete audit"_s));
+        f.press("applyDocument");
+        deletionButton(f)->click();
+        QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
+        f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
+        deletionButton(f)->click();
+        support::settle(f);
+        QVERIFY(!f.cluster.bridge().topics().contains({"audit"}));
+        QCOMPARE(f.placeholder(), u"No changes"_s);
+    }
+    void compare_filters_swaps_and_copies_the_differences() {
+        rig::MigrationFixture f;
+        f.openStaging();
+        f.session().acl_read_failure = "DESCRIBE is denied.";
+        f.run("migration.compare");
+        QCOMPARE(changeRows(f), (QStringList{u"Different orders"_s, u"Only on the left audit"_s,
+                                             u"Only on the left orders.retry"_s}));
+        QVERIFY(f.notes().contains(u"could not be read from staging: ACLs"_s));
+        f.press("swap");
+        f.part<QLineEdit>("filter")->setText(u"AUD"_s);
+        QCOMPARE(changeRows(f), QStringList{u"Only on the right audit"_s});
+        f.press("copyDifferences");
+        const QString copied = QGuiApplication::clipboard()->text();
+        QVERIFY(copied.startsWith(u"Left: staging."_s) && copied.contains(u"Topic audit"_s));
+        QVERIFY(!copied.contains(u"Topic orders"_s));
+        f.dialog->findChild<QButtonGroup*>()->button(static_cast<int>(api::ResourceType::user))->click();
+        QCOMPARE(f.placeholder(), u"No differences match the filter"_s);
+    }
+    void compare_reads_a_saved_context_and_a_document() {
+        rig::MigrationFixture f;
+        f.saveContext("live", true);
+        f.migration.documents[u"live.yaml"_s].resources.topics = {{"remote", 2, 1, {}, {}}};
+        (new ui::CompareDialog(f.host(), nullptr, &f.window()))->show();
+        f.settleOnDialog();
+        QCOMPARE(f.contextsOpened, 0);
+        f.part<ui::ClusterPicker>("left")->choose(u"context:live"_s);
+        f.part<ui::ClusterPicker>("right")->selectDocument(u"live.yaml"_s);
+        QTRY_COMPARE(f.placeholder(), u"No differences"_s);
+        QVERIFY(f.notes().contains(u"live.yaml does not declare them: users, ACLs, quotas"_s));
+        f.part<ui::ClusterPicker>("right")->selectDocument(u"broken.yaml"_s);
+        QCOMPARE(f.placeholder(), u"Could not read broken.yaml"_s);
+    }
+    void compare_survives_the_closing_of_a_side() {
+        rig::MigrationFixture f;
+        ui::ClusterContext& staging = f.openStaging();
+        f.run("migration.compare");
+        f.window().openClusters().close(staging);
+        QCOMPARE(f.placeholder(), u"Choose two sides"_s);
+    }
+    void f1_opens_the_guide_over_a_modal_dialog() {
+        rig::MigrationFixture f;
+        f.run("document.apply");
+        f.dialog->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(f.dialog));
+        QTest::keyClick(f.dialog, Qt::Key_F1);
+        const auto* guide = f.dialog->findChild<ui::GuideWindow*>();
+        QVERIFY(guide && guide->current().file.endsWith(u"cluster-documents.md"_s));
+    }
+};
+
+RIPARIUM_TEST(DocumentDialogsTest)
+#include "document_dialogs_test.moc"

@@ -1,0 +1,186 @@
+// "Clone locally" and the copy wizard, over scripted sessions and a scripted copier.
+
+#include "migration_fixture.h"
+#include "support/test_program.h"
+#include "ui/core/widgets/copy_field.h"
+#include "ui/features/migration/cluster_picker.h"
+#include "ui/features/migration/copy_progress_dialog.h"
+#include "ui/features/migration/copy_wizard.h"
+
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QSpinBox>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+api::CopyProgress copyProgressIn(api::CopyPhase phase,
+                                 api::Verification verification = api::Verification::pending) {
+    api::CopyProgress progress;
+    progress.phase = phase;
+    progress.topics = {{"orders", 1000, 250, 250, verification, {}}};
+    return progress;
+}
+
+void beginCloneWithRecords(rig::MigrationFixture& f) {
+    f.makeExternal(true, true);
+    f.run("migration.clone");
+    f.part<QLineEdit>("folder")->setText(f.dir().filePath(u"clone"_s));
+    f.press("copyRecords");
+    f.part<QSpinBox>("records")->setValue(50);
+}
+
+/// Copies every topic to "staging", and leaves the progress dialog in `f.dialog`.
+ui::ClusterContext& startCopyToStaging(rig::MigrationFixture& f) {
+    ui::ClusterContext& staging = f.openStaging();
+    f.run("migration.copy");
+    for (int step = 0; step < 4; ++step) f.press("next");
+    f.settleOnDialog();
+    return staging;
+}
+
+} // namespace
+
+class MigrationDialogsTest : public QObject {
+    Q_OBJECT
+private slots:
+    void a_clone_is_created_started_filled_and_shown() {
+        rig::MigrationFixture f;
+        f.lab.secure();
+        beginCloneWithRecords(f);
+        QVERIFY(f.notes().contains(u"SCRAM users"_s));
+        f.part<QLineEdit>("name")->setText(u"no spaces"_s);
+        QVERIFY(!f.part("clone")->isEnabled() && f.label("problem").contains(u"a space"_s));
+        f.part<QLineEdit>("name")->setText(u"rehearsal"_s);
+        f.part<QLineEdit>("folder")->setText(f.dir().filePath(u"clone"_s));
+        f.press("clone");
+        const ui::ClusterContext& clone = *f.window().openClusters().clusters().back();
+        QCOMPARE(clone.name(), u"rehearsal"_s);
+        QCOMPARE(clone.bridge().topics().size(), 3U);
+        QCOMPARE(f.migration.copies.size(), 1U);
+        const support::ScriptedCopy& copy = f.migration.copies.back();
+        QVERIFY(copy.from.context == "live" && copy.to == clone.reference());
+        QCOMPARE(copy.options.newest_records.value_or(0), 50);
+        copy.report(copyProgressIn(api::CopyPhase::finished));
+        QCOMPARE(f.window().navigator().current(), (ui::Location{clone.key(), u"home"_s, {}}));
+        QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
+    }
+    void a_cancelled_or_failed_clone_continues_with_the_same_cluster() {
+        rig::MigrationFixture f;
+        beginCloneWithRecords(f);
+        f.press("clone");
+        f.press("dismiss");
+        QVERIFY(f.dialog->isVisible() && f.migration.copies.back().stopRequested);
+        f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
+        QVERIFY(f.banner().startsWith(u"Cancelled"_s));
+        f.press("clone");
+        api::CopyProgress failed = copyProgressIn(api::CopyPhase::failed);
+        failed.failure = "READ on orders is denied.";
+        f.migration.copies.back().report(failed);
+        QVERIFY(f.banner().contains(u"READ on orders is denied."_s));
+        QCOMPARE(f.migration.copies.size(), 2U);
+        QCOMPARE(f.window().openClusters().clusters().size(), 2U);
+        f.press("openClone");
+        QCOMPARE(f.window().currentCluster()->name(), u"orders-lab-clone"_s);
+    }
+    void the_wizard_previews_topics_and_starts_the_copy_that_it_describes() {
+        rig::MigrationFixture f;
+        const ui::ClusterContext& staging = f.openStaging();
+        f.makeExternal(true, false);
+        f.run("migration.copy");
+        f.press("next");
+        auto* patterns = f.part<QLineEdit>("patterns");
+        patterns->setText(u"orders("_s);
+        QVERIFY(!f.part("next")->isEnabled() && f.label("problem").contains(u"regular expression"_s));
+        patterns->setText(u"order"_s);
+        QVERIFY(!f.part("next")->isEnabled());
+        patterns->setText(u"orders.*"_s);
+        QCOMPARE(f.column(0), u"orders|orders.retry"_s);
+        f.press("next");
+        f.press("groups");
+        f.part<QSpinBox>("throttle")->setValue(5);
+        f.press("next");
+        const QString prefix = u"ripariumctl copy --from live --to %1 --topic "_s.arg(staging.dataDir());
+        const QString flags = u" --groups --throttle 5000000"_s;
+        QCOMPARE(f.part<ui::CopyField>("command")->text(), prefix + u"'orders.*'"_s + flags);
+        QAbstractItemModel* topics = f.dialog->findChild<ui::DataTable*>()->model();
+        topics->setData(topics->index(0, 0), Qt::Unchecked, Qt::CheckStateRole);
+        QCOMPARE(f.part<ui::CopyField>("command")->text(), prefix + u"'orders\\.retry'"_s + flags);
+        f.press("next");
+        const support::ScriptedCopy& copy = f.migration.copies.at(0);
+        QVERIFY(copy.from.context == "live" && copy.to == staging.reference());
+        QCOMPARE(copy.options.topic_patterns, std::vector<std::string>{"orders\\.retry"});
+        QVERIFY(copy.options.groups && !copy.options.acls && copy.options.max_bytes_per_second == 5'000'000);
+    }
+    void the_wizard_refuses_a_read_only_target_and_the_source_itself() {
+        rig::MigrationFixture f;
+        f.saveContext("live", true);
+        f.saveContext("test", false);
+        (new ui::CopyWizard(f.host(), &f.cluster, &f.window()))->show();
+        f.settleOnDialog();
+        auto* target = f.part<ui::ClusterPicker>("target");
+        target->selectCluster(f.cluster);
+        QVERIFY(!f.part("next")->isEnabled() && f.label("problem").contains(u"must differ"_s));
+        target->choose(u"context:live"_s);
+        QVERIFY(!f.part("next")->isEnabled() && f.label("problem").startsWith(u"live is read-only"_s));
+        target->choose(u"context:test"_s);
+        QVERIFY(f.part("next")->isEnabled());
+    }
+    void a_copy_shows_retries_stops_resumes_and_reports_its_verification() {
+        rig::MigrationFixture f;
+        startCopyToStaging(f);
+        QVERIFY(!f.dialog->isModal());
+        api::CopyProgress retrying = copyProgressIn(api::CopyPhase::copying);
+        retrying.retrying = "NOT_LEADER_OR_FOLLOWER";
+        f.migration.copies.back().report(retrying);
+        QVERIFY(f.label("problem").contains(u"NOT_LEADER_OR_FOLLOWER"_s) && f.column(1).startsWith(u"25"_s));
+        f.press("stopCopy");
+        QVERIFY(f.migration.copies.back().stopRequested && !f.part("resumeCopy")->isVisible());
+        f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
+        f.press("resumeCopy");
+        QCOMPARE(f.migration.copies.size(), 2U);
+        f.migration.copies.back().report(
+            copyProgressIn(api::CopyPhase::finished, api::Verification::differs));
+        QVERIFY(f.label("status").startsWith(u"Verification failed"_s));
+        QCOMPARE(f.column(3), u"Differs"_s);
+    }
+    void closing_anything_that_a_copy_needs_asks_first_data() {
+        QTest::addColumn<QString>("what");
+        for (const char* what : {"dialog", "window", "app.quit", "cluster.close"})
+            QTest::newRow(what) << QString::fromLatin1(what);
+    }
+    void closing_anything_that_a_copy_needs_asks_first() {
+        QFETCH(QString, what);
+        rig::MigrationFixture f;
+        ui::ClusterContext& staging = startCopyToStaging(f);
+        if (what == "dialog"_L1)
+            f.dialog->close();
+        else if (what == "window"_L1)
+            f.window().close();
+        else
+            staging.run(what);
+        QVERIFY(f.find<QMessageBox>("askStopCopy") && !f.find<QMessageBox>("askStop"));
+        QVERIFY(f.dialog->isVisible() && !f.migration.copies.back().stopRequested);
+        f.find<QAbstractButton>("stopCopying")->click();
+        support::settle(f);
+        QVERIFY(f.migration.copies.back().stopRequested);
+        if (what == "dialog"_L1)
+            QVERIFY(!f.dialog || !f.dialog->isVisible());
+        else
+            QVERIFY(f.find<QMessageBox>("askStop"));
+    }
+    void the_remaining_time_ignores_what_earlier_runs_copied() {
+        QCOMPARE(ui::copyRemainingMs({500, 1000}, {600, 1000}, 2000).value_or(0), 8000);
+        QVERIFY(!ui::copyRemainingMs({500, 1000}, {500, 1000}, 2000));
+    }
+    void the_command_line_is_quoted_for_a_shell() {
+        ui::CopyRequest request{{}, {}, {"/data/it's here", {}}, {{}, "live"}, {}};
+        request.options.topic_patterns = {"a|$(b)"};
+        QCOMPARE(ui::copyCommandLine(request),
+                 u"ripariumctl copy --from '/data/it'\\''s here' --to live --topic 'a|$(b)'"_s);
+    }
+};
+
+RIPARIUM_TEST(MigrationDialogsTest)
+#include "migration_dialogs_test.moc"

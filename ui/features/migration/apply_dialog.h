@@ -1,0 +1,50 @@
+#pragma once
+// "Apply document": shows the plan that makes a cluster match a document, and applies exactly that plan. UI
+// thread.
+
+#include "ui/features/migration/dialog_parts.h"
+#include "ui/features/migration/migration_host.h"
+
+class QCheckBox;
+class QLineEdit;
+
+namespace ui {
+
+class ChangeTable;
+
+class ApplyDialog : public QDialog {
+    Q_OBJECT
+public:
+    ApplyDialog(ClusterContext& cluster, MigrationPort port, QWidget* parent);
+
+    /// Reads the document and plans it.
+    void load(const QString& path);
+
+private:
+    void reload();
+    void plan();
+    void showPlan(std::vector<api::ResourceChange> changes);
+    /// Forgets the plan, and ignores the response to a pending request for one.
+    void discardPlan();
+    QString applyDisabledReason() const;
+    void updateControls();
+    void confirmAndApply();
+    void apply();
+
+    ClusterContext& cluster_;
+    const MigrationPort port_;
+    std::optional<api::ClusterResources> resources_; ///< Unset unless a valid document is loaded.
+    std::optional<std::vector<api::ResourceChange>> plan_;
+    int planSequence_ = 0; ///< Identifies the latest request for a plan.
+    bool applying_ = false;
+    QLineEdit* path_ = nullptr;
+    QWidget* inputs_ = nullptr;
+    QCheckBox* prune_ = nullptr;
+    Banner* banner_ = nullptr;
+    ChangeTable* table_ = nullptr;
+    QLabel* summary_ = nullptr;
+    QLabel* refusal_ = nullptr;
+    QPushButton* applyButton_ = nullptr;
+};
+
+} // namespace ui

@@ -1,0 +1,52 @@
+#include "ui/features/migration/change_table.h"
+
+#include "ui/features/migration/dialog_parts.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+ChangeTable::ChangeTable(ChangeMode mode, QWidget* parent) : QWidget(parent), mode_(mode) {
+    const bool isPlan = mode == ChangeMode::plan;
+    card_ = new TableCard(isPlan ? u"plan"_s : u"differences"_s, isPlan ? tr("Plan") : tr("Differences"),
+                          {{isPlan ? tr("Action") : tr("Difference")},
+                           {tr("Type")},
+                           {tr("Name")},
+                           {tr("Setting")},
+                           {isPlan ? tr("Before") : tr("Left")},
+                           {isPlan ? tr("After") : tr("Right")}},
+                          {isPlan ? 100 : 130, 70, -170, 160, 160, 160}, this);
+    detail_ = makePlainLabel("changeDetail", style::Tone::muted, this);
+    detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    detail_->hide();
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(card_, 1);
+    column->addWidget(detail_);
+    connect(card_, &TableCard::selectionChanged, this, &ChangeTable::showSelected);
+}
+
+void ChangeTable::setChanges(std::vector<api::ResourceChange> changes) {
+    changes_ = std::move(changes);
+    card_->set({}); // Keys are positions, so a selection must not survive.
+    card_->set(changeLines(changes_, mode_));
+    showSelected();
+}
+
+void ChangeTable::showPlaceholder(const QString& icon, const QString& title, const QString& message) {
+    card_->empty().set(icon, title, message, {});
+    setChanges({});
+}
+
+void ChangeTable::showSelected() {
+    bool isSelected = false;
+    const std::size_t index = card_->key().section(u'.', 0, 0).toULong(&isSelected);
+    isSelected = isSelected && index < changes_.size();
+    detail_->setText(isSelected ? changeText(changes_[index], mode_) : QString());
+    detail_->setVisible(isSelected);
+}
+
+} // namespace ui

@@ -1,0 +1,60 @@
+#pragma once
+// "Clone locally": asks for the name and folder of a local copy of a cluster, shows what has to be adapted,
+// and runs a CloneJob. It ends on the clone's Home page. UI thread.
+
+#include "ui/features/migration/clone_job.h"
+#include "ui/features/migration/dialog_parts.h"
+
+class QCheckBox;
+class QLineEdit;
+class QProgressBar;
+class QSpinBox;
+
+namespace ui {
+
+class CloneDialog : public QDialog {
+    Q_OBJECT
+public:
+    CloneDialog(ClusterContext& source, MigrationHost host, QWidget* parent);
+
+    /// Cancels a running job instead of closing. A second call closes without waiting for it.
+    void reject() override;
+
+private:
+    QWidget* makeForm();
+    void chooseFolder();
+    void read();
+    void showDump(const api::ResourcesResponse& dump);
+    api::ClusterLayout cloneLayout() const;
+    QString documentPath() const;
+    QString inputProblem() const;
+    void updateControls();
+    void start();
+    void showJob();
+    QString stepText() const;
+    void openClone();
+
+    ClusterContext& source_;
+    const MigrationHost host_;
+    std::optional<api::ClusterDocument> document_; ///< Unset until the source has been read.
+    std::vector<std::string> topicPatterns_;
+    CloneJob* job_ = nullptr;
+    bool cancelling_ = false;
+    bool folderEditedByUser_ = false;
+    QWidget* form_ = nullptr;
+    QLineEdit* name_ = nullptr;
+    QLineEdit* folder_ = nullptr;
+    QCheckBox* copyRecords_ = nullptr;
+    QSpinBox* records_ = nullptr;
+    QLabel* problem_ = nullptr;
+    QLabel* contents_ = nullptr;
+    NotesView* notes_ = nullptr;
+    Banner* banner_ = nullptr;
+    QLabel* status_ = nullptr;
+    QProgressBar* progress_ = nullptr;
+    QPushButton* cloneButton_ = nullptr;
+    QPushButton* openButton_ = nullptr;
+    QPushButton* dismissButton_ = nullptr;
+};
+
+} // namespace ui

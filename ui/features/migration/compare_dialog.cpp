@@ -1,0 +1,207 @@
+#include "ui/features/migration/compare_dialog.h"
+
+#include "api/analysis/resource_diff.h"
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/widgets/filter_bar.h"
+#include "ui/features/migration/change_table.h"
+#include "ui/features/migration/cluster_picker.h"
+
+#include <QButtonGroup>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QShortcut>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int allResourceTypes = 100;
+
+} // namespace
+
+CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidget* parent)
+    : QDialog(parent), host_(std::move(host)) {
+    setWindowTitle(tr("Compare"));
+    QVBoxLayout* column = beginDialog(this, tr("Compare clusters and documents"),
+                                      tr("Topics with their configuration, users, ACLs and quotas are "
+                                         "compared. Records and passwords are not."));
+    column->addLayout(makePickerRow());
+    column->addLayout(makeFilterRow());
+    column->addWidget(table_ = new ChangeTable(ChangeMode::comparison, this), 1);
+    column->addWidget(summary_ = makePlainLabel("summary", style::Tone::normal, this));
+    column->addWidget(notes_ = new NotesView(tr("What was not compared"), 3, this));
+    copyButton_ =
+        makeDialogButton(tr("Copy as text"), "copyDifferences", this, [this] { copyDifferences(); });
+    addDialogButtons(this, tr("Close"), u"migration"_s)->addButton(copyButton_, QDialogButtonBox::ActionRole);
+    for (QPushButton* button : findChildren<QPushButton*>()) button->setAutoDefault(false);
+
+    for (Side& side : sides_) {
+        connect(side.picker, &ClusterPicker::selectionChanged, this, [this, &side] { restartReading(side); });
+        connect(side.picker, &ClusterPicker::stateChanged, this, [this, &side] {
+            if (side.requested) return;
+            read(side);
+            compare();
+        });
+    }
+    connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, this, &CompareDialog::refresh);
+    connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, this,
+            [this] { filter_->setFocus(); });
+    resizeInCharacters(this, 144, 38);
+    if (current) sides_[0].picker->selectCluster(*current);
+    sides_[1].picker->selectAnotherCluster(current);
+    compare();
+}
+
+QLayout* CompareDialog::makePickerRow() {
+    auto* row = new QHBoxLayout;
+    const auto addSide = [&](Side& side, const QString& title, const QString& name) {
+        side.picker = new ClusterPicker(host_, title, ClusterPicker::Documents::offered, this);
+        side.picker->setObjectName(name);
+        row->addWidget(new QLabel(title, this));
+        row->addWidget(side.picker, 1);
+    };
+    addSide(sides_[0], tr("Left"), u"left"_s);
+    row->addWidget(makeDialogButton(tr("Swap"), "swap", this,
+                                    [this] { sides_[0].picker->swapWith(*sides_[1].picker); }));
+    addSide(sides_[1], tr("Right"), u"right"_s);
+    QPushButton* again = makeDialogButton(tr("Refresh"), "refresh", this, [this] { refresh(); });
+    again->setToolTip(tr("Read both sides again (F5)"));
+    row->addWidget(again);
+    return row;
+}
+
+QLayout* CompareDialog::makeFilterRow() {
+    auto* row = new QHBoxLayout;
+    row->setSpacing(4);
+    types_ = addSegments(*row,
+                         {{allResourceTypes, tr("All")},
+                          {static_cast<int>(api::ResourceType::topic), tr("Topics")},
+                          {static_cast<int>(api::ResourceType::user), tr("Users")},
+                          {static_cast<int>(api::ResourceType::acl), tr("ACLs")},
+                          {static_cast<int>(api::ResourceType::quota), tr("Quotas")}},
+                         allResourceTypes, this);
+    row->addStretch();
+    row->addWidget(filter_ = makeFilterLine(tr("Filter differences"), tr("Filter differences"), this), 1);
+    filter_->setObjectName(u"filter"_s);
+    connect(types_, &QButtonGroup::idClicked, this, &CompareDialog::showDifferences);
+    connect(filter_, &QLineEdit::textChanged, this, &CompareDialog::showDifferences);
+    return row;
+}
+
+void CompareDialog::refresh() {
+    for (Side& side : sides_) {
+        if (!side.picker->problem().isEmpty()) side.picker->disconnectContext();
+        restartReading(side);
+    }
+}
+
+void CompareDialog::restartReading(Side& side) {
+    side = {side.picker, std::nullopt, {}, false, side.sequence + 1};
+    read(side);
+    compare();
+}
+
+void CompareDialog::read(Side& side) {
+    const QString name = side.picker->selectedName();
+    if (const QString path = side.picker->document(); !path.isEmpty()) {
+        if (auto document = host_.migration.loadDocument(path))
+            side.contents = ComparedSide{name, true, std::move(document->resources), {}};
+        else
+            side.failure = qt(document.error().detail);
+        return;
+    }
+    SessionBridge* bridge = side.picker->bridge();
+    if (!bridge || !side.picker->problem().isEmpty()) return;
+    side.requested = true;
+    const auto onResponse = [this, &side, name, sequence = side.sequence](const api::ResponseBody& response) {
+        if (sequence != side.sequence) return;
+        if (const auto* dump = response.get_if<api::ResourcesResponse>())
+            side.contents = ComparedSide{name, false, dump->resources, toStringList(dump->warnings)};
+        else if (const auto* failed = response.get_if<api::Failed>())
+            side.failure = failureMessage(*failed);
+        compare();
+    };
+    bridge->submit(api::DumpResources{}, this, onResponse);
+}
+
+bool CompareDialog::showPendingSide() {
+    for (const Side& side : sides_) {
+        if (side.contents || side.picker->isConnecting()) continue;
+        if (const QString why = side.failure.isEmpty() ? side.picker->problem() : side.failure;
+            !why.isEmpty()) {
+            table_->showPlaceholder(u"warning"_s, tr("Could not read %1").arg(side.picker->selectedName()),
+                                    why);
+            return true;
+        }
+    }
+    if (!sides_[0].picker->hasSelection() || !sides_[1].picker->hasSelection()) {
+        table_->showPlaceholder(u"cluster"_s, tr("Choose two sides"),
+                                tr("Each side can be an open cluster, a saved context or a document."));
+        return true;
+    }
+    for (const Side& side : sides_)
+        if (!side.contents) {
+            table_->showPlaceholder(u"clock"_s, tr("Reading %1…").arg(side.picker->selectedName()));
+            return true;
+        }
+    return false;
+}
+
+void CompareDialog::compare() {
+    differences_.reset();
+    if (!showPendingSide())
+        differences_ = api::compare_resources(sides_[0].contents->resources, sides_[1].contents->resources);
+    notes_->setNotes(differences_ ? comparisonNotes(*sides_[0].contents, *sides_[1].contents)
+                                  : QStringList());
+    summary_->setText(differences_ ? changeCountsText(*differences_, ChangeMode::comparison) : QString());
+    summary_->setVisible(!summary_->text().isEmpty());
+    showDifferences();
+}
+
+std::vector<api::ResourceChange> CompareDialog::filteredDifferences() const {
+    std::vector<api::ResourceChange> shown = differences_.value_or(std::vector<api::ResourceChange>());
+    const int type = types_->checkedId();
+    const QString text = filter_->text().trimmed();
+    std::erase_if(shown, [&](const api::ResourceChange& change) {
+        return (type != allResourceTypes && type != static_cast<int>(change.type)) ||
+               !changeText(change, ChangeMode::comparison).contains(text, Qt::CaseInsensitive);
+    });
+    return shown;
+}
+
+void CompareDialog::showDifferences() {
+    std::vector<api::ResourceChange> shown = filteredDifferences();
+    enableUnless(copyButton_, shown.empty() ? tr("There are no differences to copy.") : QString());
+    if (!differences_) return;
+    const ComparedSide &left = *sides_[0].contents, &right = *sides_[1].contents;
+    const QString compared = resourceCountsText(comparedResources(left, right));
+    if (compared.isEmpty())
+        table_->showPlaceholder(u"info"_s, tr("Nothing to compare"),
+                                tr("No type of resource is available on both sides."));
+    else if (differences_->empty())
+        table_->showPlaceholder(u"check"_s, tr("No differences"),
+                                tr("%1 and %2 have the same %3.").arg(left.name, right.name, compared));
+    else
+        table_->showPlaceholder(u"search"_s, tr("No differences match the filter"),
+                                tr("Choose All and clear the filter to see the others."));
+    table_->setChanges(std::move(shown));
+}
+
+void CompareDialog::copyDifferences() {
+    const ComparedSide &left = *sides_[0].contents, &right = *sides_[1].contents;
+    QStringList lines{tr("Left: %1. Right: %2.").arg(left.name, right.name)};
+    for (const api::ResourceChange& change : filteredDifferences())
+        lines << changeText(change, ChangeMode::comparison);
+    lines << comparisonNotes(left, right);
+    QGuiApplication::clipboard()->setText(lines.join(u'\n') + u'\n');
+}
+
+} // namespace ui

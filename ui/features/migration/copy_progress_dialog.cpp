@@ -1,0 +1,176 @@
+#include "ui/features/migration/copy_progress_dialog.h"
+
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/style/colors.h"
+#include "ui/core/style/format.h"
+#include "ui/core/widgets/cell_delegate.h"
+#include "ui/core/widgets/table_card.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QMessageBox>
+#include <QPainter>
+#include <QPointer>
+#include <QProgressBar>
+#include <QPushButton>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int copyProgressSteps = 1000;
+
+/// A bar for the cell's sort value, which is a fraction, followed by the cell's text.
+class FractionDelegate final : public CellDelegate {
+public:
+    using CellDelegate::CellDelegate;
+
+private:
+    void paintContent(QPainter& painter, const QStyleOptionViewItem& option,
+                      const QModelIndex& index) const override {
+        const QRect cell = option.rect.adjusted(padding, 0, -padding, 0);
+        const int textWidth = option.fontMetrics.horizontalAdvance(format::percent(0.999)) + 2 * padding;
+        QRectF bar(cell.left(), cell.center().y() - 2, std::max(0, cell.width() - textWidth), 6);
+        painter.setPen(style::colors().text);
+        painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, index.data().toString());
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(style::colors().track);
+        painter.drawRoundedRect(bar, 3, 3);
+        bar.setWidth(bar.width() * index.data(LinesModel::sortRole).toDouble());
+        painter.setBrush(style::colors().primary);
+        painter.drawRoundedRect(bar, 3, 3);
+    }
+};
+
+} // namespace
+
+CopyProgressDialog::CopyProgressDialog(MigrationPort port, CopyRequest request, QWidget* parent)
+    : QDialog(parent), port_(std::move(port)), request_(std::move(request)) {
+    const QString title = tr("Copy from %1 to %2").arg(request_.sourceName, request_.targetName);
+    setWindowTitle(title);
+    QVBoxLayout* column = beginDialog(this, title);
+    column->addWidget(status_ = makePlainLabel("status", style::Tone::normal, this));
+    style::styleLabel(status_, style::Text::strong);
+    column->addWidget(bar_ = new QProgressBar(this));
+    bar_->setTextVisible(false);
+    bar_->setAccessibleName(tr("Progress"));
+    column->addWidget(figures_ = makePlainLabel("figures", style::Tone::muted, this));
+    column->addWidget(problem_ = makePlainLabel("problem", style::Tone::warning, this));
+    problem_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    topics_ =
+        new TableCard(u"copiedTopics"_s, tr("Topics"),
+                      {{tr("Topic")}, {tr("Progress")}, {tr("Records written"), true}, {tr("Verification")}},
+                      {200, 170, 130, -200}, this);
+    topics_->table().setItemDelegateForColumn(1, new FractionDelegate(topics_));
+    column->addWidget(topics_, 1);
+    column->addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));
+    QDialogButtonBox* buttons = addDialogButtons(this, tr("Close"), u"migration"_s);
+    stopButton_ = makeDialogButton(tr("Stop"), "stopCopy", this, [this] { stop(); });
+    buttons->addButton(stopButton_, QDialogButtonBox::ActionRole);
+    resumeButton_ = addPrimaryButton(buttons, tr("Resume"), "resumeCopy", [this] { start(); });
+    resizeInCharacters(this, 124, 30);
+    start();
+}
+
+void CopyProgressDialog::start() {
+    running_ = true;
+    stopping_ = false;
+    progress_ = {};
+    copyingTime_.invalidate();
+    showProgress();
+    stop_ = port_.copy(request_.source, request_.target, request_.options, this,
+                       [this](const api::CopyProgress& progress) { onProgress(progress); });
+}
+
+void CopyProgressDialog::stop() {
+    if (!isCopying()) return;
+    stopping_ = true;
+    showProgress();
+    stop_();
+}
+
+void CopyProgressDialog::onProgress(const api::CopyProgress& progress) {
+    progress_ = progress;
+    if (progress.phase == api::CopyPhase::copying && !copyingTime_.isValid()) {
+        copyingTime_.start();
+        initialTotals_ = copyTotals(progress);
+    }
+    running_ = !hasEnded(progress);
+    showProgress();
+}
+
+std::optional<std::int64_t> CopyProgressDialog::remainingMs() const {
+    if (progress_.phase != api::CopyPhase::copying || !progress_.retrying.empty()) return std::nullopt;
+    return copyRemainingMs(initialTotals_, copyTotals(progress_), copyingTime_.elapsed());
+}
+
+void CopyProgressDialog::showProgress() {
+    const bool finished = progress_.phase == api::CopyPhase::finished;
+    const bool failed = progress_.phase == api::CopyPhase::failed || countDifferingTopics(progress_) > 0;
+    status_->setText(running_ && stopping_ ? tr("Stopping…") : copyStatusText(progress_));
+    style::setTone(status_, failed ? style::Tone::bad : finished ? style::Tone::ok : style::Tone::normal);
+    bar_->setRange(0, progress_.phase == api::CopyPhase::planning ? 0 : copyProgressSteps);
+    bar_->setValue(static_cast<int>((finished ? 1 : copyTotals(progress_).fraction()) * copyProgressSteps));
+    figures_->setText(copyFiguresText(progress_, remainingMs()));
+    const bool retrying = running_ && !progress_.retrying.empty();
+    problem_->setText(retrying ? tr("Retrying: %1").arg(qt(progress_.retrying)) : qt(progress_.failure));
+    style::setTone(problem_, retrying ? style::Tone::warning : style::Tone::bad);
+    problem_->setVisible(!problem_->text().isEmpty());
+    if (progress_.topics.empty())
+        topics_->empty().set(u"topics"_s, running_ ? tr("Listing the topics…") : tr("No topics were copied"),
+                             {}, {});
+    topics_->set(copyTopicLines(progress_));
+    warnings_->setNotes(toStringList(progress_.warnings));
+    stopButton_->setVisible(running_);
+    stopButton_->setEnabled(!stopping_);
+    resumeButton_->setVisible(!running_ && !finished);
+}
+
+void CopyProgressDialog::reject() {
+    if (!isCopying()) return QDialog::reject();
+    confirmStoppingCopies(this, {this}, [this] { QDialog::reject(); });
+}
+
+std::vector<CopyProgressDialog*> runningCopies(const QWidget& window,
+                                               const std::optional<api::ClusterRef>& cluster) {
+    std::vector<CopyProgressDialog*> copies;
+    for (CopyProgressDialog* copy : window.findChildren<CopyProgressDialog*>())
+        if (copy->isCopying() &&
+            (!cluster || copy->request().source == *cluster || copy->request().target == *cluster))
+            copies.push_back(copy);
+    return copies;
+}
+
+void confirmStoppingCopies(QWidget* parent, const std::vector<CopyProgressDialog*>& copies,
+                           std::function<void()> then) {
+    if (copies.empty()) return then();
+    QStringList lines;
+    for (const CopyProgressDialog* copy : copies)
+        lines << CopyProgressDialog::tr("The copy from %1 to %2 is still running.")
+                     .arg(copy->request().sourceName, copy->request().targetName);
+    auto* box = new QMessageBox(QMessageBox::Question, CopyProgressDialog::tr("Stop copying?"),
+                                lines.join(u'\n'), QMessageBox::NoButton, parent);
+    box->setObjectName(u"askStopCopy"_s);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setInformativeText(CopyProgressDialog::tr(
+        "The copied records stay on the target. Start the same copy again to continue after them."));
+    QPushButton* stop = box->addButton(CopyProgressDialog::tr("Stop copying"), QMessageBox::AcceptRole);
+    stop->setObjectName(u"stopCopying"_s);
+    box->setDefaultButton(box->addButton(CopyProgressDialog::tr("Keep copying"), QMessageBox::RejectRole));
+    const std::vector<QPointer<CopyProgressDialog>> guarded(copies.begin(), copies.end());
+    // Queued, so that the box is gone before `then` closes its parent or asks the next question.
+    QObject::connect(
+        stop, &QPushButton::clicked, parent,
+        [guarded, then = std::move(then)] {
+            for (const auto& copy : guarded)
+                if (copy) copy->stop();
+            then();
+        },
+        Qt::QueuedConnection);
+    box->open();
+}
+
+} // namespace ui

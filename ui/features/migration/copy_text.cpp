@@ -1,0 +1,159 @@
+#include "ui/features/migration/copy_text.h"
+
+#include "ui/core/style/format.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct CopyText {
+    Q_DECLARE_TR_FUNCTIONS(ui::CopyText)
+};
+
+QString shellWord(std::string_view word) {
+    static const QRegularExpression plain(QRegularExpression::anchoredPattern(u"[A-Za-z0-9_./:=-]+"_s));
+    QString text = qt(word);
+    return plain.match(text).hasMatch() ? text : u"'%1'"_s.arg(text.replace(u'\'', "'\\''"_L1));
+}
+
+QString clusterArgument(const api::ClusterRef& cluster) {
+    return shellWord(cluster.context.empty() ? cluster.data_dir : cluster.context);
+}
+
+int countVerified(const api::CopyProgress& progress, api::Verification result) {
+    return static_cast<int>(
+        std::ranges::count(progress.topics, result, &api::TopicCopyProgress::verification));
+}
+
+QString finishedCopyText(const api::CopyProgress& progress) {
+    if (const int differing = countDifferingTopics(progress))
+        return CopyText::tr("Verification failed for %n topic(s).", nullptr, differing);
+    const int all = static_cast<int>(progress.topics.size());
+    const int verified = countVerified(progress, api::Verification::matches);
+    if (verified == all && all > 0)
+        return CopyText::tr("Finished. Record counts and checksums match for %n topic(s).", nullptr, all);
+    return CopyText::tr("Finished. Topics verified: %1 of %2.")
+        .arg(format::number(verified), format::number(all));
+}
+
+LineCell verificationCell(const api::TopicCopyProgress& topic) {
+    const QString result = topic.verification == api::Verification::matches   ? CopyText::tr("Matches")
+                           : topic.verification == api::Verification::differs ? CopyText::tr("Differs")
+                           : topic.verification == api::Verification::skipped ? CopyText::tr("Skipped")
+                                                                              : CopyText::tr("Pending");
+    const QString text = topic.detail.empty() ? result : u"%1: %2"_s.arg(result, qt(topic.detail));
+    return {text, {}, text, topic.verification == api::Verification::differs};
+}
+
+} // namespace
+
+QString copyCommandLine(const CopyRequest& request) {
+    const api::CopyOptions& options = request.options;
+    QStringList words{u"ripariumctl copy --from"_s, clusterArgument(request.source), u"--to"_s,
+                      clusterArgument(request.target)};
+    for (const std::string& pattern : options.topic_patterns) words << u"--topic"_s << shellWord(pattern);
+    if (options.groups) words << u"--groups"_s;
+    if (options.acls) words << u"--acls"_s;
+    if (options.follow) words << u"--follow"_s;
+    if (options.max_bytes_per_second > 0)
+        words << u"--throttle"_s << format::id(options.max_bytes_per_second);
+    return words.join(u' ');
+}
+
+std::string literalTopicPattern(std::string_view topic) {
+    // The dot is the only character of a topic name that is special in a regular expression.
+    return qt(topic).replace(u'.', "\\."_L1).toStdString();
+}
+
+bool hasEnded(const api::CopyProgress& progress) {
+    return progress.phase == api::CopyPhase::finished || progress.phase == api::CopyPhase::stopped ||
+           progress.phase == api::CopyPhase::failed;
+}
+
+double CopyTotals::fraction() const {
+    return total > 0 ? std::clamp(static_cast<double>(done) / static_cast<double>(total), 0.0, 1.0) : 0.0;
+}
+
+CopyTotals copyTotals(const api::CopyProgress& progress) {
+    CopyTotals totals;
+    for (const api::TopicCopyProgress& topic : progress.topics) {
+        totals.done += topic.offsets_done;
+        totals.total += topic.offsets_total;
+    }
+    return totals;
+}
+
+std::optional<std::int64_t> copyRemainingMs(const CopyTotals& start, const CopyTotals& now,
+                                            std::int64_t elapsedMs) {
+    constexpr std::int64_t minElapsedMs = 1000;
+    constexpr double maxSeconds = 365.0 * 86'400;
+    if (elapsedMs < minElapsedMs || now.done <= start.done || now.done >= now.total) return std::nullopt;
+    const double seconds = static_cast<double>(elapsedMs) / 1000 * static_cast<double>(now.total - now.done) /
+                           static_cast<double>(now.done - start.done);
+    return static_cast<std::int64_t>(std::clamp(seconds, 1.0, maxSeconds)) * 1000;
+}
+
+QString copyStatusText(const api::CopyProgress& progress) {
+    switch (progress.phase) {
+    case api::CopyPhase::planning:
+        return CopyText::tr("Preparing the topics…");
+    case api::CopyPhase::copying:
+        return progress.resumed ? CopyText::tr("Copying records from where the last run stopped…")
+                                : CopyText::tr("Copying records…");
+    case api::CopyPhase::following:
+        return CopyText::tr("Following: new records are copied until you stop.");
+    case api::CopyPhase::groups:
+        return CopyText::tr("Committing consumer group offsets…");
+    case api::CopyPhase::verifying:
+        return CopyText::tr("Verifying record counts and checksums…");
+    case api::CopyPhase::finished:
+        return finishedCopyText(progress);
+    case api::CopyPhase::stopped:
+        return CopyText::tr("Stopped. Resuming continues after the last copied record.");
+    case api::CopyPhase::failed:
+        break;
+    }
+    return countDifferingTopics(progress) > 0 ? finishedCopyText(progress) : CopyText::tr("The copy failed.");
+}
+
+QString copyFiguresText(const api::CopyProgress& progress, std::optional<std::int64_t> remainingMs) {
+    QStringList parts;
+    if (const CopyTotals totals = copyTotals(progress); totals.total > 0)
+        parts << format::percent(totals.fraction());
+    parts << CopyText::tr("%1 written").arg(format::bytes(progress.bytes));
+    if (progress.phase == api::CopyPhase::copying || progress.phase == api::CopyPhase::following)
+        parts << format::byteRate(progress.bytes_per_second);
+    if (remainingMs) parts << CopyText::tr("about %1 left").arg(format::durationMs(*remainingMs));
+    if (progress.groups > 0) parts << CopyText::tr("%n consumer group(s)", nullptr, progress.groups);
+    if (progress.acls > 0) parts << CopyText::tr("%n ACL(s)", nullptr, progress.acls);
+    return parts.join(u" · "_s);
+}
+
+int countDifferingTopics(const api::CopyProgress& progress) {
+    return countVerified(progress, api::Verification::differs);
+}
+
+std::vector<Line> copyTopicLines(const api::CopyProgress& progress) {
+    std::vector<Line> lines;
+    for (const api::TopicCopyProgress& topic : progress.topics) {
+        const double fraction =
+            topic.offsets_total > 0 ? CopyTotals{topic.offsets_done, topic.offsets_total}.fraction() : 1.0;
+        const QString offsets =
+            CopyText::tr("%1 of %2 offsets")
+                .arg(format::number(topic.offsets_done), format::number(topic.offsets_total));
+        lines.push_back({qt(topic.topic),
+                         {{qt(topic.topic), {}, qt(topic.topic)},
+                          {format::percent(fraction), fraction, offsets},
+                          countCell(topic.records),
+                          verificationCell(topic)}});
+    }
+    return lines;
+}
+
+} // namespace ui

@@ -1,0 +1,141 @@
+#include "ui/features/migration/copy_topics_step.h"
+
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
+#include "ui/core/widgets/card.h"
+#include "ui/core/widgets/data_table.h"
+#include "ui/features/migration/copy_text.h"
+#include "ui/features/migration/dialog_parts.h"
+
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+CopyTopicsStep::CopyTopicsStep(QWidget* parent)
+    : QWidget(parent),
+      model_({{tr("Topic")}, {tr("Partitions"), true}, {tr("Records"), true}, {tr("Size"), true}}) {
+    patterns_ = new QLineEdit(u".*"_s, this);
+    patterns_->setObjectName(u"patterns"_s);
+    patterns_->setPlaceholderText(u"orders payments\\..*"_s);
+    QLabel* hint = makePlainLabel("patternHint", style::Tone::muted, this);
+    hint->setText(tr("Regular expressions, separated by spaces. Each must match a whole topic name."));
+    auto* form = new QFormLayout;
+    form->addRow(tr("Patterns"), patterns_);
+    form->addRow(QString(), hint);
+    auto* card = new Card(this);
+    card->body()->setContentsMargins(1, 4, 1, 4);
+    auto* table = new DataTable(QString(), card);
+    table->setAccessibleName(tr("Topics to copy"));
+    table->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    table->setTextElideMode(Qt::ElideMiddle);
+    table->setUp(&checked_, {-200, 90, 130, 100}, false);
+    checked_.toggleOnSpace(*table);
+    card->body()->addWidget(table);
+    auto* all = makeDialogButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
+    auto* none = makeDialogButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
+    for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
+    summary_ = makePlainLabel("topicSummary", style::Tone::normal, this);
+    summary_->setWordWrap(false);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addLayout(form);
+    column->addWidget(card, 1);
+    column->addLayout(lineOf({all, none}, {summary_}));
+    setFocusProxy(patterns_);
+
+    refreshTimer_.setSingleShot(true);
+    refreshTimer_.setInterval(500);
+    connect(&refreshTimer_, &QTimer::timeout, this, &CopyTopicsStep::refresh);
+    connect(patterns_, &QLineEdit::textChanged, this, &CopyTopicsStep::refresh);
+    connect(&checked_, &CheckedRows::checksChanged, this, &CopyTopicsStep::onSelectionChanged);
+}
+
+void CopyTopicsStep::setSource(SessionBridge* source) {
+    if (source_) source_->disconnect(this);
+    source_ = source;
+    if (source_)
+        connect(source_, &SessionBridge::topicsChanged, this, [this] {
+            if (matching_.empty()) return refresh();
+            if (!refreshTimer_.isActive()) refreshTimer_.start();
+        });
+    refresh();
+}
+
+QStringList CopyTopicsStep::typedPatterns() const {
+    return patterns_->text().simplified().split(u' ', Qt::SkipEmptyParts);
+}
+
+void CopyTopicsStep::refresh() {
+    patternError_.clear();
+    std::vector<QRegularExpression> expressions;
+    for (const QString& pattern : typedPatterns()) {
+        if (const QRegularExpression alone(pattern); alone.isValid())
+            expressions.emplace_back(QRegularExpression::anchoredPattern(pattern));
+        else
+            patternError_ = tr("%1 is not a valid regular expression: %2.").arg(pattern, alone.errorString());
+    }
+    style::setStyleProperty(patterns_, "invalid", !patternError_.isEmpty());
+    matching_.clear();
+    std::vector<Line> lines;
+    const std::map<api::TopicKey, api::TopicRow> noTopics;
+    for (const auto& [key, row] : source_ ? source_->topics() : noTopics) {
+        const QString name = qt(key.name);
+        const auto matches = [&name](const QRegularExpression& it) { return it.match(name).hasMatch(); };
+        if (row.internal || std::ranges::none_of(expressions, matches)) continue;
+        const std::int64_t bytes = row.size / std::max(1, row.replication_factor);
+        matching_.push_back({name, row.records, bytes});
+        lines.push_back({name,
+                         {{name, {}, name},
+                          countCell(row.partitions),
+                          countCell(row.records),
+                          {format::bytes(bytes), qint64{bytes}, tr("The size of one replica")}}});
+    }
+    model_.set(std::move(lines));
+    onSelectionChanged();
+}
+
+void CopyTopicsStep::onSelectionChanged() {
+    summary_->setText(summary());
+    emit changed();
+}
+
+std::vector<CopyTopicsStep::MatchingTopic> CopyTopicsStep::checkedTopics() const {
+    std::vector<MatchingTopic> topics = matching_;
+    std::erase_if(topics, [this](const MatchingTopic& topic) { return !checked_.isChecked(topic.name); });
+    return topics;
+}
+
+std::vector<std::string> CopyTopicsStep::patterns() const {
+    std::vector<std::string> selected;
+    if (const std::vector<MatchingTopic> topics = checkedTopics(); topics.size() < matching_.size())
+        for (const MatchingTopic& topic : topics)
+            selected.push_back(literalTopicPattern(topic.name.toStdString()));
+    else
+        for (const QString& pattern : typedPatterns()) selected.push_back(pattern.toStdString());
+    return selected;
+}
+
+QString CopyTopicsStep::summary() const {
+    const std::vector<MatchingTopic> topics = checkedTopics();
+    MatchingTopic sum;
+    for (const MatchingTopic& topic : topics) {
+        sum.records += topic.records;
+        sum.bytes += topic.bytes;
+    }
+    return tr("%n topic(s), %1 records, %2", nullptr, static_cast<int>(topics.size()))
+        .arg(format::shortNumber(static_cast<double>(sum.records)), format::bytes(sum.bytes));
+}
+
+QString CopyTopicsStep::problem() const {
+    if (!patternError_.isEmpty()) return patternError_;
+    if (matching_.empty()) return tr("No topic of the source matches. The pattern .* matches every topic.");
+    return checkedTopics().empty() ? tr("Select at least one topic.") : QString();
+}
+
+} // namespace ui

@@ -1,0 +1,51 @@
+#pragma once
+// Building blocks of the document and migration dialogs. Their messages quote brokers and files, so nothing
+// here interprets markup. UI thread.
+
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/banner.h"
+
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QPlainTextEdit>
+#include <string>
+#include <vector>
+
+class QLabel;
+class QPushButton;
+
+namespace ui {
+
+/// A bulleted list of notes or warnings. It is hidden while it is empty, and scrolls if it is long.
+class NotesView : public QPlainTextEdit {
+    Q_OBJECT
+public:
+    /// `name` is the accessible name.
+    NotesView(const QString& name, int visibleLines, QWidget* parent);
+    void setNotes(const QStringList& notes);
+};
+
+/// A word-wrapped label. `name` is the object name.
+QLabel* makePlainLabel(const char* name, style::Tone tone, QWidget* parent);
+Banner* makePlainBanner(QWidget* parent);
+/// A button that Enter does not press unless it has the focus.
+QPushButton* makeDialogButton(const QString& text, const char* name, QWidget* dialog,
+                              std::function<void()> pressed);
+
+/// Appends a button box with Help and a button that rejects the dialog, whose object name is "dismiss". Help
+/// and F1 open the guide at `helpId`, an id from features/help/help_actions.cpp.
+QDialogButtonBox* addDialogButtons(QDialog* dialog, const QString& dismissText, const QString& helpId);
+/// Adds the default button to `box`.
+QPushButton* addPrimaryButton(QDialogButtonBox* box, const QString& text, const char* name,
+                              std::function<void()> pressed);
+
+/// Sizes the dialog in characters and lines, but no larger than its parent.
+void resizeInCharacters(QDialog* dialog, int columns, int lines);
+/// Shows a modeless dialog that belongs to no cluster. It is deleted when it closes.
+void showIndependentDialog(QDialog* dialog);
+
+QStringList toStringList(const std::vector<std::string>& texts);
+/// The name filters of a file dialog for cluster documents.
+QStringList documentFilters();
+
+} // namespace ui

@@ -1,0 +1,33 @@
+#pragma once
+// "Export document": reads a cluster's resources and saves them as a YAML or JSON document. UI thread.
+
+#include "ui/features/migration/dialog_parts.h"
+#include "ui/features/migration/migration_host.h"
+
+namespace ui {
+
+class Choice;
+
+class ExportDialog : public QDialog {
+    Q_OBJECT
+public:
+    ExportDialog(ClusterContext& cluster, MigrationPort port, QWidget* parent);
+
+private:
+    void read();
+    void showDump(const api::ResourcesResponse& dump);
+    void promptPath();
+    void save(const QString& path);
+    QString documentName() const;
+
+    ClusterContext& cluster_;
+    const MigrationPort port_;
+    api::ClusterDocument document_;
+    Banner* banner_ = nullptr;
+    QLabel* contents_ = nullptr;
+    NotesView* notes_ = nullptr;
+    Choice* format_ = nullptr;
+    QPushButton* saveButton_ = nullptr;
+};
+
+} // namespace ui

@@ -1,0 +1,186 @@
+#include "ui/features/migration/resource_text.h"
+
+#include "ui/core/style/format.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ResourceText {
+    Q_DECLARE_TR_FUNCTIONS(ui::ResourceText)
+};
+
+using ChangeAction = api::ResourceChange::Action;
+
+QString changeActionName(ChangeAction action, ChangeMode mode) {
+    if (mode == ChangeMode::comparison)
+        return action == ChangeAction::create   ? ResourceText::tr("Only on the right")
+               : action == ChangeAction::remove ? ResourceText::tr("Only on the left")
+                                                : ResourceText::tr("Different");
+    switch (action) {
+    case ChangeAction::create:
+        return ResourceText::tr("Create");
+    case ChangeAction::update:
+        return ResourceText::tr("Update");
+    case ChangeAction::remove:
+        return ResourceText::tr("Delete");
+    case ChangeAction::keep:
+        return ResourceText::tr("Keep");
+    case ChangeAction::impossible:
+        break;
+    }
+    return ResourceText::tr("Not possible");
+}
+
+QString fieldValueText(const std::optional<std::string>& value) {
+    return value ? qt(*value) : ResourceText::tr("not set");
+}
+
+/// Whether the resource exists on both sides, so that each field has two values.
+bool hasBothSides(const api::ResourceChange& change) {
+    return !change.fields.empty() &&
+           (change.action == ChangeAction::update || change.action == ChangeAction::impossible);
+}
+
+QString fieldsText(const api::ResourceChange& change) {
+    QStringList parts;
+    for (const api::FieldChange& field : change.fields)
+        parts << (hasBothSides(change)
+                      ? u"%1 %2 → %3"_s.arg(qt(field.field), fieldValueText(field.before),
+                                            fieldValueText(field.after))
+                      : u"%1=%2"_s.arg(qt(field.field),
+                                       fieldValueText(field.after ? field.after : field.before)));
+    return parts.join(u", "_s);
+}
+
+LineCell cellWithToolTip(const QString& text) {
+    return {text, {}, text};
+}
+
+} // namespace
+
+QString resourceTypeName(api::ResourceType type) {
+    switch (type) {
+    case api::ResourceType::topic:
+        return ResourceText::tr("Topic");
+    case api::ResourceType::user:
+        return ResourceText::tr("User");
+    case api::ResourceType::acl:
+        return ResourceText::tr("ACL");
+    case api::ResourceType::quota:
+        break;
+    }
+    return ResourceText::tr("Quota");
+}
+
+QString resourceCountsText(const api::ClusterResources& resources) {
+    const auto count = [](const auto& list) { return static_cast<int>(list->size()); };
+    QStringList parts;
+    if (resources.topics) parts << ResourceText::tr("%n topic(s)", nullptr, count(resources.topics));
+    if (resources.users) parts << ResourceText::tr("%n user(s)", nullptr, count(resources.users));
+    if (resources.acls) parts << ResourceText::tr("%n ACL(s)", nullptr, count(resources.acls));
+    if (resources.quotas) parts << ResourceText::tr("%n quota(s)", nullptr, count(resources.quotas));
+    return parts.join(u", "_s);
+}
+
+QString localClusterName(QString name) {
+    static const QRegularExpression forbidden(u"[^A-Za-z0-9_-]"_s);
+    return name.replace(forbidden, u"-"_s);
+}
+
+int countChanges(const std::vector<api::ResourceChange>& changes, api::ResourceChange::Action action) {
+    return static_cast<int>(std::ranges::count(changes, action, &api::ResourceChange::action));
+}
+
+QString changeCountsText(const std::vector<api::ResourceChange>& changes, ChangeMode mode) {
+    QStringList parts;
+    const auto add = [&](ChangeAction action, const QString& text) {
+        if (const int count = countChanges(changes, action)) parts << text.arg(format::number(count));
+    };
+    if (mode == ChangeMode::comparison) {
+        add(ChangeAction::remove, ResourceText::tr("%1 only on the left"));
+        add(ChangeAction::create, ResourceText::tr("%1 only on the right"));
+        add(ChangeAction::update, ResourceText::tr("%1 different"));
+    } else {
+        add(ChangeAction::create, ResourceText::tr("%1 to create"));
+        add(ChangeAction::update, ResourceText::tr("%1 to update"));
+        add(ChangeAction::remove, ResourceText::tr("%1 to delete"));
+        add(ChangeAction::keep, ResourceText::tr("%1 undeclared and kept"));
+        add(ChangeAction::impossible, ResourceText::tr("%1 not possible"));
+    }
+    return parts.join(u", "_s);
+}
+
+QString changeText(const api::ResourceChange& change, ChangeMode mode) {
+    QString text = u"%1: %2 %3"_s.arg(changeActionName(change.action, mode), resourceTypeName(change.type),
+                                      qt(change.name));
+    if (!change.fields.empty()) text += u" (%1)"_s.arg(fieldsText(change));
+    return change.note.empty() ? text : text + u". "_s + qt(change.note);
+}
+
+std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, ChangeMode mode) {
+    std::vector<Line> lines;
+    for (std::size_t index = 0; index < changes.size(); ++index) {
+        const api::ResourceChange& change = changes[index];
+        const bool isBad = mode == ChangeMode::plan && (change.action == ChangeAction::remove ||
+                                                        change.action == ChangeAction::impossible);
+        const auto add = [&](const QString& setting, const QString& before, const QString& after) {
+            const auto row = static_cast<qint64>(lines.size());
+            lines.push_back({u"%1.%2"_s.arg(index).arg(row),
+                             {{changeActionName(change.action, mode), row, qt(change.note), isBad},
+                              {resourceTypeName(change.type)},
+                              cellWithToolTip(qt(change.name)),
+                              cellWithToolTip(setting),
+                              cellWithToolTip(before),
+                              cellWithToolTip(after)}});
+        };
+        if (hasBothSides(change)) {
+            for (const api::FieldChange& field : change.fields)
+                add(qt(field.field), fieldValueText(field.before), fieldValueText(field.after));
+            continue;
+        }
+        const QString present = change.fields.empty() ? ResourceText::tr("exists") : fieldsText(change);
+        const QString absent(format::none);
+        if (change.action == ChangeAction::impossible)
+            add({}, {}, qt(change.note));
+        else
+            add({}, change.action == ChangeAction::create ? absent : present,
+                change.action == ChangeAction::remove ? absent : present);
+    }
+    return lines;
+}
+
+QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right) {
+    QStringList notes;
+    for (const ComparedSide* side : {&left, &right}) {
+        QStringList missing;
+        if (!side->resources.topics) missing << ResourceText::tr("topics");
+        if (!side->resources.users) missing << ResourceText::tr("users");
+        if (!side->resources.acls) missing << ResourceText::tr("ACLs");
+        if (!side->resources.quotas) missing << ResourceText::tr("quotas");
+        if (!missing.isEmpty())
+            notes << (side->isDocument
+                          ? ResourceText::tr("Not compared, because %1 does not declare them: %2.")
+                          : ResourceText::tr("Not compared, because they could not be read from %1: %2."))
+                         .arg(side->name, missing.join(u", "_s));
+        for (const QString& warning : side->warnings) notes << u"%1: %2"_s.arg(side->name, warning);
+    }
+    return notes;
+}
+
+api::ClusterResources comparedResources(const ComparedSide& left, const ComparedSide& right) {
+    api::ClusterResources both = left.resources;
+    if (!right.resources.topics) both.topics.reset();
+    if (!right.resources.users) both.users.reset();
+    if (!right.resources.acls) both.acls.reset();
+    if (!right.resources.quotas) both.quotas.reset();
+    return both;
+}
+
+} // namespace ui

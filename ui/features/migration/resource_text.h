@@ -1,0 +1,43 @@
+#pragma once
+// Display text for the resources of clusters and documents, for plans and for differences. Pure functions; UI
+// thread.
+
+#include "api/commands/resource_commands.h"
+#include "ui/core/models/lines_model.h"
+
+#include <QStringList>
+
+namespace ui {
+
+/// Whether changes are the steps of a plan, or the differences between a left and a right side.
+enum class ChangeMode { plan, comparison };
+
+/// "Topic", "User", "ACL" or "Quota".
+QString resourceTypeName(api::ResourceType type);
+/// "4 topics, 2 users, 6 ACLs, 1 quota". A list that is unset is left out.
+QString resourceCountsText(const api::ClusterResources& resources);
+/// Replaces the characters that the name of a local cluster may not contain.
+QString localClusterName(QString name);
+
+int countChanges(const std::vector<api::ResourceChange>& changes, api::ResourceChange::Action action);
+/// "2 to create, 1 to update" or "1 only on the left, 3 different". Empty if there are no changes.
+QString changeCountsText(const std::vector<api::ResourceChange>& changes, ChangeMode mode);
+/// One line with all the fields and the note: "Update: Topic orders (partitions 6 → 12)".
+QString changeText(const api::ResourceChange& change, ChangeMode mode);
+/// Rows with the cells action, type, name, setting, before and after. An update has one row per field. A
+/// row's key is the index of its change, a dot and a number.
+std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, ChangeMode mode);
+
+/// One side of a comparison.
+struct ComparedSide {
+    QString name;
+    bool isDocument = false;
+    api::ClusterResources resources;
+    QStringList warnings;
+};
+/// Says which lists were not compared, and why.
+QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right);
+/// The resources of `left` whose type `right` also lists.
+api::ClusterResources comparedResources(const ComparedSide& left, const ComparedSide& right);
+
+} // namespace ui

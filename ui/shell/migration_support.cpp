@@ -1,0 +1,77 @@
+#include "ui/shell/migration_support.h"
+
+#include "ui/features/migration/copy_progress_dialog.h"
+#include "ui/shell/closing.h"
+#include "ui/shell/main_window.h"
+
+#include <QApplication>
+#include <QEvent>
+
+namespace ui {
+namespace {
+
+class CopyCloseFilter final : public QObject {
+public:
+    explicit CopyCloseFilter(MainWindow& window) : QObject(&window) { window.installEventFilter(this); }
+
+private:
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        auto* window = event->type() == QEvent::Close ? qobject_cast<MainWindow*>(watched) : nullptr;
+        if (!window || qApp->isSavingSession()) return false;
+        // With this setting, the window is only hidden and the copies continue.
+        if (whenClosed() == WhenClosed::keep_running && window->openClusters().hasActiveCluster())
+            return false;
+        const std::vector<CopyProgressDialog*> copies = runningCopies(*window);
+        if (copies.empty()) return false;
+        event->ignore();
+        confirmStoppingCopies(window, copies, [window] { window->close(); });
+        return true;
+    }
+};
+
+base::Result<ClusterContext*> createOrExplain(OpenClusters& clusters, const api::ClusterLayout& layout,
+                                              const QString& document) {
+    QString failure;
+    const QObject listener;
+    QObject::connect(&clusters, &OpenClusters::operationFailed, &listener,
+                     [&failure](const QString&, const QString& message) { failure = message; });
+    if (ClusterContext* cluster = clusters.create(layout, document, OpenClusters::defaultDataDir(document)))
+        return cluster;
+    return base::Error(kafka::ErrorCode::invalid_request, failure.toStdString());
+}
+
+} // namespace
+
+MigrationHost migrationHostOf(OpenClusters& clusters) {
+    const auto list = [&clusters] {
+        std::vector<ClusterContext*> all;
+        for (const auto& cluster : clusters.clusters()) all.push_back(cluster.get());
+        return all;
+    };
+    return {clusters.factory().contexts, clusters.factory().migration, list,
+            std::bind_front(createOrExplain, std::ref(clusters))};
+}
+
+bool hasDocumentSuffix(const QString& path) {
+    return path.endsWith(u".riparium") || path.endsWith(u".yaml") || path.endsWith(u".yml") ||
+           path.endsWith(u".json");
+}
+
+void confirmCloseDuringCopy(MainWindow& window) {
+    new CopyCloseFilter(window);
+}
+
+void quitAfterCopies(MainWindow& window) {
+    confirmStoppingCopies(&window, runningCopies(window), [&window] { window.quit(); });
+}
+
+void closeClusterAfterCopies(MainWindow& window, ClusterContext& cluster) {
+    if (!cluster.stopsWithWindow()) return window.closeCluster(cluster);
+    confirmStoppingCopies(&window, runningCopies(window, cluster.reference()),
+                          [&window, key = cluster.key()] {
+                              if (ClusterContext* open = window.openClusters().find(key))
+                                  window.closeCluster(*open);
+                          });
+}
+
+} // namespace ui
