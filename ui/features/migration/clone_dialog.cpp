@@ -25,14 +25,14 @@ namespace {
 
 constexpr int cloneProgressSteps = 1000;
 
-/// Selects the topics of `clone` among those of `source`.
-std::vector<std::string> clonedTopicPatterns(const api::ClusterResources& source,
-                                             const api::ClusterResources& clone) {
-    if (!source.topics || !clone.topics || clone.topics->empty()) return {};
-    if (clone.topics->size() == source.topics->size()) return {".*"};
-    std::vector<std::string> patterns;
-    for (const api::TopicSpec& topic : *clone.topics) patterns.push_back(literalTopicPattern(topic.name));
-    return patterns;
+std::vector<std::string> clonedTopicPatterns(const api::ClusterResources& clone) {
+    if (!clone.topics) return {};
+    // Beyond this, matching the names is slow. The wildcard also selects system topics such as _schemas.
+    constexpr std::size_t maxNamedTopics = 400;
+    if (clone.topics->size() > maxNamedTopics) return {".*"};
+    QStringList names;
+    for (const api::TopicSpec& topic : *clone.topics) names << qt(topic.name);
+    return patternsForTopics(names);
 }
 
 } // namespace
@@ -133,7 +133,7 @@ void CloneDialog::showDump(const api::ResourcesResponse& dump) {
         return banner_->showMessage(Banner::Kind::bad, tr("%1 reported no brokers.").arg(source_.name()),
                                     tr("Retry"), [this] { read(); });
     banner_->hide();
-    topicPatterns_ = clonedTopicPatterns(dump.resources, clone.document.resources);
+    topicPatterns_ = clonedTopicPatterns(clone.document.resources);
     document_ = std::move(clone.document);
     const api::ClusterLayout& shape = *document_->layout;
     const QStringList parts{tr("%n AZ(s)", nullptr, static_cast<int>(shape.azs.size())),

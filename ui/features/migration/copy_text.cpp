@@ -66,9 +66,18 @@ QString copyCommandLine(const CopyRequest& request) {
     return words.join(u' ');
 }
 
-std::string literalTopicPattern(std::string_view topic) {
-    // The dot is the only character of a topic name that is special in a regular expression.
-    return qt(topic).replace(u'.', "\\."_L1).toStdString();
+std::vector<std::string> patternsForTopics(const QStringList& topics) {
+    constexpr std::size_t maxLength = 2000; // The copier limits the size of a compiled pattern.
+    std::vector<std::string> patterns;
+    for (QString topic : topics) {
+        // The dot is the only character of a topic name that is special in a regular expression.
+        const std::string literal = topic.replace(u'.', "\\."_L1).toStdString();
+        if (patterns.empty() || patterns.back().size() + literal.size() > maxLength)
+            patterns.push_back(literal);
+        else
+            patterns.back() += '|' + literal;
+    }
+    return patterns;
 }
 
 bool hasEnded(const api::CopyProgress& progress) {

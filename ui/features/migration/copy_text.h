@@ -16,8 +16,8 @@ struct CopyRequest {
 
 /// The equivalent `ripariumctl copy` command, quoted for a POSIX shell.
 QString copyCommandLine(const CopyRequest& request);
-/// The pattern that matches only this topic.
-std::string literalTopicPattern(std::string_view topic);
+/// Returns a few patterns that together match exactly these topics.
+std::vector<std::string> patternsForTopics(const QStringList& topics);
 
 /// Whether the copier has reported for the last time.
 bool hasEnded(const api::CopyProgress& progress);

@@ -17,6 +17,15 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// The same rule as replication::is_internal_topic.
+bool isNeverCopied(const api::TopicRow& topic) {
+    return topic.internal || topic.name == "__riparium_copy" || topic.name.starts_with("__amazon_msk_");
+}
+
+} // namespace
+
 CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     : QWidget(parent),
       model_({{tr("Topic")}, {tr("Partitions"), true}, {tr("Records"), true}, {tr("Size"), true}}) {
@@ -87,7 +96,7 @@ void CopyTopicsStep::refresh() {
     for (const auto& [key, row] : source_ ? source_->topics() : noTopics) {
         const QString name = qt(key.name);
         const auto matches = [&name](const QRegularExpression& it) { return it.match(name).hasMatch(); };
-        if (row.internal || std::ranges::none_of(expressions, matches)) continue;
+        if (isNeverCopied(row) || std::ranges::none_of(expressions, matches)) continue;
         const std::int64_t bytes = row.size / std::max(1, row.replication_factor);
         matching_.push_back({name, row.records, bytes});
         lines.push_back({name,
@@ -112,13 +121,12 @@ std::vector<CopyTopicsStep::MatchingTopic> CopyTopicsStep::checkedTopics() const
 }
 
 std::vector<std::string> CopyTopicsStep::patterns() const {
-    std::vector<std::string> selected;
-    if (const std::vector<MatchingTopic> topics = checkedTopics(); topics.size() < matching_.size())
-        for (const MatchingTopic& topic : topics)
-            selected.push_back(literalTopicPattern(topic.name.toStdString()));
-    else
-        for (const QString& pattern : typedPatterns()) selected.push_back(pattern.toStdString());
-    return selected;
+    QStringList names;
+    for (const MatchingTopic& topic : checkedTopics()) names << topic.name;
+    if (names.size() < std::ssize(matching_)) return patternsForTopics(names);
+    std::vector<std::string> typed;
+    for (const QString& pattern : typedPatterns()) typed.push_back(pattern.toStdString());
+    return typed;
 }
 
 QString CopyTopicsStep::summary() const {

@@ -20,7 +20,7 @@ public:
 
     /// Lists the topics of `source`, which may be null, and keeps the list up to date.
     void setSource(SessionBridge* source);
-    /// The typed patterns, or one pattern per topic if some matching topics are unchecked.
+    /// The typed patterns, or patterns that name the topics if some matching topics are unchecked.
     std::vector<std::string> patterns() const;
     /// "3 topics, 8.2 M records, 1.9 GiB".
     QString summary() const;
