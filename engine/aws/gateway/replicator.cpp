@@ -6,7 +6,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "base/assert.h"
-#include "kafka/groups/topic_pattern.h"
+#include "services/replication/selection.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -47,28 +47,11 @@ bool uses_identical_topic_names(const ReplicatorEntry& replicator) {
     return replicator.replication.topics.naming == TopicNaming::identical;
 }
 
-/// A replicator matches every topic and group in each round, and compiling costs far more than matching.
-groups::TopicPattern cached_pattern(const std::string& text) {
-    constexpr std::size_t max_cached = 64;
-    thread_local std::map<std::string, groups::TopicPattern> cache;
-    if (const auto found = cache.find(text); found != cache.end()) return found->second;
-    const auto pattern = groups::TopicPattern::parse(text);
-    RIPARIUM_ASSERT(pattern, "patterns are checked before they are stored");
-    if (cache.size() >= max_cached) cache.clear();
-    cache.emplace(text, *pattern);
-    return *pattern;
-}
-
 } // namespace
-
-bool matches_any(const std::vector<std::string>& patterns, const std::string& name) {
-    return std::ranges::any_of(patterns,
-                               [&](const std::string& text) { return cached_pattern(text).matches(name); });
-}
 
 Replicator::Replicator(AwsGateway& gateway, std::string arn)
     : gateway_(gateway), arn_(std::move(arn)), positions_(entry().positions), epochs_(entry().epochs) {
-    for (const auto& [place, runs] : entry().syncs) syncs_[place] = msk::OffsetSyncs(runs);
+    for (const auto& [place, runs] : entry().syncs) syncs_[place] = replication::OffsetSyncs(runs);
 }
 
 std::string Replicator::position_key(const api::TopicRow& topic, std::int32_t partition) {
@@ -101,12 +84,14 @@ std::optional<Replicator::ClusterPair> Replicator::ends() const {
 
 bool Replicator::is_copied(const api::TopicRow& topic) const {
     const TopicReplication& how = entry().replication.topics;
-    if (topic.internal || topic.name.starts_with(entry().target_alias + '.')) return false;
+    if (replication::is_internal_topic(topic.name, topic.internal) ||
+        topic.name.starts_with(entry().target_alias + '.'))
+        return false;
     if (!denial_reason(Side::source, wire::ResourceType::topic, wire::AclOperation::describe, topic.name)
              .empty())
         return false; // A broker would hide this topic from the role.
     return (how.detect_new || positions_.contains(position_key(topic, 0))) &&
-           matches_any(how.include, topic.name) && !matches_any(how.exclude, topic.name);
+           replication::is_selected(topic.name, how.include, how.exclude);
 }
 
 std::string Replicator::denial_reason(Side side, wire::ResourceType type, wire::AclOperation operation,

@@ -6,6 +6,7 @@
 
 #include "api/commands/record_commands.h"
 #include "api/rows/group_rows.h"
+#include "api/rows/rows.h"
 #include "aws/gateway/call.h"
 #include "aws/gateway/store/msk_store.h"
 #include "kafka/wire/acl_codes.h"
@@ -86,9 +87,9 @@ private:
 
     AwsGateway& gateway_;
     const std::string arn_;
-    std::map<std::string, std::int64_t> positions_; ///< Next offset, by "TOPIC-ID/PARTITION".
-    std::map<std::string, msk::OffsetSyncs> syncs_; ///< Same key.
-    std::map<std::string, std::int32_t> epochs_;    ///< Leader epoch of the last copied record; same key.
+    std::map<std::string, std::int64_t> positions_;         ///< Next offset, by "TOPIC-ID/PARTITION".
+    std::map<std::string, replication::OffsetSyncs> syncs_; ///< Same key.
+    std::map<std::string, std::int32_t> epochs_; ///< Leader epoch of the last copied record; same key.
     /// The leader epoch of the last truncation check and the offset it reached (-1 if complete); same key.
     std::map<std::string, std::pair<std::int32_t, std::int64_t>> truncation_checks_;
     std::deque<std::function<void(const ClusterPair&)>> sync_tasks_;
@@ -101,8 +102,5 @@ private:
 
 /// Returns the string that identifies a topic config in Replicator::is_new_at_source().
 std::string config_item(const std::string& topic, const std::pair<const std::string, std::string>& setting);
-
-/// Whether `name` fully matches one of the regular expressions. REQUIRES: they are valid.
-bool matches_any(const std::vector<std::string>& patterns, const std::string& name);
 
 } // namespace gateway

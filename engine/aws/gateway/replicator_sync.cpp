@@ -6,6 +6,7 @@
 #include "api/acl_text.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "services/replication/selection.h"
 
 #include <algorithm>
 
@@ -43,7 +44,7 @@ std::map<std::string, std::string> Replicator::copied_settings(const api::Respon
     if (!entry().replication.topics.copy_configs) return settings;
     for (const api::ConfigEntry& setting : described.get<api::ConfigResponse>().entries)
         if (setting.source == api::ConfigSource::topic && setting.value &&
-            setting.name != "min.insync.replicas" && !setting.name.ends_with("throttled.replicas"))
+            replication::is_replicated_config(setting.name))
             settings[setting.name] = *setting.value;
     return settings;
 }
@@ -108,16 +109,14 @@ void Replicator::copy_acls(const ClusterPair& both) {
         constexpr const char* subject = "/acls"; // Not a valid topic name.
         api::AddAcls add;
         std::vector<std::string> items;
-        for (api::Acl acl : original.get<api::AclsResponse>().acls) {
-            const auto topic = now->source->rows().topics.find({acl.resource.name});
-            if (acl.resource.kind != api::ResourceKind::topic ||
-                acl.resource.pattern != api::PatternKind::literal ||
-                topic == now->source->rows().topics.end() || !is_copied(topic->second))
+        std::set<std::string> topics;
+        for (const auto& [key, topic] : now->source->rows().topics)
+            if (is_copied(topic)) topics.insert(topic.name);
+        for (const api::Acl& at_source : original.get<api::AclsResponse>().acls) {
+            auto mirrored = replication::mirrored_acl(at_source, topics);
+            if (!mirrored || !is_new_at_source(subject, items.emplace_back(api::acl_list({&at_source, 1}))))
                 continue;
-            // Only the replicator may write to the target topic.
-            if (acl.allow && acl.operation == api::Operation::write) continue;
-            if (!is_new_at_source(subject, items.emplace_back(api::acl_list({&acl, 1})))) continue;
-            if (acl.allow && acl.operation == api::Operation::all) acl.operation = api::Operation::read;
+            api::Acl& acl = *mirrored;
             mark_own_write(api::acl_list({&acl, 1}));
             acl.resource.name = name_at_target(acl.resource.name);
             if (std::ranges::count(add.acls, acl) == 0) add.acls.push_back(std::move(acl));
@@ -135,7 +134,7 @@ bool Replicator::is_copied(const api::GroupRow& group) const {
            denial_reason(Side::source, wire::ResourceType::group, wire::AclOperation::describe, group.id)
                .empty() &&
            (how.detect_new || std::ranges::count(entry().initial_groups, group.id) > 0) &&
-           matches_any(how.include, group.id) && !matches_any(how.exclude, group.id);
+           replication::is_selected(group.id, how.include, how.exclude);
 }
 
 /// Offsets only move forward, and only while the target group has no members.

@@ -4,8 +4,8 @@
 
 #include "aws/msk/catalogue.h"
 #include "aws/msk/cluster_info.h"
-#include "aws/msk/offset_syncs.h"
 #include "base/clock.h"
+#include "services/replication/offset_syncs.h"
 
 namespace gateway {
 
@@ -229,7 +229,7 @@ struct ReplicatorEntry {
     /// "TOPIC-ID/PARTITION".
     std::map<std::string, std::int64_t> positions;
     std::map<std::string, std::int32_t> epochs;
-    std::map<std::string, std::vector<msk::OffsetSyncs::Run>> syncs;
+    std::map<std::string, std::vector<replication::OffsetSyncs::Run>> syncs;
     /// The configs and ACLs that it last saw at the source, and those that the replicator in the opposite
     /// direction wrote there. See Replicator::is_new_at_source().
     std::map<std::string, std::set<std::string>> seen;

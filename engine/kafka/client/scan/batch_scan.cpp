@@ -1,5 +1,6 @@
 #include "kafka/client/scan/batch_scan.h"
 
+#include "kafka/client/scan/aborted_txn_tracker.h"
 #include "kafka/records/control.h"
 #include "kafka/records/reader.h"
 #include "serde/filter.h"
@@ -13,7 +14,6 @@ namespace {
 
 using records::BatchHeader;
 using records::RecordView;
-using Aborted = wire::FetchResponse::AbortedTransaction;
 
 bool contains_text(base::Bytes bytes, std::string_view text) {
     return bytes.size() >= text.size() &&
@@ -115,31 +115,6 @@ std::int64_t rank_of(const RecordView& record, const ScanFilter& filter, ScanPos
     if (position.first_ms == max_time_ms) position.first_ms = reached;
     return filter.by_time ? record.timestamp : reached;
 }
-
-/// Tracks aborted transactions as Kafka's consumer does: from the listed first offset to the abort marker.
-class AbortedTxnTracker {
-public:
-    AbortedTxnTracker(const std::optional<std::vector<Aborted>>& aborted, std::set<std::int64_t>& open)
-        : aborted_producers_(open) {
-        if (aborted) upcoming_aborts_ = *aborted;
-        std::sort(upcoming_aborts_.begin(), upcoming_aborts_.end(),
-                  [](const Aborted& a, const Aborted& b) { return a.first_offset < b.first_offset; });
-    }
-    bool hides(const BatchHeader& batch) {
-        while (next_ < upcoming_aborts_.size() && upcoming_aborts_[next_].first_offset <= batch.last_offset())
-            aborted_producers_.insert(upcoming_aborts_[next_++].producer_id);
-        return batch.transactional() && aborted_producers_.contains(batch.producer_id);
-    }
-    void ends(const BatchHeader& batch, const RecordView& marker) {
-        const auto type = records::parse_control_key(marker);
-        if (type && *type == records::ControlType::abort) aborted_producers_.erase(batch.producer_id);
-    }
-
-private:
-    std::vector<Aborted> upcoming_aborts_;
-    std::size_t next_ = 0;
-    std::set<std::int64_t>& aborted_producers_;
-};
 
 base::Error corrupt_batch_error(const ScanPosition& position, const base::Error& why) {
     return {why.code,

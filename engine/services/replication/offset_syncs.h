@@ -7,7 +7,7 @@
 
 #include <span>
 
-namespace msk {
+namespace replication {
 
 class OffsetSyncs {
 public:
@@ -27,6 +27,21 @@ public:
 
     /// Records that these ascending source offsets were written to the target in order, starting at `first`.
     void record_copied(std::span<const std::int64_t> offsets, std::int64_t first);
+    /// Like the function above, for consecutive source offsets.
+    void record_copied(Run run);
+    /// Forgets the records at and after the target offset `end`.
+    void truncate(std::int64_t end);
+
+    /// A source offset and the target offset of the first record at or after it.
+    struct Pair {
+        std::int64_t source = 0, target = 0;
+        bool operator==(const Pair&) const = default;
+    };
+    /// Returns the last known pair at or before the source `offset`, or nullopt if nothing was copied. The
+    /// translation is exact if the pair's source is `offset`.
+    std::optional<Pair> floor(std::int64_t offset) const;
+    /// Returns the first known pair whose offsets are at least those of `min`.
+    std::optional<Pair> ceiling(Pair min) const;
     /// Returns the target offset at which to resume from source `offset`, or nullopt if nothing was copied.
     std::optional<std::int64_t> translate(std::int64_t offset) const;
 
@@ -34,4 +49,4 @@ private:
     std::vector<Run> runs_; ///< Sorted by both source and target offset.
 };
 
-} // namespace msk
+} // namespace replication

@@ -1,4 +1,4 @@
-#include "aws/msk/offset_syncs.h"
+#include "services/replication/offset_syncs.h"
 
 #include "base/rng.h"
 #include "support/test_program.h"
@@ -9,31 +9,31 @@ class OffsetSyncsTest : public QObject {
     Q_OBJECT
 private slots:
     void without_gaps_every_offset_is_exact() {
-        msk::OffsetSyncs syncs;
+        replication::OffsetSyncs syncs;
         QVERIFY(!syncs.translate(0));
         syncs.record_copied(std::vector<std::int64_t>{10, 11, 12}, 100);
         syncs.record_copied(std::vector<std::int64_t>{13, 14}, 103);
         QCOMPARE(syncs.runs().size(), std::size_t{1});
         for (const auto& [source, target] :
              std::map<int, int>{{0, 100}, {10, 100}, {13, 103}, {15, 105}, {99, 105}})
-            QCOMPARE(msk::OffsetSyncs(syncs.runs()).translate(source), target);
+            QCOMPARE(replication::OffsetSyncs(syncs.runs()).translate(source), target);
     }
     void offsets_are_translated_across_gaps_in_source_and_target() {
-        msk::OffsetSyncs syncs;
+        replication::OffsetSyncs syncs;
         syncs.record_copied(std::vector<std::int64_t>{0, 1, 3}, 0);
         syncs.record_copied(std::vector<std::int64_t>{5}, 50);
         for (const auto& [source, target] : std::map<int, int>{{2, 2}, {3, 2}, {4, 3}, {5, 50}, {7, 51}})
             QCOMPARE(syncs.translate(source), target);
     }
     void a_recreated_target_topic_discards_the_old_syncs() {
-        msk::OffsetSyncs syncs;
+        replication::OffsetSyncs syncs;
         syncs.record_copied(std::vector<std::int64_t>{0, 1, 2}, 40);
         syncs.record_copied(std::vector<std::int64_t>{3}, 0);
         QCOMPARE(syncs.translate(1), 0);
     }
     void compacting_the_syncs_never_skips_a_record() {
         base::Rng rng(7);
-        msk::OffsetSyncs syncs;
+        replication::OffsetSyncs syncs;
         std::map<std::int64_t, std::int64_t> exact;
         std::int64_t source = 0, target = 0;
         for (int page = 0; page < 500; ++page) {

@@ -1,0 +1,75 @@
+#pragma once
+// The saved state of one partition's copy, and the rules for resuming from it. A checkpoint is saved before
+// the batches that it announces are sent, so the target's log always ends at a saved position. Pure; any
+// thread. Source: decision 0072.
+
+#include "base/result.h"
+#include "base/uuid.h"
+#include "services/replication/offset_syncs.h"
+
+namespace replication {
+
+/// Larger offsets are rejected, so that sums of untrusted offsets cannot overflow.
+inline constexpr std::int64_t max_offset = std::int64_t{1} << 61;
+
+/// When the target's log ends at `target`, the copy continues at the source offset `source`.
+struct Position {
+    std::int64_t source = 0, target = 0;
+    std::int32_t leader_epoch = -1; ///< The epoch of the source record before `source`; -1 if unknown.
+    bool operator==(const Position&) const = default;
+};
+
+struct Checkpoint {
+    std::int64_t run = -1; ///< The run that saved it. Later runs have larger numbers.
+    std::string source_cluster;
+    base::TopicId source_id, target_id;
+    Position start; ///< Where the first run began.
+    /// The position that the target has acknowledged, and then the one after each batch that is yet to be
+    /// written. Never empty.
+    std::vector<Position> positions{Position()};
+    OffsetSyncs syncs;
+
+    const Position& acknowledged() const { return positions.front(); }
+    /// Like OffsetSyncs::floor(), but never beyond the acknowledged position.
+    OffsetSyncs::Pair floor(std::int64_t source_offset) const;
+};
+
+std::vector<base::Byte> encode(const Checkpoint& checkpoint);
+/// Returns nullopt if the bytes are malformed or of another version.
+std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes);
+
+/// Decides where one partition's copy continues.
+class ResumeSearch {
+public:
+    /// `fresh` is the checkpoint of a copy that would start now, at the end of the target's log. That end
+    /// must have been read before the checkpoints.
+    ResumeSearch(Checkpoint fresh, std::int64_t target_log_start)
+        : result_(std::move(fresh)), target_log_start_(target_log_start) {}
+
+    /// Call it with each saved checkpoint of the partition, oldest first.
+    void observe(Checkpoint saved);
+
+    enum class Outcome {
+        fresh,
+        resumed,
+        superseded,      ///< A later run copies this partition.
+        other_source,    ///< The target holds a copy from another cluster.
+        recreated,       ///< The target holds a copy of an earlier source topic of this name.
+        foreign_records, ///< The target's log does not end where a copy left it.
+    };
+    Outcome outcome() const;
+    /// The checkpoint to continue from, if the outcome is `fresh` or `resumed`. Its `run` is that of its
+    /// writer.
+    Checkpoint& result() { return result_; }
+
+private:
+    Checkpoint result_;
+    std::int64_t target_log_start_, own_run_ = result_.run;
+    bool found_ = false, superseded_ = false;
+    std::optional<Outcome> mismatch_; ///< Why the latest checkpoint of this target topic does not apply.
+};
+
+/// Divides `total` records as evenly as possible among partitions that hold `sizes` records.
+std::vector<std::int64_t> divide_evenly(std::int64_t total, const std::vector<std::int64_t>& sizes);
+
+} // namespace replication

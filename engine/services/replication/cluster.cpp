@@ -1,0 +1,202 @@
+#include "services/replication/cluster.h"
+
+#include "kafka/wire/messages/list_offsets.h"
+#include "services/replication/checkpoint.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace replication {
+namespace {
+
+/// The copier retries whole steps itself, and reports the error meanwhile.
+client::ClusterOptions with_short_retries(client::ClusterOptions options) {
+    options.operation_timeout = std::min<base::Duration>(options.operation_timeout, std::chrono::seconds(4));
+    return options;
+}
+
+client::Awaitable<base::Result<>> exchange_messages(boost::asio::io_context* context,
+                                                    std::shared_ptr<BrokerLink> link,
+                                                    std::shared_ptr<const wire::Message> request,
+                                                    std::shared_ptr<wire::Message> response,
+                                                    std::int16_t newest) {
+    std::shared_ptr<client::Connection> connection = link->connection;
+    if (!connection || !connection->open() || connection->session_ends_soon()) {
+        const auto made = co_await client::Connection::connect(*context, link->endpoint, link->options);
+        if (!made) co_return made.error();
+        connection = *made;
+        const auto negotiated = co_await connection->negotiate();
+        if (!negotiated) co_return negotiated.error();
+        link->connection = connection;
+    }
+    const auto supported = connection->version_for(request->info());
+    if (!supported) co_return supported.error();
+    const std::int16_t version = std::min(*supported, newest);
+    co_return co_await connection->call(*request, *response, version);
+}
+
+std::map<std::int32_t, std::vector<std::size_t>>
+group_by_leader(const std::vector<PartitionRef>& partitions) {
+    std::map<std::int32_t, std::vector<std::size_t>> groups;
+    for (std::size_t i = 0; i < partitions.size(); ++i) groups[partitions[i].leader].push_back(i);
+    return groups;
+}
+
+} // namespace
+
+Cluster::Cluster(EventLoop& loop, std::string role, client::ClusterOptions options)
+    : loop_(loop), role_(std::move(role)),
+      client_(loop.context(), loop.clock(), with_short_retries(std::move(options))) {}
+
+void Cluster::refresh() {
+    links_.clear();
+    metadata_ = value_or_throw(loop_.wait(client_.metadata()), fmt::format("reach the {} cluster", role_));
+    std::ranges::sort(metadata_.topics, {}, &client::Topic::name);
+}
+
+const client::Topic* Cluster::find(std::string_view topic) const {
+    const auto at = std::ranges::lower_bound(
+        metadata_.topics, topic, {}, [](const client::Topic& it) { return std::string_view(it.name); });
+    return at != metadata_.topics.end() && at->name == topic ? &*at : nullptr;
+}
+
+PartitionRef Cluster::locate(const std::string& topic, std::size_t partition) const {
+    const client::Topic* found = find(topic);
+    if (!found || partition >= found->partitions.size())
+        throw CopyError{fmt::format("Partition {}-{} does not exist on the {} (UNKNOWN_TOPIC_OR_PARTITION).",
+                                    topic, partition, role_),
+                        true};
+    const client::Partition& state = found->partitions[partition];
+    if (state.leader < 0 || std::cmp_not_equal(state.index, partition))
+        throw CopyError{fmt::format("Partition {}-{} has no leader on the {} (LEADER_NOT_AVAILABLE).", topic,
+                                    partition, role_),
+                        true};
+    return {topic, found->id, state.index, state.leader, state.leader_epoch};
+}
+
+std::shared_ptr<BrokerLink> Cluster::new_link(std::int32_t broker) const {
+    const auto node = std::ranges::find(metadata_.nodes, broker, &client::Node::id);
+    if (node == metadata_.nodes.end())
+        throw CopyError{fmt::format("Broker {} of the {} is offline (BROKER_NOT_AVAILABLE).", broker, role_),
+                        true};
+    auto link = std::make_shared<BrokerLink>();
+    link->broker = broker;
+    link->endpoint = node->endpoint;
+    link->options = client_.options().connection;
+    return link;
+}
+
+std::shared_ptr<BrokerLink> Cluster::shared_link(std::int32_t broker) {
+    auto& link = links_[broker];
+    if (!link) link = new_link(broker);
+    return link;
+}
+
+void Cluster::send_message(const std::shared_ptr<BrokerLink>& link,
+                           std::shared_ptr<const wire::Message> request,
+                           std::shared_ptr<wire::Message> response, std::int16_t newest,
+                           std::weak_ptr<void> owner, std::function<void()> on_response) {
+    link->busy = true;
+    loop_.start(exchange_messages(&loop_.context(), link, std::move(request), std::move(response), newest),
+                [this, link, owner, on_response](const base::Result<>& result) {
+                    link->busy = false;
+                    const auto alive = owner.lock();
+                    if (!alive) return;
+                    if (!result)
+                        throw_error(result.error(),
+                                    fmt::format("reach broker {} of the {}", link->broker, role_));
+                    on_response();
+                });
+}
+
+std::vector<std::int64_t> Cluster::list_offsets(const std::vector<PartitionRef>& partitions, Offset which) {
+    std::vector<std::int64_t> offsets(partitions.size());
+    for (const auto& [leader, items] : group_by_leader(partitions)) {
+        wire::ListOffsetsRequest request;
+        request.isolation_level = which == Offset::last_stable ? 1 : 0;
+        request.timeout_ms = 20'000;
+        ResponseIndex index;
+        for (const std::size_t item : items) {
+            const PartitionRef& partition = partitions[item];
+            if (request.topics.empty() || request.topics.back().name != partition.topic)
+                request.topics.emplace_back().name = partition.topic;
+            auto& entry = request.topics.back().partitions.emplace_back();
+            entry.partition_index = partition.index;
+            entry.current_leader_epoch = partition.leader_epoch;
+            entry.timestamp = which == Offset::log_start ? client::earliest : client::latest;
+            index.add(partition, item);
+        }
+        const auto response = call<wire::ListOffsetsResponse>(leader, std::move(request));
+        for (const auto& topic : response.topics)
+            for (const auto& entry : topic.partitions) {
+                const auto item = index.take(topic.name, {}, entry.partition_index);
+                if (!item) continue;
+                const bool valid = entry.offset >= 0 && entry.offset <= max_offset / 2;
+                const auto code = entry.error_code != 0 || valid
+                                      ? entry.error_code
+                                      : static_cast<std::int16_t>(kafka::ErrorCode::offset_not_available);
+                if (code != 0)
+                    throw_error(code, fmt::format("list the offsets of {} on the {}",
+                                                  partitions[*item].name(), role_));
+                offsets[*item] = entry.offset;
+            }
+        index.require_complete(*this);
+    }
+    return offsets;
+}
+
+std::vector<std::int64_t> Cluster::epoch_ends(const std::vector<PartitionRef>& partitions,
+                                              const std::vector<std::int32_t>& epochs) {
+    std::vector<std::int64_t> ends(partitions.size(), -1);
+    for (const auto& [leader, items] : group_by_leader(partitions)) {
+        wire::OffsetForLeaderEpochRequest request;
+        request.replica_id = -1;
+        ResponseIndex index;
+        for (const std::size_t item : items) {
+            const PartitionRef& partition = partitions[item];
+            if (epochs[item] < 0 || partition.leader_epoch < 0) continue;
+            if (request.topics.empty() || request.topics.back().topic != partition.topic)
+                request.topics.emplace_back().topic = partition.topic;
+            auto& entry = request.topics.back().partitions.emplace_back();
+            entry.partition = partition.index;
+            entry.current_leader_epoch = partition.leader_epoch;
+            entry.leader_epoch = epochs[item];
+            index.add(partition, item);
+        }
+        if (request.topics.empty()) continue;
+        const auto response = call<wire::OffsetForLeaderEpochResponse>(leader, std::move(request));
+        for (const auto& topic : response.topics)
+            for (const auto& entry : topic.partitions) {
+                const auto item = index.take(topic.topic, {}, entry.partition);
+                if (!item) continue;
+                if (entry.error_code != 0)
+                    throw_error(entry.error_code, fmt::format("check {} on the {} for truncation",
+                                                              partitions[*item].name(), role_));
+                ends[*item] = entry.end_offset;
+            }
+        index.require_complete(*this);
+    }
+    return ends;
+}
+
+void ResponseIndex::add(const PartitionRef& partition, std::size_t item) {
+    names_.try_emplace(partition.topic_id, partition.topic);
+    items_[{partition.topic, partition.index}] = item;
+}
+
+std::optional<std::size_t> ResponseIndex::take(const std::string& topic, const base::TopicId& id,
+                                               std::int32_t partition) {
+    const auto named = topic.empty() ? names_.find(id) : names_.end();
+    const auto node = items_.extract({named == names_.end() ? topic : named->second, partition});
+    return node ? std::optional(node.mapped()) : std::nullopt;
+}
+
+void ResponseIndex::require_complete(const Cluster& cluster) const {
+    if (items_.empty()) return;
+    const auto& [topic, partition] = items_.begin()->first;
+    throw CopyError{fmt::format("A response of the {} does not include partition {}-{}.", cluster.role(),
+                                topic, partition),
+                    true};
+}
+
+} // namespace replication

@@ -1,0 +1,310 @@
+#include "services/replication/copier.h"
+
+#include "services/replication/pipeline.h"
+#include "services/replication/selection.h"
+#include "services/replication/steps.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace replication {
+namespace {
+
+using namespace std::chrono_literals;
+using api::CopyPhase;
+using ProgressCallback = std::function<void(const api::CopyProgress&)>;
+
+/// Without `follow`, the copy fails if a step makes no progress for this long.
+constexpr auto retry_timeout = 5min;
+/// The time for writes in flight to complete, and for restoring configs after a stop.
+constexpr auto cleanup_timeout = 3s;
+constexpr auto rate_window = 5s;
+
+class Copier {
+public:
+    Copier(client::ClusterOptions source, client::ClusterOptions target, const api::CopyOptions& options,
+           const std::stop_token& stop, const ProgressCallback& on_progress)
+        : on_progress_(on_progress), loop_(stop, [this] { on_progress_(progress()); }),
+          source_(loop_, "source", std::move(source)),
+          target_(loop_, "target", std::move(target)), state_{options, source_, target_, {}, {}} {}
+    ~Copier() {
+        // Running coroutines finish once their connections are closed.
+        source_.client().close();
+        target_.client().close();
+        loop_.context().poll();
+    }
+    Copier(const Copier&) = delete;
+    Copier& operator=(const Copier&) = delete;
+
+    api::CopyProgress run();
+
+private:
+    void run_steps();
+    void check_clusters();
+    /// The partition count of each source topic that matches the patterns.
+    std::map<std::string, std::size_t> matching_topics() const;
+    void select_topics();
+    /// Refreshes the metadata and runs `step`, until it ends without a retriable error.
+    void with_retries(const std::function<void()>& step);
+    /// Returns when the records are copied, or with `follow` when the source's topics have changed.
+    void copy_records();
+    void follow();
+    void drain(Pipeline& pipeline);
+    void verify();
+    void clean_up_after_stop();
+    api::CopyProgress progress();
+
+    const ProgressCallback& on_progress_;
+    EventLoop loop_;
+    Cluster source_, target_;
+    CopyState state_;
+    CheckpointStore store_{target_};
+    GroupSync groups_{state_};
+    std::optional<base::Instant> failing_since_;
+    std::deque<std::pair<base::Instant, std::int64_t>> byte_samples_;
+};
+
+api::CopyProgress Copier::run() {
+    api::CopyProgress& result = state_.progress;
+    try {
+        run_steps();
+        result.phase = CopyPhase::finished;
+    } catch (const Stopped&) {
+        clean_up_after_stop();
+        result.phase = CopyPhase::stopped;
+    } catch (const CopyError& error) {
+        result.failure = error.message;
+    } catch (const std::exception& error) {
+        result.failure = fmt::format("The copy failed: {}. Run it again to resume.", error.what());
+    }
+    if (!result.failure.empty()) result.phase = CopyPhase::failed;
+    result.retrying.clear();
+    for (auto& [name, topic] : state_.topics) {
+        if (topic.verification == api::Verification::pending) topic.verification = api::Verification::skipped;
+        if (store_.overridden_configs().contains(name))
+            state_.warn(fmt::format("Topic {} keeps a temporary timestamp configuration on the target until "
+                                    "a copy of it finishes.",
+                                    name));
+    }
+    return progress();
+}
+
+void Copier::run_steps() {
+    check_clusters();
+    do with_retries([this] { copy_records(); });
+    while (state_.options.follow);
+    with_retries([this] { restore_configs(state_, store_); });
+    if (state_.options.groups) {
+        state_.progress.phase = CopyPhase::groups;
+        with_retries([this] { groups_.sync_offsets(); });
+    }
+    if (state_.options.verify) verify();
+    // ACLs come last, because the first ACL on a topic can deny the copier's own access to it.
+    if (state_.options.acls) with_retries([this] { groups_.sync_acls(); });
+}
+
+void Copier::check_clusters() {
+    const api::CopyOptions& options = state_.options;
+    if (const auto valid = check_patterns(options.topic_patterns); !valid)
+        throw CopyError{valid.error().detail, false};
+    source_.refresh();
+    target_.refresh();
+    select_topics();
+    // Container images often share a fixed cluster id, so the id alone proves nothing.
+    const bool same_id = source_.metadata().cluster_id == target_.metadata().cluster_id;
+    const auto is_shared = [this](const client::Topic& topic) {
+        const client::Topic* other = target_.find(topic.name);
+        return other && other->id == topic.id;
+    };
+    const auto is_shared_node = [this](const client::Node& node) {
+        return std::ranges::count(target_.metadata().nodes, node.endpoint, &client::Node::endpoint) > 0;
+    };
+    if (same_id && (std::ranges::any_of(source_.metadata().topics, is_shared) ||
+                    std::ranges::any_of(source_.metadata().nodes, is_shared_node)))
+        throw CopyError{"The source and the target are the same cluster. Choose another target.", false};
+    for (const std::string& pattern : options.topic_patterns)
+        if (std::ranges::none_of(state_.topics,
+                                 [&](const auto& topic) { return is_selected(topic.first, {pattern}); }))
+            state_.warn(fmt::format("No topic on the source matches '{}'.", pattern));
+    if (state_.topics.empty() && !options.follow) {
+        state_.progress.warnings.clear();
+        throw CopyError{fmt::format("No topic on the source matches '{}'. A pattern is a regular expression "
+                                    "for the whole name, such as 'orders.*'.",
+                                    fmt::join(options.topic_patterns, "', '")),
+                        false};
+    }
+}
+
+std::map<std::string, std::size_t> Copier::matching_topics() const {
+    std::map<std::string, std::size_t> topics;
+    for (const client::Topic& topic : source_.metadata().topics)
+        if (!is_internal_topic(topic.name, topic.internal) && !topic.partitions.empty() &&
+            is_selected(topic.name, state_.options.topic_patterns))
+            topics[topic.name] = topic.partitions.size();
+    return topics;
+}
+
+void Copier::select_topics() {
+    const auto matching = matching_topics();
+    for (auto it = state_.topics.begin(); it != state_.topics.end();) {
+        if (matching.contains(it->first)) {
+            ++it;
+            continue;
+        }
+        state_.warn(fmt::format("Topic {} no longer exists on the source. Its copy is kept.", it->first));
+        it = state_.topics.erase(it);
+    }
+    for (const auto& [name, partitions] : matching) state_.topics[name].partitions.resize(partitions);
+}
+
+void Copier::with_retries(const std::function<void()>& step) {
+    base::Duration pause{};
+    failing_since_.reset();
+    for (;;) {
+        const std::int64_t bytes_before = state_.progress.bytes;
+        const base::Instant started = loop_.now();
+        try {
+            source_.refresh();
+            target_.refresh();
+            step();
+            state_.progress.retrying.clear();
+            return;
+        } catch (const CopyError& error) {
+            if (!error.retriable) throw;
+            if (!failing_since_ || state_.progress.bytes != bytes_before ||
+                loop_.now() - started > retry_timeout / 2) {
+                failing_since_ = loop_.now();
+                pause = 25ms;
+            }
+            const base::Duration failing_for = loop_.now() - *failing_since_;
+            if (failing_for > retry_timeout && !state_.options.follow)
+                throw CopyError{error.message + " The copy gave up after 5 minutes. Run it again to resume.",
+                                false};
+            // A new topic or leader takes a moment to appear, which is not worth reporting.
+            if (failing_for > 1s) state_.progress.retrying = error.message;
+        }
+        loop_.sleep(pause);
+        pause = std::min<base::Duration>(pause * 2, 1s);
+    }
+}
+
+void Copier::copy_records() {
+    if (state_.options.follow) select_topics();
+    store_.open();
+    create_topics(state_, store_);
+    // This comes before configure_topics(), so that a topic with foreign records is left as it is.
+    resume_partitions(state_, store_);
+    configure_topics(state_, store_);
+    const auto pipeline = std::make_shared<Pipeline>(state_, store_);
+    try {
+        pipeline->start();
+        if (state_.progress.phase == CopyPhase::planning) state_.progress.phase = CopyPhase::copying;
+        const std::int64_t bytes_before = state_.progress.bytes;
+        const base::Instant settled = loop_.now() + 1s;
+        loop_.run_until([&] {
+            return pipeline->done() || state_.progress.bytes != bytes_before || loop_.now() > settled;
+        });
+        state_.progress.retrying.clear();
+        if (state_.options.follow) follow();
+        loop_.run_until([&] { return state_.options.follow || pipeline->done(); });
+    } catch (...) {
+        drain(*pipeline);
+        throw;
+    }
+    drain(*pipeline);
+}
+
+/// Waiting for the responses lets the next attempt see these writes at the ends of the target's logs.
+void Copier::drain(Pipeline& pipeline) {
+    pipeline.halt();
+    const base::Instant deadline = loop_.now() + cleanup_timeout;
+    if (pipeline.has_writes_in_flight()) loop_.postpone_stop(cleanup_timeout);
+    while (pipeline.has_writes_in_flight() && loop_.now() < deadline) {
+        try {
+            loop_.run_until([&] { return !pipeline.has_writes_in_flight() || loop_.now() >= deadline; });
+        } catch (const CopyError&) { // The next attempt finds out what was written.
+        }
+    }
+    loop_.postpone_stop({});
+}
+
+void Copier::follow() {
+    for (base::Duration pause = 500ms;;) {
+        loop_.sleep(pause);
+        const base::Instant started = loop_.now();
+        std::map<std::string, std::pair<std::size_t, base::TopicId>> copied, current;
+        for (const auto& [name, topic] : state_.topics)
+            copied[name] = {topic.partitions.size(), topic.partitions[0].checkpoint.source_id};
+        source_.refresh();
+        for (const auto& [name, partitions] : matching_topics())
+            current[name] = {partitions, source_.find(name)->id};
+        if (current != copied) return;
+        if (state_.options.groups) groups_.sync_offsets();
+        if (state_.options.acls) groups_.sync_acls();
+        // Large clusters are polled less often.
+        pause = std::clamp<base::Duration>(10 * (loop_.now() - started), 1s, 30s);
+    }
+}
+
+void Copier::verify() {
+    state_.progress.phase = CopyPhase::verifying;
+    with_retries([this] { verify_topics(state_); });
+    for (const auto& [name, topic] : state_.topics)
+        if (topic.verification == api::Verification::differs)
+            throw CopyError{fmt::format("The verification of topic {} failed: {}. Delete the topic on the "
+                                        "target, and run the copy again.",
+                                        name, topic.detail),
+                            false};
+}
+
+void Copier::clean_up_after_stop() {
+    loop_.postpone_stop(cleanup_timeout);
+    try {
+        restore_configs(state_, store_);
+    } catch (const CopyError&) { // run() warns about the topics that are left.
+    } catch (const Stopped&) {
+    }
+}
+
+api::CopyProgress Copier::progress() {
+    api::CopyProgress& shared = state_.progress;
+    const base::Instant now = loop_.now();
+    byte_samples_.emplace_back(now, shared.bytes);
+    while (byte_samples_.size() > 2 && now - byte_samples_.front().first > rate_window)
+        byte_samples_.pop_front();
+    const std::chrono::duration<double> elapsed = now - byte_samples_.front().first;
+    if (elapsed.count() > 0)
+        shared.bytes_per_second =
+            static_cast<double>(shared.bytes - byte_samples_.front().second) / elapsed.count();
+    api::CopyProgress report = shared;
+    bool caught_up = true;
+    for (const auto& [name, topic] : state_.topics) {
+        api::TopicCopyProgress& row = report.topics.emplace_back();
+        row.topic = name;
+        row.records = topic.records;
+        row.verification = topic.verification;
+        row.detail = topic.detail;
+        for (const PartitionCopy& copy : topic.partitions) {
+            const std::int64_t start = copy.checkpoint.start.source,
+                               total = std::max<std::int64_t>(0, copy.end - start);
+            row.offsets_total = std::min(max_offset, row.offsets_total + total);
+            row.offsets_done = std::min(
+                max_offset, row.offsets_done + std::clamp<std::int64_t>(copy.reached - start, 0, total));
+        }
+        // A busy source is always slightly ahead.
+        caught_up = caught_up && row.offsets_total - row.offsets_done <= row.offsets_total / 100;
+    }
+    if (state_.options.follow && caught_up && shared.phase == CopyPhase::copying)
+        report.phase = shared.phase = CopyPhase::following;
+    return report;
+}
+
+} // namespace
+
+api::CopyProgress copy(client::ClusterOptions source, client::ClusterOptions target,
+                       const api::CopyOptions& options, const std::stop_token& stop,
+                       const ProgressCallback& on_progress) {
+    return Copier(std::move(source), std::move(target), options, stop, on_progress).run();
+}
+
+} // namespace replication

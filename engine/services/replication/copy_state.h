@@ -1,0 +1,62 @@
+#pragma once
+// The state that the steps of one run of the copier share. Private to engine/services/replication. One
+// thread.
+
+#include "api/contexts/copy.h"
+#include "services/replication/checkpoint.h"
+#include "services/replication/cluster.h"
+
+#include <algorithm>
+
+namespace replication {
+
+struct PartitionCopy {
+    Checkpoint checkpoint;
+    std::int64_t end = -1;    ///< The source offset to reach; -1 until it is known. It grows with `follow`.
+    std::int64_t reached = 0; ///< All committed records before this source offset are on the target.
+};
+
+struct TopicCopy {
+    std::vector<PartitionCopy> partitions;
+    bool exists = false;                     ///< This run has created the target topic or seen it.
+    bool configured = false;                 ///< The target's configs have been checked.
+    bool compacted = false;                  ///< On either cluster.
+    bool timestamps_rejected = false;        ///< The target's timestamp limits must be lifted.
+    std::size_t max_batch_bytes = 1'000'000; ///< Lowered to what the target accepts.
+    std::int64_t records = 0;                ///< Written in this run.
+    api::Verification verification = api::Verification::pending;
+    std::string detail;
+};
+
+struct CopyState {
+    api::CopyOptions options;
+    Cluster& source;
+    Cluster& target;
+    std::map<std::string, TopicCopy> topics;
+    api::CopyProgress progress; ///< Its `topics` are derived from those above for each report.
+
+    EventLoop& loop() { return source.loop(); }
+    /// Ignores repetitions.
+    void warn(std::string warning) {
+        constexpr std::size_t max_warnings = 100;
+        std::vector<std::string>& all = progress.warnings;
+        if (all.size() > max_warnings || std::ranges::count(all, warning) > 0) return;
+        all.push_back(all.size() < max_warnings ? std::move(warning) : "Further warnings are not shown.");
+    }
+    /// Calls `visit(topic name, topic, partition index, partition)` for each partition, in order.
+    template <class Visit>
+    void for_each_partition(Visit visit) {
+        for (auto& [name, topic] : topics)
+            for (std::size_t i = 0; i < topic.partitions.size(); ++i)
+                visit(name, topic, i, topic.partitions[i]);
+    }
+    /// Returns the partitions in the order of for_each_partition().
+    std::vector<PartitionRef> locate_all(const Cluster& cluster) const {
+        std::vector<PartitionRef> all;
+        for (const auto& [name, topic] : topics)
+            for (std::size_t i = 0; i < topic.partitions.size(); ++i) all.push_back(cluster.locate(name, i));
+        return all;
+    }
+};
+
+} // namespace replication

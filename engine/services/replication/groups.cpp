@@ -1,0 +1,171 @@
+// Copies consumer group offsets and ACLs.
+
+#include "kafka/client/admin/groups.h"
+#include "kafka/client/admin/acls.h"
+#include "services/replication/selection.h"
+#include "services/replication/steps.h"
+
+#include <fmt/format.h>
+
+namespace replication {
+
+std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() {
+    std::map<std::string, GroupOffsets> found;
+    const client::ClusterClient& source = state_.source.client();
+    const auto groups =
+        value_or_throw(state_.loop().wait(client::list_groups(source)), "list the groups of the source");
+    for (const client::GroupRow& group : groups) {
+        if (group.type == "share" || group.protocol == "share") {
+            state_.warn("The offsets of share groups are not copied.");
+            continue;
+        }
+        const auto offsets = state_.loop().wait(client::group_offsets(source, group.id));
+        if (!offsets && offsets.error().code == kafka::ErrorCode::group_authorization_failed) {
+            state_.warn(
+                fmt::format("Group {} is not copied, because the source denies access to it.", group.id));
+            continue;
+        }
+        if (!offsets && offsets.error().code == kafka::ErrorCode::group_id_not_found) continue;
+        if (!offsets)
+            throw_error(offsets.error(), fmt::format("read the offsets of group {} on the source", group.id));
+        for (const client::GroupOffset& at : *offsets) {
+            const auto topic = state_.topics.find(at.topic);
+            const auto partition = static_cast<std::size_t>(at.partition);
+            if (topic != state_.topics.end() && partition < topic->second.partitions.size())
+                found[group.id][{at.topic, partition}] = std::min(at.offset, max_offset);
+        }
+    }
+    return found;
+}
+
+/// Where the offset syncs have been thinned out, this counts the source's records from the last known pair.
+/// If the source has deleted some of them since, the result is too early, so that a consumer never skips a
+/// record.
+void GroupSync::translate(Translations& wanted) {
+    struct Count {
+        std::int64_t* result;
+        std::int64_t from, to; ///< Source offsets.
+    };
+    std::vector<PartitionRef> partitions;
+    std::vector<std::vector<Count>> counts;
+    std::vector<std::pair<PartitionKey, std::int64_t>> reusable;
+    for (auto& [key, offsets] : wanted) {
+        const Checkpoint& checkpoint = state_.topics.at(key.first).partitions[key.second].checkpoint;
+        const std::map<std::int64_t, std::int64_t>& earlier = counted_[key];
+        std::vector<Count> needed;
+        for (auto& [offset, result] : offsets) {
+            OffsetSyncs::Pair known = checkpoint.floor(offset);
+            if (const auto after = earlier.upper_bound(offset);
+                after != earlier.begin() && std::prev(after)->first > known.source)
+                known = {std::prev(after)->first, std::prev(after)->second};
+            result = known.target;
+            if (known.source < offset) needed.push_back({&result, known.source, offset});
+            if (offset <= checkpoint.acknowledged().source) reusable.emplace_back(key, offset);
+        }
+        if (needed.empty()) continue;
+        partitions.push_back(state_.source.locate(key.first, key.second));
+        counts.push_back(std::move(needed));
+    }
+    const auto starts = state_.source.list_offsets(partitions, Cluster::Offset::log_start);
+    std::vector<ReadRange> ranges(partitions.size());
+    for (std::size_t i = 0; i < ranges.size(); ++i) {
+        ranges[i].partition = partitions[i];
+        ranges[i].position = std::max(starts[i], std::ranges::min(counts[i], {}, &Count::from).from);
+        ranges[i].end = counts[i].back().to;
+    }
+    const auto count = [&](std::size_t range, const records::RecordView& record) {
+        for (const Count& each : counts[range])
+            if (record.offset >= each.from && record.offset < each.to) ++*each.result;
+    };
+    const auto reader = Fetcher::read_records(state_.source, std::move(ranges), count,
+                                              Throttle(state_.options.max_bytes_per_second));
+    state_.loop().run_until([&] { return reader->done(); });
+    counted_.clear();
+    for (const auto& [key, offset] : reusable) counted_[key][offset] = wanted[key][offset];
+}
+
+void GroupSync::commit(const std::string& group, const GroupOffsets& offsets) {
+    if (const auto last = committed_.find(group); last != committed_.end() && last->second == offsets) return;
+    const client::ClusterClient& target = state_.target.client();
+    const std::string action = fmt::format("commit the offsets of group {} on the target", group);
+    auto present = state_.loop().wait(client::group_offsets(target, group));
+    if (!present && present.error().code != kafka::ErrorCode::group_id_not_found)
+        throw_error(present.error(), action);
+    GroupOffsets ahead = offsets;
+    for (const client::GroupOffset& at : present ? *present : std::vector<client::GroupOffset>()) {
+        const auto same = ahead.find({at.topic, static_cast<std::size_t>(at.partition)});
+        if (same == ahead.end() || at.offset < same->second) continue;
+        if (at.offset > same->second)
+            state_.warn(fmt::format("Group {} is further ahead in {} on the target, and is not moved back.",
+                                    group, at.topic));
+        ahead.erase(same);
+    }
+    std::vector<client::GroupOffset> changes;
+    for (const auto& [key, offset] : ahead) {
+        client::GroupOffset& change = changes.emplace_back();
+        change.topic = key.first;
+        change.partition = static_cast<std::int32_t>(key.second);
+        change.offset = offset;
+    }
+    if (!changes.empty()) {
+        // The coordinator itself refuses this commit while the group has members, so there is no race.
+        const auto done = state_.loop().wait(client::commit_group_offsets(target, group, std::move(changes)));
+        using kafka::ErrorCode;
+        const ErrorCode code = done ? ErrorCode::none : done.error().code;
+        if (code == ErrorCode::unknown_member_id || code == ErrorCode::rebalance_in_progress ||
+            code == ErrorCode::illegal_generation || code == ErrorCode::stale_member_epoch)
+            return state_.warn(fmt::format("Group {} has members on the target, so its offsets were not "
+                                           "changed. Stop them and run the copy again.",
+                                           group));
+        value_or_throw(done, action);
+    }
+    committed_[group] = offsets;
+    state_.progress.groups = static_cast<std::int32_t>(committed_.size());
+}
+
+void GroupSync::sync_offsets() {
+    auto groups = read_source_offsets();
+    Translations translations;
+    for (const auto& [group, offsets] : groups)
+        for (const auto& [key, offset] : offsets) translations[key][offset] = 0;
+    translate(translations);
+    for (auto& [group, offsets] : groups) {
+        groups_.insert(group);
+        for (auto& [key, offset] : offsets) offset = translations[key][offset];
+        commit(group, offsets);
+    }
+}
+
+void GroupSync::sync_acls() {
+    const auto at_source =
+        state_.loop().wait(client::describe_acls(state_.source.client(), client::AclQuery()));
+    if (!at_source && at_source.error().code == kafka::ErrorCode::security_disabled)
+        return state_.warn("No ACLs were copied, because the source has no authorizer.");
+    std::set<std::string> topics;
+    for (const auto& [name, topic] : state_.topics) topics.insert(name);
+    std::vector<client::Acl> wanted;
+    for (const client::Acl& acl : value_or_throw(at_source, "read the ACLs of the source")) {
+        api::ResourcePattern pattern;
+        pattern.kind = static_cast<api::ResourceKind>(acl.resource);
+        pattern.name = acl.name;
+        pattern.pattern = static_cast<api::PatternKind>(acl.pattern);
+        if (applies_to_any(pattern, api::ResourceKind::topic, topics) ||
+            applies_to_any(pattern, api::ResourceKind::group, groups_))
+            wanted.push_back(acl);
+        else if (pattern.kind != api::ResourceKind::topic && pattern.kind != api::ResourceKind::group)
+            state_.warn("ACLs on the cluster and on transactional IDs are not copied.");
+    }
+    if (wanted.empty()) return;
+    const auto count = static_cast<std::int32_t>(wanted.size());
+    const auto present =
+        value_or_throw(state_.loop().wait(client::describe_acls(state_.target.client(), client::AclQuery())),
+                       "read the ACLs of the target");
+    std::erase_if(wanted,
+                  [&](const client::Acl& acl) { return std::ranges::find(present, acl) != present.end(); });
+    if (!wanted.empty())
+        value_or_throw(state_.loop().wait(client::create_acls(state_.target.client(), std::move(wanted))),
+                       "create the ACLs on the target");
+    state_.progress.acls = count;
+}
+
+} // namespace replication

@@ -1,0 +1,124 @@
+// Finds where each partition's copy continues, and checks that the source still matches what was copied.
+
+#include "services/replication/pipeline.h"
+#include "services/replication/steps.h"
+
+#include <fmt/format.h>
+
+namespace replication {
+namespace {
+
+constexpr std::string_view start_over =
+    "Delete the topic on the target to copy it again, or leave it out of the copy.";
+
+/// Returns whether the partition has a checkpoint.
+bool accept_outcome(ResumeSearch::Outcome outcome, const PartitionRef& partition) {
+    using Outcome = ResumeSearch::Outcome;
+    if (outcome == Outcome::fresh || outcome == Outcome::resumed) return outcome == Outcome::resumed;
+    if (outcome == Outcome::superseded) throw superseded_error(partition.name());
+    const char* cause = outcome == Outcome::other_source ? "it holds a copy from another cluster"
+                        : outcome == Outcome::recreated
+                            ? "the source topic was deleted and recreated since it was copied"
+                            : "it has records that this copy did not write, or has lost some that it wrote";
+    throw CopyError{
+        fmt::format("Cannot copy to partition {} on the target: {}. {}", partition.name(), cause, start_over),
+        false};
+}
+
+/// Loads the checkpoints into `state`, and returns the topics that had any.
+std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore& store,
+                                       const std::vector<PartitionRef>& sources,
+                                       const std::vector<std::int64_t>& source_starts) {
+    const std::vector<PartitionRef> targets = state.locate_all(state.target);
+    const auto starts = state.target.list_offsets(targets, Cluster::Offset::log_start);
+    const auto ends = state.target.list_offsets(targets, Cluster::Offset::high_watermark);
+    std::map<std::string, ResumeSearch> searches;
+    for (std::size_t i = 0; i < targets.size(); ++i) {
+        Checkpoint fresh;
+        fresh.run = store.run();
+        fresh.source_cluster = state.source.metadata().cluster_id;
+        fresh.source_id = sources[i].topic_id;
+        fresh.target_id = targets[i].topic_id;
+        fresh.start = fresh.positions[0] = {source_starts[i], ends[i], -1};
+        searches.try_emplace(targets[i].name(), std::move(fresh), starts[i]);
+    }
+    store.load([&](const std::string& partition, Checkpoint saved) {
+        if (const auto search = searches.find(partition); search != searches.end())
+            search->second.observe(std::move(saved));
+    });
+    std::set<std::string> resumed;
+    std::size_t i = 0;
+    state.for_each_partition([&](const std::string& name, TopicCopy&, std::size_t, PartitionCopy& copy) {
+        const PartitionRef& target = targets[i++];
+        ResumeSearch& search = searches.at(target.name());
+        const bool found = accept_outcome(search.outcome(), target);
+        copy.checkpoint = std::move(search.result());
+        if (!found) copy.checkpoint.run = -1; // It is not saved yet.
+        if (found) resumed.insert(name);
+        if (found && copy.checkpoint.run != store.run() &&
+            copy.checkpoint.acknowledged().target > copy.checkpoint.start.target)
+            state.progress.resumed = true;
+    });
+    return resumed;
+}
+
+void start_at_newest(TopicCopy& topic, std::int64_t records) {
+    std::vector<std::int64_t> sizes;
+    for (const PartitionCopy& copy : topic.partitions)
+        sizes.push_back(copy.end - copy.checkpoint.start.source);
+    const auto shares = divide_evenly(records, sizes);
+    for (std::size_t i = 0; i < shares.size(); ++i) {
+        PartitionCopy& copy = topic.partitions[i];
+        copy.checkpoint.start.source = copy.reached =
+            std::max(copy.checkpoint.start.source, copy.end - shares[i]);
+        copy.checkpoint.positions[0] = copy.checkpoint.start;
+    }
+}
+
+} // namespace
+
+void resume_partitions(CopyState& state, CheckpointStore& store) {
+    const std::vector<PartitionRef> sources = state.locate_all(state.source);
+    const auto starts = state.source.list_offsets(sources, Cluster::Offset::log_start);
+    const std::set<std::string> resumed = load_checkpoints(state, store, sources, starts);
+    const auto high_watermarks = state.source.list_offsets(sources, Cluster::Offset::high_watermark);
+    const auto stable = state.source.list_offsets(sources, Cluster::Offset::last_stable);
+    std::vector<std::int32_t> epochs;
+    state.for_each_partition([&](const std::string&, TopicCopy&, std::size_t, const PartitionCopy& copy) {
+        epochs.push_back(copy.checkpoint.acknowledged().leader_epoch);
+    });
+    const auto epoch_ends = state.source.epoch_ends(sources, epochs);
+    std::size_t next = 0;
+    state.for_each_partition([&](const std::string& name, TopicCopy&, std::size_t, PartitionCopy& copy) {
+        const std::size_t i = next++;
+        Position& position = copy.checkpoint.positions.front();
+        const std::int64_t valid_end = epoch_ends[i] >= 0 ? epoch_ends[i] : high_watermarks[i];
+        if (position.source > valid_end)
+            throw CopyError{
+                fmt::format("Partition {} was truncated to offset {} on the source after it was copied up to "
+                            "offset {}, so the target has records that the source has lost. {}",
+                            sources[i].name(), valid_end, position.source, start_over),
+                false};
+        if (position.source < starts[i]) {
+            state.warn(
+                fmt::format("Offsets {} to {} of {} were deleted on the source before they were copied.",
+                            position.source, starts[i] - 1, sources[i].name()));
+            position = {starts[i], position.target, -1};
+        }
+        if (!state.options.newest_records && copy.checkpoint.start.source > starts[i])
+            state.warn(fmt::format(
+                "Topic {} lacks its older records, because its first copy took only the newest. {}", name,
+                start_over));
+        if (copy.end < 0 && !state.options.follow && stable[i] < high_watermarks[i])
+            state.warn(fmt::format("Partition {} has an open transaction at offset {}. Run the copy again "
+                                   "for the records from there on.",
+                                   sources[i].name(), stable[i]));
+        if (copy.end < 0 || state.options.follow) copy.end = stable[i];
+        copy.reached = position.source;
+    });
+    for (auto& [name, topic] : state.topics)
+        if (state.options.newest_records && !resumed.contains(name))
+            start_at_newest(topic, *state.options.newest_records);
+}
+
+} // namespace replication

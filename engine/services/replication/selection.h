@@ -1,0 +1,37 @@
+#pragma once
+// The rules for which topics, groups, configs and ACLs are replicated. The copier and MSK Replicator share
+// them. Pure; any thread. Source: MirrorMaker 2's default filters (KIP-382).
+
+#include "api/rows/security.h"
+#include "base/result.h"
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace replication {
+
+/// The topic on the target in which the copier keeps its checkpoints.
+inline constexpr std::string_view checkpoint_topic = "__riparium_copy";
+
+/// Whether a topic holds the state of its own cluster. `flagged` is the flag of the Metadata response.
+bool is_internal_topic(std::string_view name, bool flagged);
+
+/// Fails with INVALID_REGULAR_EXPRESSION, naming the first invalid pattern.
+base::Result<> check_patterns(const std::vector<std::string>& patterns);
+/// Whether the whole `name` matches a regular expression of `include` and none of `exclude`. An invalid
+/// pattern matches nothing.
+bool is_selected(std::string_view name, const std::vector<std::string>& include,
+                 const std::vector<std::string>& exclude = {});
+
+/// False for the topic configs that depend on a cluster's brokers.
+bool is_replicated_config(std::string_view name);
+
+/// Whether `pattern` is of this kind and applies to one of `names`, literally, by prefix or as the wildcard.
+bool applies_to_any(const api::ResourcePattern& pattern, api::ResourceKind kind,
+                    const std::set<std::string>& names);
+/// Returns the ACL for a mirror of `topics`, to which only the replicator may write, or nullopt for none.
+std::optional<api::Acl> mirrored_acl(api::Acl acl, const std::set<std::string>& topics);
+
+} // namespace replication

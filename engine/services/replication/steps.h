@@ -1,0 +1,55 @@
+#pragma once
+// The steps of a copy other than moving records. Each blocks in the event loop, throws CopyError, and may be
+// repeated. They use the metadata of the last Cluster::refresh(). Private to engine/services/replication. One
+// thread.
+
+#include "services/replication/checkpoint_store.h"
+#include "services/replication/copy_state.h"
+
+#include <set>
+
+namespace replication {
+
+// ---- topics.cpp
+/// Creates the missing topics and partitions on the target.
+void create_topics(CopyState& state, CheckpointStore& store);
+/// Adjusts the target's configs so that it accepts and keeps the records as they are.
+void configure_topics(CopyState& state, CheckpointStore& store);
+/// Restores the timestamp configs that the two functions above overrode, also in an earlier run.
+void restore_configs(CopyState& state, CheckpointStore& store);
+
+// ---- resume.cpp
+/// Sets each partition's checkpoint and end. Fails if the target's log cannot be continued.
+void resume_partitions(CopyState& state, CheckpointStore& store);
+
+// ---- groups.cpp
+class GroupSync {
+public:
+    explicit GroupSync(CopyState& state) : state_(state) {}
+    /// Commits the translated offsets of the groups that consume the copied topics. Offsets only move
+    /// forward, and only while the group has no members on the target.
+    void sync_offsets();
+    /// Copies the ACLs that apply to the copied topics and to the groups that sync_offsets() has found.
+    void sync_acls();
+
+private:
+    using PartitionKey = std::pair<std::string, std::size_t>;
+    /// Target offsets by source offset.
+    using Translations = std::map<PartitionKey, std::map<std::int64_t, std::int64_t>>;
+    using GroupOffsets = std::map<PartitionKey, std::int64_t>;
+
+    std::map<std::string, GroupOffsets> read_source_offsets();
+    void translate(Translations& wanted);
+    void commit(const std::string& group, const GroupOffsets& offsets);
+
+    CopyState& state_;
+    Translations counted_; ///< The last results for acknowledged records, from which counting can continue.
+    std::map<std::string, GroupOffsets> committed_;
+    std::set<std::string> groups_;
+};
+
+// ---- verify.cpp
+/// Reads the copied ranges from both clusters, and sets each topic's verification and detail.
+void verify_topics(CopyState& state);
+
+} // namespace replication

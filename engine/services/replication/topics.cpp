@@ -1,0 +1,212 @@
+// Creates and configures the target topics.
+
+#include "services/replication/steps.h"
+#include "services/replication/topic_configs.h"
+
+#include <fmt/format.h>
+
+namespace replication {
+namespace {
+
+using kafka::ErrorCode;
+
+/// Brokers apply a config change shortly after the controller has acknowledged it.
+constexpr auto config_propagation_time = std::chrono::seconds(1);
+
+TopicConfigs describe_configs(CopyState& state, Cluster& cluster, const std::string& topic) {
+    auto configs = state.loop().wait(cluster.client().describe_topic_config(topic));
+    if (configs || configs.error().code != ErrorCode::topic_authorization_failed)
+        return value_or_throw(std::move(configs),
+                              fmt::format("read the configuration of {} on the {}", topic, cluster.role()));
+    state.warn(fmt::format(
+        "The configuration of {} is not copied or checked, because the {} denies DescribeConfigs.", topic,
+        cluster.role()));
+    return {};
+}
+
+bool is_config_refusal(ErrorCode code) {
+    return code == ErrorCode::invalid_config || code == ErrorCode::policy_violation ||
+           code == ErrorCode::invalid_request;
+}
+
+void warn_refused(CopyState& state, const std::string& topic, const std::string& name,
+                  const std::string& value, const base::Error& error) {
+    state.warn(
+        fmt::format("The target does not accept {}={} for topic {}: {}", name, value, topic, error.detail));
+}
+
+/// Returns false, with a warning, if the target refuses the value.
+bool try_set_config(CopyState& state, const std::string& topic, const std::string& name,
+                    const std::string& value) {
+    const client::ConfigChanges change{{name, value}};
+    const auto altered = state.loop().wait(state.target.client().alter_topic_config(topic, change));
+    if (altered) return true;
+    if (kafka::retriable(altered.error().code))
+        throw_error(altered.error(), fmt::format("configure {} on the target", topic));
+    warn_refused(state, topic, name, value, altered.error());
+    return false;
+}
+
+/// Leaves out what the target refuses: first the configs that its error names, then the replication factor,
+/// and then all configs, which are afterwards set one by one.
+void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
+    std::map<std::string, std::string> postponed;
+    const std::int16_t replication_factor = topic.replication_factor;
+    for (;;) {
+        const auto created = state.loop().wait(state.target.client().create_topic(topic));
+        if (created || created.error().code == ErrorCode::topic_already_exists) break;
+        const base::Error& error = created.error();
+        const bool refusal = is_config_refusal(error.code);
+        auto named = topic.configs.end();
+        for (auto it = topic.configs.begin(); it != topic.configs.end(); ++it)
+            if (error.detail.find(it->first) != std::string::npos &&
+                (named == topic.configs.end() || it->first.size() > named->first.size()))
+                named = it;
+        if (refusal && named != topic.configs.end()) {
+            warn_refused(state, topic.name, named->first, named->second, error);
+            topic.configs.erase(named);
+        } else if (topic.replication_factor > 0 && (error.code == ErrorCode::policy_violation ||
+                                                    error.code == ErrorCode::invalid_replication_factor)) {
+            topic.replication_factor = -1;
+        } else if (refusal && !topic.configs.empty()) {
+            postponed = std::exchange(topic.configs, {});
+            topic.replication_factor = replication_factor;
+        } else {
+            throw_error(error, fmt::format("create topic {} on the target", topic.name));
+        }
+    }
+    if (topic.replication_factor < 0)
+        state.warn(fmt::format(
+            "Topic {} has the target's default replication factor, because the target refused {}.",
+            topic.name, replication_factor));
+    for (const auto& [name, value] : postponed) try_set_config(state, topic.name, name, value);
+}
+
+void create_target_topic(CopyState& state, CheckpointStore& store, const std::string& name,
+                         std::size_t partitions) {
+    const client::Topic* original = state.source.find(name);
+    if (!original || original->partitions.empty())
+        throw_error(base::Error(ErrorCode::unknown_topic_or_partition),
+                    fmt::format("find {} on the source", name));
+    std::size_t replicas =
+        std::numeric_limits<std::int16_t>::max(); // A partition has more during a reassignment.
+    for (const client::Partition& partition : original->partitions)
+        replicas = std::min(replicas, partition.replicas.size());
+    const std::size_t brokers = state.target.metadata().nodes.size();
+    if (replicas > brokers)
+        state.warn(fmt::format(
+            "Topic {} has replication factor {} instead of {}, because the target has no more brokers.", name,
+            brokers, replicas));
+    const TopicConfigs configs = describe_configs(state, state.source, name);
+    client::NewTopic topic;
+    topic.name = name;
+    topic.partitions = static_cast<std::int32_t>(partitions);
+    topic.replication_factor =
+        static_cast<std::int16_t>(std::max<std::size_t>(1, std::min(replicas, brokers)));
+    topic.configs = initial_configs(configs, replicas <= brokers);
+    client::ConfigChanges to_restore;
+    if (config_value(configs, timestamp_type_config) == "LogAppendTime") {
+        to_restore[timestamp_type_config] = "LogAppendTime";
+        topic.configs[timestamp_type_config] = "CreateTime";
+    }
+    if (!to_restore.empty() || store.overridden_configs().contains(name))
+        store.save_overridden_configs(name, to_restore);
+    create_with_accepted_configs(state, std::move(topic));
+}
+
+/// Returns whether a config was changed.
+bool override_timestamp_configs(CopyState& state, CheckpointStore& store, const std::string& name,
+                                const TopicConfigs& target, bool lift_limits) {
+    const auto needed = timestamp_configs(target, lift_limits);
+    if (needed.empty()) return false;
+    const auto saved = store.overridden_configs().find(name);
+    client::ConfigChanges originals =
+        saved == store.overridden_configs().end() ? client::ConfigChanges() : saved->second;
+    client::ConfigChanges changes;
+    for (const auto& [key, value] : needed) {
+        originals.try_emplace(key, config_override(target, key));
+        changes[key] = value;
+    }
+    store.save_overridden_configs(name, originals);
+    value_or_throw(state.loop().wait(state.target.client().alter_topic_config(name, changes)),
+                   fmt::format("set {} of {} on the target, which keeps the records' timestamps",
+                               needed.begin()->first, name));
+    return true;
+}
+
+/// Returns whether a config was changed.
+bool configure_topic(CopyState& state, CheckpointStore& store, const std::string& name, TopicCopy& topic) {
+    state.target.locate(name, 0);
+    const std::size_t replicas = state.target.find(name)->partitions[0].replicas.size();
+    const TopicConfigs source = describe_configs(state, state.source, name),
+                       target = describe_configs(state, state.target, name);
+    bool changed = override_timestamp_configs(state, store, name, target, topic.timestamps_rejected);
+    auto max_bytes = config_number(target, "max.message.bytes");
+    for (const auto& [key, value] : required_configs(source, target, replicas)) {
+        if (config_override(target, key)) {
+            state.warn(
+                fmt::format("Topic {} has {}={} on the target, but needs {} to accept and keep all records.",
+                            name, key, config_value(target, key), value));
+        } else if (try_set_config(state, name, key, value)) {
+            state.warn(fmt::format("Topic {} got {}={}, because the target's default is {}.", name, key,
+                                   value, config_value(target, key)));
+            if (key == "max.message.bytes") max_bytes = config_number(source, key);
+            changed = true;
+        }
+    }
+    if (max_bytes && *max_bytes > 0)
+        topic.max_batch_bytes = std::min(topic.max_batch_bytes, static_cast<std::size_t>(*max_bytes));
+    topic.compacted =
+        (config_value(source, "cleanup.policy") + config_value(target, "cleanup.policy")).find("compact") !=
+        std::string::npos;
+    return changed;
+}
+
+} // namespace
+
+void create_topics(CopyState& state, CheckpointStore& store) {
+    bool changed = false;
+    for (auto& [name, topic] : state.topics) {
+        const client::Topic* copy = state.target.find(name);
+        const std::size_t wanted = topic.partitions.size(), present = copy ? copy->partitions.size() : 0;
+        if (!copy && !topic.exists) create_target_topic(state, store, name, wanted);
+        topic.exists = true;
+        changed = changed || present < wanted;
+        if (present > wanted)
+            state.warn(fmt::format("Topic {} has {} partitions on the target and {} on the source, so new "
+                                   "records of a key may go to another partition.",
+                                   name, present, wanted));
+        if (present == 0 || present >= wanted) continue;
+        const auto added = state.loop().wait(
+            state.target.client().create_partitions(name, static_cast<std::int32_t>(wanted)));
+        if (!added &&
+            added.error().code != ErrorCode::invalid_partitions) // The metadata may have been stale.
+            throw_error(added.error(), fmt::format("add partitions to {} on the target", name));
+    }
+    if (changed) state.target.refresh();
+}
+
+void configure_topics(CopyState& state, CheckpointStore& store) {
+    std::vector<TopicCopy*> changed;
+    for (auto& [name, topic] : state.topics) {
+        if (topic.configured) continue;
+        if (configure_topic(state, store, name, topic))
+            changed.push_back(&topic);
+        else
+            topic.configured = true;
+    }
+    if (!changed.empty()) state.loop().sleep(config_propagation_time);
+    for (TopicCopy* topic : changed) topic->configured = true;
+}
+
+void restore_configs(CopyState& state, CheckpointStore& store) {
+    for (const auto& [name, topic] : state.topics) {
+        const auto saved = store.overridden_configs().find(name);
+        if (saved == store.overridden_configs().end()) continue;
+        value_or_throw(state.loop().wait(state.target.client().alter_topic_config(name, saved->second)),
+                       fmt::format("restore the timestamp configuration of {} on the target", name));
+        store.save_overridden_configs(name, {});
+    }
+}
+
+} // namespace replication
