@@ -1,6 +1,7 @@
 // Entry point of the desktop program. Connects the UI to the engine's documents and embedded clusters.
 
 #include "app/account.h"
+#include "app/contexts.h"
 #include "app/crash_handler.h"
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
@@ -100,6 +101,7 @@ int main(int argc, char** argv) {
 
     ui::SessionFactory sessions = app::engineSessions();
     sessions.keyring = app::keychain();
+    sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(arguments.account);
     app::Shell shell(std::move(sessions));
     app::quitOnSignal(&shell);

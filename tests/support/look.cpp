@@ -41,7 +41,7 @@ int showScene(const QStringList& args) {
     if (args.size() > 4) return support::pictureOf(fixture).save(args.at(4)) ? 0 : 1;
     QTimer second;
     QObject::connect(&second, &QTimer::timeout, &fixture.window(), [&] {
-        if (!fixture.window().openClusters().clusters().empty()) fixture.session().tick();
+        if (!fixture.sessions().empty()) fixture.session().tick();
     });
     second.start(1000);
     return QApplication::exec();

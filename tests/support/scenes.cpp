@@ -566,7 +566,7 @@ const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
         for (const auto& family : {homeScenes(), topicScenes(), pageScenes(), securityScenes(),
-                                   monitoringScenes(), accountScenes(), dialogScenes()})
+                                   monitoringScenes(), accountScenes(), externalScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

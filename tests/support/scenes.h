@@ -16,6 +16,9 @@ struct Scene {
 
 /// Each scene needs a new fixture.
 const std::vector<Scene>& scenes();
+/// The part of scenes() that shows external clusters.
+std::vector<Scene> externalScenes();
+
 /// Processes events and responses until the window is up to date.
 void settle(WindowFixture& fixture);
 /// The open dialog, or null.

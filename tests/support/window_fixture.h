@@ -2,6 +2,7 @@
 // A main window over scripted sessions, with temporary settings and documents. UI thread.
 
 #include "support/scripted_account.h"
+#include "support/scripted_contexts.h"
 #include "support/scripted_session.h"
 #include "ui/core/style/theme.h"
 #include "ui/shell/main_window.h"
@@ -59,6 +60,7 @@ public:
     /// The documents that can be opened, by path. Other paths fail with `refusal`.
     std::map<QString, api::ClusterLayout> documents;
     std::string refusal = "azs[0].brokers: a list is expected, not a number.";
+    ScriptedContexts contexts;
     ui::ApprovalPort::Statuses approvals;            ///< The actions that each cluster's files request.
     std::function<void(const QString& path)> onLoad; ///< Called before a document is loaded.
     bool served = false;                             ///< Simulates another process serving every folder.
@@ -79,6 +81,14 @@ public:
         cluster.bridge().drainNow();
         return cluster;
     }
+    /// Saves the context and opens its cluster, which is still connecting.
+    ui::ClusterContext& openExternal(const api::Context& context = sample_context("payments")) {
+        contexts.saved[context.name] = context;
+        window_->openClusters().contexts().reload();
+        return *window_->openDocument(ui::OpenClusters::contextKey(QString::fromStdString(context.name)),
+                                      false);
+    }
+
     template <class T>
     T* find(const char* name) {
         for (QWidget* top : QApplication::topLevelWidgets()) {
@@ -118,6 +128,7 @@ private:
             done(std::vector<std::string>());
         };
         port.account = scriptedAccount();
+        port.contexts = contexts.port();
         port.approvals.list = [this](const QString&, const QString&, QObject*, const auto& done) {
             done(approvals);
         };

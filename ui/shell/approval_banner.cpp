@@ -28,7 +28,7 @@ void ApprovalBanner::setCluster(ClusterContext* cluster) {
 
 void ApprovalBanner::refresh() {
     const int scan = ++latestScanId_;
-    if (!cluster_) return;
+    if (!cluster_ || cluster_->isExternal()) return;
     state_ = cluster_->state();
     port_.list(cluster_->document(), cluster_->dataDir(), this, [this, scan](const auto& statuses) {
         if (scan != latestScanId_) return;

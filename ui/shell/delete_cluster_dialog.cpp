@@ -39,6 +39,7 @@ void addDeleteClusterAction(PaneRegistry& registry, OpenClusters& clusters) {
                                 [&clusters](ClusterContext* cluster, QWidget* window) {
                                     (new DeleteClusterDialog(clusters, *cluster, window))->open();
                                 },
+                            .offeredFor = OfferedFor::local,
                             .keywords = u"remove cluster, data folder"_s});
 }
 

@@ -8,6 +8,7 @@
 #include "ui/shell/background.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/closing.h"
+#include "ui/shell/external/connection_bar.h"
 #include "ui/shell/menus.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 #include "ui/shell/notices.h"
@@ -106,6 +107,7 @@ void MainWindow::build() {
     notices_ = new Notices(*notice);
     auto* stopping = new Banner(centre);
     pages_ = new PageStack(registry_, centre);
+    column->addWidget(new ConnectionBar(*openClusters_, navigator_, registry_, *whole, centre));
     column->addWidget(stopping);
     column->addWidget(notice);
     column->addWidget(approvals_ = new ApprovalBanner(openClusters_->approvals(), centre));
@@ -152,16 +154,7 @@ void MainWindow::connectParts() {
             [this] { runAction(u"cluster.connect"_s, currentCluster()); });
     connect(topBar_, &TopBar::whatIfClicked, this,
             [this] { runAction(u"cluster.what_if"_s, currentCluster()); });
-    connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, this, [this](QMenu* menu) {
-        menus_->refresh();
-        menu->addSeparator();
-        menu->addActions({menus_->action(u"cluster.new"_s), menus_->action(u"cluster.open"_s)});
-        if (!currentCluster()) return;
-        menu->addSeparator();
-        for (const auto& id : {u"cluster.start"_s, u"cluster.stop"_s, u"cluster.reveal"_s, u"cluster.close"_s,
-                               u"cluster.delete"_s})
-            menu->addAction(menus_->action(id));
-    });
+    connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, menus_, &Menus::fillSwitcherMenu);
     connect(panel_, &BottomPanel::focusReleased, this, &MainWindow::focusPage);
     connect(closing_, &Closing::aboutToStop, this, [this] {
         if (quitting_) session_->saveAndStopRecording();
@@ -284,7 +277,7 @@ void MainWindow::focusNextArea() {
 
 void MainWindow::runAction(const QString& id, ClusterContext* cluster) {
     const ActionInfo* action = registry_.action(id);
-    if (!action || (action->needsCluster && !cluster)) return;
+    if (!action || (action->needsCluster && !cluster) || !action->appliesTo(cluster)) return;
     if (const QString disabledReason = action->disabledReason ? action->disabledReason(cluster) : QString();
         !disabledReason.isEmpty()) {
         notices_->showMessage(cluster ? cluster->key() : QString(), Banner::Kind::info, disabledReason);
@@ -326,6 +319,7 @@ void MainWindow::changeEvent(QEvent* event) {
 
 // Enter activates the focused button, as Space does, because many buttons look like links.
 void MainWindow::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_F5) return runAction(u"context.refresh"_s, currentCluster());
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     auto* button = qobject_cast<QAbstractButton*>(focusWidget());
     if (!enter || !button || qobject_cast<QCheckBox*>(button)) return QMainWindow::keyPressEvent(event);

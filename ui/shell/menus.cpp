@@ -42,6 +42,9 @@ QMenu* Menus::menu(const QString& id, const QString& title) {
         group = info.group;
         QAction* action = made->addAction(info.title);
         action->setShortcut(info.shortcut);
+        action->setCheckable(info.isChecked != nullptr);
+        // Show the cluster's setting, which a click only asks to change.
+        if (info.isChecked) connect(action, &QAction::triggered, this, &Menus::refresh);
         action->setObjectName(info.id);
         connect(action, &QAction::triggered, this, [this, &info] { info.run(cluster_, &window_); });
         actions_.emplace(info.id, action);
@@ -168,6 +171,9 @@ void Menus::refresh() {
     for (const ActionInfo& info : registry_.actions()) {
         const auto found = actions_.find(info.id);
         if (found == actions_.end()) continue;
+        found->second->setVisible(info.appliesTo(cluster_));
+        if (!info.appliesTo(cluster_)) continue;
+        if (info.isChecked) found->second->setChecked(cluster_ && info.isChecked(*cluster_));
         QString disabledReason;
         if (info.needsCluster && !cluster_)
             disabledReason = tr("Open a cluster first.");
@@ -176,6 +182,19 @@ void Menus::refresh() {
         found->second->setEnabled(disabledReason.isEmpty());
         found->second->setToolTip(disabledReason.isEmpty() ? info.title : disabledReason);
     }
+}
+
+void Menus::fillSwitcherMenu(QMenu* switcher) {
+    refresh();
+    switcher->addSeparator();
+    for (const auto& id : {u"cluster.new"_s, u"cluster.open"_s, u"context.add"_s})
+        switcher->addAction(action(id));
+    if (!cluster_) return;
+    switcher->addSeparator();
+    for (const auto& id :
+         {u"cluster.start"_s, u"cluster.stop"_s, u"cluster.default_port"_s, u"cluster.reveal"_s,
+          u"context.edit"_s, u"cluster.close"_s, u"cluster.delete"_s, u"context.remove"_s})
+        if (action(id)->isVisible()) switcher->addAction(action(id));
 }
 
 QAction* Menus::action(const QString& id) const {

@@ -23,6 +23,8 @@ public:
     /// Updates the actions' enabled states.
     void refresh();
     QAction* action(const QString& id) const;
+    /// Appends the actions for the current cluster to the cluster switcher's menu.
+    void fillSwitcherMenu(QMenu* switcher);
 
 signals:
     void openRecent(const QString& document);

@@ -96,7 +96,8 @@ void addMonitoringPanes(PaneRegistry& registry) {
         .menu = u"faults"_s,
         .group = 9,
         .disabledReason = [](const ClusterContext* cluster) { return faultsDisabledReason(*cluster); },
-        .run = [](ClusterContext* cluster, QWidget* window) { addRule(*cluster, {}, window); }});
+        .run = [](ClusterContext* cluster, QWidget* window) { addRule(*cluster, {}, window); },
+        .offeredFor = OfferedFor::local});
     registry.add(pageAction(u"chart.add"_s, WatchPanes::tr("Add chart…"), u"metric, dashboard"_s,
                             {u"dashboards"_s, {}, u"addChart"_s}));
 }

@@ -69,7 +69,7 @@ void Notices::onClusterChanged(ClusterContext* cluster) {
     const QString now = QString::number(static_cast<int>(row.state)) + failure;
     if (now != cluster->property("notifiedState").toString()) {
         cluster->setProperty("notifiedState", now);
-        if (failure.isEmpty())
+        if (failure.isEmpty() || cluster->isExternal()) // ConnectionBar shows a failure to connect.
             clearMessage(cluster->key());
         else
             showStartFailure(*cluster, failure);

@@ -1,5 +1,6 @@
 #include "ui/shell/open_clusters.h"
 
+#include "api/commands/context_commands.h"
 #include "api/commands/security_commands.h"
 
 #include <QApplication>
@@ -16,6 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr auto context_key_prefix = "context:"_L1;
+
 /// Resolves symbolic links if the folder exists.
 QString canonicalFolder(const QString& folder) {
     const QFileInfo info(folder);
@@ -29,8 +32,9 @@ OpenClusters::OpenClusters(SessionFactory factory, Navigator& navigator, QObject
     connect(&account_, &AccountLink::hostRequested, this, &OpenClusters::onHostRequested);
     connect(&account_, &AccountLink::opened, this, [this] {
         for (const auto& cluster : clusters_)
-            account_.adopt(cluster->document(), cluster->dataDir(), this, {});
+            if (!cluster->isExternal()) account_.adopt(cluster->document(), cluster->dataDir(), this, {});
     });
+    connect(&contexts_, &SavedContexts::contextChanged, this, &OpenClusters::onContextChanged);
     auto* clock = new QTimer(this);
     connect(clock, &QTimer::timeout, this, &OpenClusters::attachToExternallyRunCluster);
     if (factory_.isServed) clock->start(1000);
@@ -49,7 +53,8 @@ ClusterContext* OpenClusters::reopen(ClusterContext& cluster) {
 
 void OpenClusters::attachToExternallyRunCluster() {
     for (const auto& cluster : clusters_)
-        if (!cluster->isActive() && !cluster->isServed() && factory_.isServed(cluster->dataDir())) {
+        if (!cluster->isExternal() && !cluster->isActive() && !cluster->isServed() &&
+            factory_.isServed(cluster->dataDir())) {
             reopen(*cluster);
             return;
         }
@@ -88,13 +93,58 @@ void OpenClusters::onHostRequested(const AccountHostRequest& request) {
 
 OpenClusters::~OpenClusters() = default;
 
+QString OpenClusters::contextKey(const QString& name) {
+    return context_key_prefix + name;
+}
+
+ClusterContext* OpenClusters::openContext(const QString& name) {
+    if (ClusterContext* already = find(contextKey(name))) return already;
+    const api::Context* context = contexts_.find(name);
+    if (!context) {
+        emit operationFailed(tr("Could not open %1").arg(name),
+                             contexts_.failure().isEmpty() ? tr("There is no saved context with this name.")
+                                                           : contexts_.failure());
+        return nullptr;
+    }
+    api::ClusterLayout unknownLayout;
+    unknownLayout.name = context->name;
+    clusters_.push_back(std::make_unique<ClusterContext>(
+        contextKey(name), std::move(unknownLayout), QString(), factory_.contexts.open(*context), navigator_));
+    ClusterContext* cluster = clusters_.back().get();
+    cluster->bridge().drainNow();
+    emit added(cluster);
+    emit operationSucceeded();
+    return cluster;
+}
+
+void OpenClusters::onContextChanged(const QString& name, bool needsNewSession) {
+    ClusterContext* cluster = find(contextKey(name));
+    if (!cluster) return;
+    const api::Context* context = contexts_.find(name);
+    if (!context) return close(*cluster);
+    if (!needsNewSession) {
+        cluster->bridge().submit(api::SetSafety{context->read_only, context->production});
+        return;
+    }
+    const Location place = navigator_.current();
+    close(*cluster);
+    openContext(name);
+    navigator_.go(place);
+}
+
+void OpenClusters::show(const QString& document) {
+    if (ClusterContext* cluster = open(document)) cluster->go(u"home"_s);
+}
+
 ClusterContext* OpenClusters::open(const QString& document) {
+    if (document.startsWith(context_key_prefix)) return openContext(document.mid(context_key_prefix.size()));
     const QString path = QFileInfo(document).absoluteFilePath();
     const RecentCluster* known = recent_.find(path);
     const QString dataDir = known && !known->dataDir.isEmpty() ? known->dataDir : defaultDataDir(path);
     ClusterContext* already = find(path);
     for (const auto& cluster : clusters_)
-        if (!already && canonicalFolder(cluster->dataDir()) == canonicalFolder(dataDir))
+        if (!already && !cluster->isExternal() &&
+            canonicalFolder(cluster->dataDir()) == canonicalFolder(dataDir))
             already = cluster.get();
     if (already) {
         emit operationSucceeded();

@@ -3,6 +3,7 @@
 
 #include "ui/core/bridge/session_factory.h"
 #include "ui/core/panes/cluster_context.h"
+#include "ui/shell/external/saved_contexts.h"
 #include "ui/shell/recent_clusters.h"
 
 #include <QObject>
@@ -17,9 +18,11 @@ public:
     OpenClusters(SessionFactory factory, Navigator& navigator, QObject* parent = nullptr);
     ~OpenClusters() override;
 
-    /// Opens a document or data folder, or returns its cluster if it is already open. On failure, emits
-    /// `operationFailed` and returns null.
+    /// Opens a document, a data folder or the key of a saved context, or returns its cluster if it is already
+    /// open. On failure, emits `operationFailed` and returns null.
     ClusterContext* open(const QString& document);
+    /// Opens the cluster like open(), and goes to its Overview page.
+    void show(const QString& document);
     /// Writes a new document and opens it. On failure, emits `operationFailed` and returns null.
     ClusterContext* create(const api::ClusterLayout& layout, const QString& document, const QString& dataDir);
     /// Saves a copy of the cluster's document, with its own address range. The original is saved
@@ -39,11 +42,14 @@ public:
     const ApprovalPort& approvals() const { return factory_.approvals; }
     const SessionFactory& factory() const { return factory_; }
     RecentClusters& recent() { return recent_; }
+    SavedContexts& contexts() { return contexts_; }
     /// Whether any cluster in this process is starting, running or stopping.
     bool hasActiveCluster() const;
     /// A comma-separated list of cluster names: "orders-lab, payments".
     QString activeClusterNames() const;
 
+    /// The ClusterContext::key() of a saved context. It differs from every absolute path.
+    static QString contextKey(const QString& name);
     /// A document's default data folder: `<name>.data` beside it.
     static QString defaultDataDir(const QString& document);
 
@@ -62,6 +68,9 @@ private:
 
     /// Reopens the cluster with a local or an attached session, depending on who runs its data folder.
     ClusterContext* reopen(ClusterContext& cluster);
+    ClusterContext* openContext(const QString& name);
+    /// Applies a changed context to its cluster, if that is open.
+    void onContextChanged(const QString& name, bool needsNewSession);
     void attachToExternallyRunCluster();
     void onHostRequested(const AccountHostRequest& request);
 
@@ -69,6 +78,7 @@ private:
     AccountLink account_{factory_.account};
     Navigator& navigator_;
     RecentClusters recent_;
+    SavedContexts contexts_{factory_.contexts};
     std::vector<std::unique_ptr<ClusterContext>> clusters_;
 };
 

@@ -71,7 +71,7 @@ void SessionRestore::recordState() {
     if (!recording_) return;
     State now{{}, navigator_.current()};
     for (const auto& cluster : openClusters_.clusters())
-        now.clusters.push_back({cluster->document(), cluster->isRunning() && !cluster->isServed()});
+        now.clusters.push_back({cluster->key(), cluster->isRunning() && cluster->stopsWithWindow()});
     if (now == state_) return;
     state_ = std::move(now);
     if (!storeTimer_.isActive()) storeTimer_.start();
@@ -83,7 +83,7 @@ void SessionRestore::saveAndStopRecording() {
     // A cluster that is still starting has not crashed the program, and the user wants it to run.
     for (Entry& entry : state_.clusters)
         if (const ClusterContext* cluster = openClusters_.find(entry.document))
-            entry.running |= cluster->state() == api::ClusterState::starting && !cluster->isServed();
+            entry.running |= cluster->state() == api::ClusterState::starting && cluster->stopsWithWindow();
     recording_ = false;
     storeTimer_.stop();
     store(state_);

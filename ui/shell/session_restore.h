@@ -34,7 +34,7 @@ public:
 
 private:
     struct Entry {
-        QString document;
+        QString document; ///< The cluster's key: a path, or OpenClusters::contextKey().
         bool running = false;
         bool operator==(const Entry&) const = default;
     };

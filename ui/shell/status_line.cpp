@@ -1,6 +1,7 @@
 #include "ui/shell/status_line.h"
 
 #include "ui/core/bridge/health.h"
+#include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
@@ -27,12 +28,17 @@ QString clusterSizeText(const ClusterContext& cluster) {
     const int brokers = std::max(now.brokers, static_cast<std::int32_t>(cluster.layout().broker_count()));
     const int controllers = static_cast<int>(cluster.bridge().controllers().size());
     QStringList parts;
-    if (!cluster.isServed())
+    if (row.external)
+        parts << StatusLine::tr("External cluster");
+    else if (!cluster.isServed())
         parts << (row.capabilities.local_cluster ? StatusLine::tr("Local cluster")
                                                  : StatusLine::tr("Attached"));
     else if (cluster.isActive())
         parts << StatusLine::tr("Running in another process");
-    parts << u"KRaft"_s;
+    if (row.external && !cluster.isRunning()) return parts.join(QString()) + u" · "_s + displayName(row);
+    if (row.external && !row.external->kafka_version.empty())
+        parts << u"Kafka "_s + qt(row.external->kafka_version);
+    parts << (row.external && row.external->uses_zookeeper ? u"ZooKeeper"_s : u"KRaft"_s);
     QString nodes = cluster.isRunning() && now.brokers_online < now.brokers
                         ? StatusLine::tr("%1 of %2 brokers online").arg(now.brokers_online).arg(now.brokers)
                         : StatusLine::tr("%n broker(s)", nullptr, brokers);
@@ -117,6 +123,11 @@ void StatusLine::update() {
     QStringList parts;
     if (cluster_) {
         parts << clusterSizeText(*cluster_);
+        if (const auto& external = cluster_->bridge().cluster().external) {
+            const qint64 now = QDateTime::currentMSecsSinceEpoch();
+            if (const qint64 observed = dataAge(*external, {api::DataKind::metadata}, now).observedMs)
+                parts << tr("metadata read %1").arg(format::relativeTime(observed, now));
+        }
         const std::string& note = cluster_->bridge().cluster().address_note;
         if (!note.empty()) parts << QString::fromStdString(note);
     }

@@ -1,5 +1,6 @@
 #include "ui/shell/top_bar.h"
 
+#include "ui/core/panes/reasons.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
@@ -85,18 +86,20 @@ void TopBar::update() {
     forwardButton_->setEnabled(navigator_.canGoForward());
     paletteButton_->setIcon(style::icon(u"search"_s));
     connectButton_->setVisible(cluster_);
-    startStopButton_->setVisible(cluster_);
+    startStopButton_->setVisible(cluster_ && !cluster_->isExternal());
     whatIfButton_->setVisible(cluster_);
     if (!cluster_) return;
 
-    connectButton_->setEnabled(cluster_->isRunning());
+    const bool hasAddresses = cluster_->isRunning() || cluster_->isExternal();
+    connectButton_->setEnabled(hasAddresses);
     connectButton_->setToolTip(
-        cluster_->isRunning() ? tr("Client configuration: bootstrap servers and example settings")
-                              : tr("Start the cluster first. It has addresses only while it is running."));
+        hasAddresses ? tr("Client configuration: bootstrap servers and example settings")
+                     : tr("Start the cluster first. It has addresses only while it is running."));
     whatIfButton_->setEnabled(cluster_->isRunning());
     whatIfButton_->setToolTip(cluster_->isRunning()
                                   ? tr("Predict the effect of an AZ or node failure (Ctrl+Shift+W)")
-                                  : tr("Start the cluster first."));
+                              : cluster_->isExternal() ? notRunningReason(*cluster_)
+                                                       : tr("Start the cluster first."));
     const api::ClusterState state = cluster_->state();
     const bool active = cluster_->isActive();
     const bool moving = state == api::ClusterState::starting || state == api::ClusterState::stopping;

@@ -10,6 +10,8 @@
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/bottom_panel.h"
 #include "ui/shell/delete_cluster_dialog.h"
+#include "ui/shell/external/context_actions.h"
+#include "ui/shell/external/context_list.h"
 #include "ui/shell/help/about.h"
 #include "ui/shell/help/fidelity_page.h"
 #include "ui/shell/help/tour.h"
@@ -116,7 +118,8 @@ void addAccessActions(PaneRegistry& registry, MainWindow& window) {
         .title = WindowActions::tr("Review approvals…"),
         .menu = u"cluster"_s,
         .group = 2,
-        .run = [&window](ClusterContext* cluster, QWidget*) { window.approvals().review(*cluster); }});
+        .run = [&window](ClusterContext* cluster, QWidget*) { window.approvals().review(*cluster); },
+        .offeredFor = OfferedFor::local});
 }
 
 void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
@@ -146,13 +149,15 @@ void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
                             .shortcut = QKeySequence::Open,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { openDialog(window); }});
+    addContextActions(registry, window.openClusters());
     registry.add(ActionInfo{
         .id = u"cluster.save_as"_s,
         .title = WindowActions::tr("Save a copy as…"),
         .menu = u"cluster"_s,
         .group = 1,
         .shortcut = QKeySequence::SaveAs,
-        .run = [&window](ClusterContext* cluster, QWidget*) { promptSaveDocument(window, cluster); }});
+        .run = [&window](ClusterContext* cluster, QWidget*) { promptSaveDocument(window, cluster); },
+        .offeredFor = OfferedFor::local});
 }
 
 QString startDisabledReason(const ClusterContext* cluster) {
@@ -175,24 +180,28 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
         .group = 2,
         .shortcut = QKeySequence(u"Ctrl+R"_s),
         .disabledReason = startDisabledReason,
-        .run = [&window](ClusterContext* cluster, QWidget*) { window.openClusters().start(*cluster); }});
+        .run = [&window](ClusterContext* cluster, QWidget*) { window.openClusters().start(*cluster); },
+        .offeredFor = OfferedFor::local});
     registry.add(
         ActionInfo{.id = u"cluster.stop"_s,
                    .title = WindowActions::tr("Stop cluster…"),
                    .menu = u"cluster"_s,
                    .group = 2,
                    .disabledReason = stopDisabledReason,
-                   .run = [&window](ClusterContext* cluster, QWidget*) { window.stopCluster(*cluster); }});
+                   .run = [&window](ClusterContext* cluster, QWidget*) { window.stopCluster(*cluster); },
+                   .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{.id = u"cluster.reveal"_s,
                             .title = WindowActions::tr("Show data folder"),
                             .menu = u"cluster"_s,
                             .group = 2,
-                            .run = [](ClusterContext* cluster, QWidget*) {
-                                const std::string& reported = cluster->bridge().cluster().data_dir;
-                                const QString dir =
-                                    reported.empty() ? cluster->dataDir() : QString::fromStdString(reported);
-                                QDesktopServices::openUrl(QUrl::fromLocalFile(dir));
-                            }});
+                            .run =
+                                [](ClusterContext* cluster, QWidget*) {
+                                    const std::string& reported = cluster->bridge().cluster().data_dir;
+                                    const QString dir = reported.empty() ? cluster->dataDir()
+                                                                         : QString::fromStdString(reported);
+                                    QDesktopServices::openUrl(QUrl::fromLocalFile(dir));
+                                },
+                            .offeredFor = OfferedFor::local});
     registry.add(
         ActionInfo{.id = u"cluster.close"_s,
                    .title = WindowActions::tr("Close cluster"),
@@ -335,6 +344,9 @@ void addWelcome(PaneRegistry& registry, MainWindow& window) {
                 return open ? displayName(open->state()) : QString();
             };
             auto* page = new WelcomePage(window.openClusters().recent(), stateOf, parent);
+            page->addSection(new ContextList(window.openClusters(), page));
+            QObject::connect(page, &WelcomePage::addExternalClicked, &window,
+                             [&window] { addContext(window.openClusters(), &window); });
             QObject::connect(page, &WelcomePage::newClicked, &window, &MainWindow::newCluster);
             QObject::connect(page, &WelcomePage::openClicked, &window, [&window] { openDialog(window); });
             QObject::connect(page, &WelcomePage::recentClusterClicked, &window,
@@ -388,8 +400,10 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addWelcome(registry, window);
     addGuideActions(registry, [&window] {
         const BottomPanel& panel = window.panel();
-        return panel.isAncestorOf(window.focusWidget()) ? panel.currentPane()
-                                                        : window.navigator().current().page;
+        if (panel.isAncestorOf(window.focusWidget())) return panel.currentPane();
+        const QString page = window.navigator().current().page;
+        const ClusterContext* cluster = window.currentCluster();
+        return cluster && cluster->isExternal() && page == "home"_L1 ? u"external-clusters"_s : page;
     });
     addHelp(registry, window);
 }

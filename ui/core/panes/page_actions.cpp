@@ -1,6 +1,7 @@
 #include "ui/core/panes/page_actions.h"
 
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/reasons.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>
@@ -72,6 +73,7 @@ ActionInfo pageAction(const QString& id, const QString& title, const QString& ke
 }
 
 QString noResourceReason(const ClusterContext& cluster, ResourceType subject) {
+    if (cluster.isExternal() && !cluster.isRunning()) return notRunningReason(cluster);
     if (!cluster.isRunning()) return PageActions::tr("Start the cluster first.");
     if (!resourceNamesOfType(cluster, subject).isEmpty()) return {};
     return subject == ResourceType::topic ? PageActions::tr("Create a topic first.")

@@ -20,7 +20,8 @@ void PaneRegistry::add(ActionInfo added) {
 std::vector<ActionInfo> PaneRegistry::actionsFor(const ClusterContext& cluster) const {
     std::vector<ActionInfo> all;
     for (const ActionSource& source : sources_)
-        for (const ActionInfo& action : source.actions(cluster)) all.push_back(action);
+        for (const ActionInfo& action : source.actions(cluster))
+            if (action.appliesTo(&cluster)) all.push_back(action);
     return all;
 }
 

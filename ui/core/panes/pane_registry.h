@@ -45,6 +45,8 @@ struct PaneInfo {
     bool api::Capabilities::*needs = nullptr;
     /// For a panel tab: the collapsed panel opens while the content is not quiet (Page::isQuiet).
     bool autoExpands = false;
+    /// What the page shows. For an external cluster, the window shows the age of these kinds above the page.
+    std::vector<api::DataKind> data = {api::DataKind::metadata};
 
     bool appliesTo(const ClusterContext& cluster) const {
         return !needs || cluster.bridge().cluster().capabilities.*needs;
@@ -56,6 +58,9 @@ template <class MadePage>
 Page* makePage(ClusterContext* cluster, QWidget* parent) {
     return new MadePage(*cluster, parent);
 }
+
+/// The clusters for which an action is offered. For the others, it is hidden.
+enum class OfferedFor { all, local, external };
 
 struct ActionInfo {
     QString id;         ///< "topic.create"
@@ -74,6 +79,15 @@ struct ActionInfo {
     std::function<bool()> isChosen;
     QString keywords; ///< As in PaneInfo.
     QString page; ///< The pane that the action shows, if any. The palette omits both if it does not apply.
+    OfferedFor offeredFor = OfferedFor::all;
+    /// For an action that switches a setting of the cluster on and off: whether it is on.
+    std::function<bool(const ClusterContext& cluster)> isChecked;
+
+    /// `cluster` is null if none is open.
+    bool appliesTo(const ClusterContext* cluster) const {
+        return offeredFor == OfferedFor::all ||
+               (offeredFor == OfferedFor::external) == (cluster && cluster->isExternal());
+    }
 };
 
 /// Supplies actions that depend on the cluster's contents, such as a fault for each broker. It is called

@@ -46,7 +46,7 @@ void Poller::onResponse(const api::ResponseBody& response) {
     }
     errorMessage_.clear();
     hasResponse_ = true;
-    lastResponseAt_ = QTime::currentTime();
+    lastResponseAt_ = QDateTime::currentDateTime();
     if (staleDataBanner_) staleDataBanner_->hide();
     emit responseReceived(response);
 }
@@ -59,7 +59,7 @@ void Poller::showStaleWarning() {
     staleDataBanner_->showMessage(
         Banner::Kind::warning,
         tr("The brokers are not responding. This data is from %1; ages and lags are extrapolated from it.")
-            .arg(lastResponseAt_.toString(Qt::ISODate)));
+            .arg(lastResponseAt_.time().toString(Qt::ISODate)));
 }
 
 void Poller::onClusterChanged() {

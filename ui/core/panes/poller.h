@@ -3,7 +3,7 @@
 
 #include "ui/core/panes/cluster_context.h"
 
-#include <QTime>
+#include <QDateTime>
 #include <QTimer>
 #include <functional>
 #include <optional>
@@ -29,6 +29,8 @@ public:
     void setInterval(std::chrono::milliseconds pace) { pollTimer_.setInterval(pace); }
     /// Whether a poll has succeeded since the last restart.
     bool hasResponse() const { return hasResponse_; }
+    /// When the last successful response arrived, in milliseconds since 1970. 0 if there is none.
+    qint64 respondedAtMs() const { return hasResponse_ ? lastResponseAt_.toMSecsSinceEpoch() : 0; }
     /// The error message of the last poll; empty if it succeeded.
     const QString& failure() const { return errorMessage_; }
 
@@ -58,7 +60,7 @@ private:
     int requestSequence_ = 0; ///< Identifies the latest poll. Older responses are ignored.
     QTimer pollTimer_;
     QTimer overdueTimer_;
-    QTime lastResponseAt_;
+    QDateTime lastResponseAt_;
     Banner* staleDataBanner_ = nullptr;
 };
 

@@ -1,5 +1,7 @@
 #include "ui/core/panes/reasons.h"
 
+#include "ui/core/models/data_status.h"
+
 #include <QCoreApplication>
 #include <QWidget>
 
@@ -11,6 +13,10 @@ struct Reasons {
 };
 
 QString disabledReason(const ClusterContext& cluster, bool capable, const QString& incapable) {
+    if (cluster.isExternal() && !cluster.isRunning())
+        return cluster.state() == api::ClusterState::failed
+                   ? Reasons::tr("The cluster is not connected: see the message above.")
+                   : Reasons::tr("Connecting to the cluster…");
     switch (cluster.state()) {
     case api::ClusterState::stopped:
         return Reasons::tr("The cluster is stopped: start it first (Ctrl+R).");
@@ -26,16 +32,36 @@ QString disabledReason(const ClusterContext& cluster, bool capable, const QStrin
     return capable ? QString() : incapable;
 }
 
+QString changeDisabledReason(const ClusterContext& cluster, bool capable, const QString& incapable) {
+    if (cluster.isRunning() && cluster.isReadOnly()) return readOnlyReason(cluster);
+    return disabledReason(cluster, capable, incapable);
+}
+
 } // namespace
 
+QString notRunningReason(const ClusterContext& cluster) {
+    return disabledReason(cluster, true, {});
+}
+
+QString readDisabledReason(const ClusterContext& cluster, api::DataKind kind) {
+    return cluster.isRunning() ? dataUnavailableReason(cluster.bridge().cluster(), kind)
+                               : notRunningReason(cluster);
+}
+
+QString readOnlyReason(const ClusterContext& cluster) {
+    return cluster.isReadOnly()
+               ? Reasons::tr("This cluster is read-only. Click “Read-only” above the page to allow changes.")
+               : QString();
+}
+
 QString topicAdminDisabledReason(const ClusterContext& cluster) {
-    return disabledReason(cluster, cluster.bridge().cluster().capabilities.manage_topics,
-                          Reasons::tr("Topics of this cluster cannot be changed from here."));
+    return changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.manage_topics,
+                                Reasons::tr("Topics of this cluster cannot be changed from here."));
 }
 
 QString produceDisabledReason(const ClusterContext& cluster) {
-    return disabledReason(cluster, cluster.bridge().cluster().capabilities.produce,
-                          Reasons::tr("Records cannot be produced to this cluster from here."));
+    return changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.produce,
+                                Reasons::tr("Records cannot be produced to this cluster from here."));
 }
 
 QString consumeDisabledReason(const ClusterContext& cluster) {
@@ -44,12 +70,16 @@ QString consumeDisabledReason(const ClusterContext& cluster) {
 }
 
 QString reassignDisabledReason(const ClusterContext& cluster) {
-    return disabledReason(cluster, cluster.bridge().cluster().capabilities.move_replicas,
-                          Reasons::tr("Partitions of this cluster cannot be reassigned from here."));
+    return changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.move_replicas,
+                                Reasons::tr("Partitions of this cluster cannot be reassigned from here."));
 }
 
 QString securityDisabledReason(const ClusterContext& cluster, bool api::SecurityCapabilities::*part) {
     using Abilities = api::SecurityCapabilities;
+    if (cluster.isExternal() && part == &Abilities::acls)
+        return readDisabledReason(cluster, api::DataKind::acls);
+    if (cluster.isExternal() && part == &Abilities::users)
+        return readDisabledReason(cluster, api::DataKind::scram_users);
     const bool inactive =
         cluster.state() == api::ClusterState::stopped || cluster.state() == api::ClusterState::failed;
     if (inactive && part == &Abilities::listeners && cluster.bridge().cluster().security.can.listeners)
@@ -79,7 +109,7 @@ QString securityDisabledReason(const ClusterContext& cluster, bool api::Security
 QString faultsDisabledReason(const ClusterContext& cluster) {
     if (!cluster.bridge().cluster().capabilities.local_cluster)
         return Reasons::tr("Faults can only be injected into local clusters.");
-    return disabledReason(cluster, true, {});
+    return notRunningReason(cluster);
 }
 
 void enableUnless(QWidget* widget, const QString& reason, const QString& help) {

@@ -25,6 +25,12 @@ QString displayName(api::ClusterState state) {
     return {};
 }
 
+QString displayName(const api::ClusterRow& cluster) {
+    if (!cluster.external) return displayName(cluster.state);
+    if (cluster.state == api::ClusterState::running) return Words::tr("connected");
+    return cluster.state == api::ClusterState::failed ? Words::tr("not connected") : Words::tr("connecting");
+}
+
 QString displayName(api::NodeState state) {
     switch (state) {
     case api::NodeState::offline:

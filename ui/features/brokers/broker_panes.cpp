@@ -17,7 +17,8 @@ void addBrokerPanes(PaneRegistry& registry) {
         .create = makePage<BrokersPage>,
         .count =
             [](const ClusterContext& cluster) { return QString::number(cluster.bridge().brokers().size()); },
-        .keywords = u"nodes, controllers, quorum, rack, disk, add broker"_s});
+        .keywords = u"nodes, controllers, quorum, rack, disk, add broker"_s,
+        .data = {api::DataKind::metadata, api::DataKind::log_sizes, api::DataKind::quorum}});
 }
 
 } // namespace ui

@@ -39,6 +39,10 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     column->addLayout(lineOf({filter_}, {copyButton_, actionsButton_}));
     column->addWidget(list_, 1);
     setFocusProxy(&list_->table());
+    if (cluster_.isExternal()) {
+        addButton_->hide();
+        list_->table().fitTexts(); // Rack names and broker IDs can be long.
+    }
 
     connect(filter_, &QLineEdit::textChanged, list_, &TableCard::filter);
     connect(&list_->empty(), &EmptyState::triggered, filter_, &QLineEdit::clear);
@@ -96,9 +100,12 @@ void BrokersPage::refresh() {
 void BrokersPage::refreshButtons() {
     const QString noNode = selectedNode() ? QString() : tr("Select a broker or a controller first.");
     enableUnless(addButton_, faultsDisabledReason(cluster_), tr("Add a broker to an AZ"));
-    enableUnless(copyButton_,
-                 noNode.isEmpty() && selectedAddress().isEmpty() ? tr("Start the cluster first.") : noNode);
-    enableUnless(actionsButton_, noNode, tr("Configuration, storage, removal and faults (Menu key)"));
+    const QString noAddress = cluster_.isExternal() ? tr("The cluster does not report this node's address.")
+                                                    : tr("Start the cluster first.");
+    enableUnless(copyButton_, noNode.isEmpty() && selectedAddress().isEmpty() ? noAddress : noNode);
+    enableUnless(actionsButton_, noNode,
+                 cluster_.isExternal() ? tr("Partitions, configuration and draining (Menu key)")
+                                       : tr("Configuration, storage, removal and faults (Menu key)"));
 }
 
 std::optional<api::NodeRef> BrokersPage::selectedNode() const {
@@ -146,6 +153,7 @@ void BrokersPage::showAddMenu() {
 }
 
 void BrokersPage::removeBroker() {
+    if (cluster_.isExternal()) return;
     const auto node = selectedNode();
     if (node && node->kind == api::NodeKind::broker && reassignDisabledReason(cluster_).isEmpty())
         ReassignDialog::drain(cluster_, node->id, window(), true);

@@ -1,5 +1,6 @@
 #include "ui/features/brokers/node_rows.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
 
@@ -39,21 +40,29 @@ Line nodeLine(const api::RowStore& rows, const Row& node, const QString& role) {
     return {format::id(node.id),
             {idCell(node.id),
              {role, {}, role},
-             {qt(node.az)},
+             {node.az.empty() ? QString(format::none) : qt(node.az), {}, qt(node.az)},
              nodeStateCell(rows, node),
              {address, {}, address}}};
 }
 
 Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker) {
-    Line line = nodeLine(rows, broker, NodeRows::tr("broker"));
-    const auto rate = [](double bytes) { return LineCell{format::byteRate(bytes), qint64{qRound64(bytes)}}; };
-    const QString disk =
-        NodeRows::tr("%1 of %2 used").arg(format::bytes(broker.disk_used), format::bytes(broker.disk_size));
+    const auto combined = rows.controllers.find({broker.id});
+    const QString role = combined == rows.controllers.end() ? NodeRows::tr("broker")
+                         : combined->second.active          ? NodeRows::tr("broker, active controller")
+                                                            : NodeRows::tr("broker, controller");
+    Line line = nodeLine(rows, broker, role);
+    const auto rate = [](bool isMeasured, double bytes) {
+        return isMeasured ? LineCell{format::byteRate(bytes), qint64{qRound64(bytes)}} : countCell({});
+    };
+    const QString used = textIfKnown(rows.cluster, api::DataKind::log_sizes, format::bytes(broker.disk_used));
+    const QString disk = broker.disk_size > 0
+                             ? NodeRows::tr("%1 of %2 used").arg(used, format::bytes(broker.disk_size))
+                             : NodeRows::tr("The broker does not report the size of its disk.");
     line.cells.insert(line.cells.end(), {countCell(broker.leaders),
                                          countCell(broker.replicas),
-                                         {format::bytes(broker.disk_used), qint64{broker.disk_used}, disk},
-                                         rate(broker.bytes_in_rate),
-                                         rate(broker.bytes_out_rate)});
+                                         {used, qint64{broker.disk_used}, disk},
+                                         rate(isBytesInKnown(rows.cluster), broker.bytes_in_rate),
+                                         rate(isBytesOutKnown(rows.cluster), broker.bytes_out_rate)});
     return line;
 }
 
@@ -71,6 +80,7 @@ std::vector<Line> nodeLines(const api::RowStore& rows) {
     for (const auto& [key, broker] : rows.brokers) lines.push_back(brokerLine(rows, broker));
     const std::size_t columns = nodeColumns().size();
     for (const auto& [key, controller] : rows.controllers) {
+        if (rows.brokers.contains({key.id})) continue; // A node with both roles has one line.
         const QString role =
             controller.active ? NodeRows::tr("active controller") : NodeRows::tr("controller");
         lines.emplace_back(nodeLine(rows, controller, role)).cells.resize(columns, countCell({}));

@@ -1,5 +1,6 @@
 #include "ui/features/canvas/az_canvas.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/elided_label.h"
@@ -11,13 +12,14 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 #include <algorithm>
+#include <set>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
 
 AzColumn::AzColumn(int index, QWidget* parent) : QFrame(parent), index_(index) {
-    name_ = new QLabel(this);
+    name_ = new ElidedLabel(Qt::ElideMiddle, this);
     subnet_ = new FitOrHideLabel(this);
     style::styleLabel(name_, style::Text::title);
     style::styleLabel(subnet_, style::Text::caption, style::Tone::muted);
@@ -43,7 +45,7 @@ AzColumn::AzColumn(int index, QWidget* parent) : QFrame(parent), index_(index) {
 }
 
 void AzColumn::setTitle(const QString& name, const QString& subnet) {
-    name_->setText(tr("AZ %1").arg(name));
+    name_->setText(name.isEmpty() ? tr("No rack") : tr("AZ %1").arg(name));
     subnet_->setText(subnet);
     subnet_->setToolTip(subnet);
     setAccessibleName(tr("Availability zone %1").arg(name));
@@ -145,7 +147,7 @@ void AzCanvas::fitButtons() {
     for (const auto& [az, add] : addButtons_) {
         const AzColumn* column = columns_.at(az);
         add->setText(column->width() < roomy ? u"+"_s : tr("+ Broker"));
-        add->setVisible(!column->isCut());
+        add->setVisible(!column->isCut() && !isExternal_);
     }
 }
 
@@ -163,22 +165,37 @@ void AzCanvas::connectCard(NodeCard* card, const api::NodeRef& node) {
     connect(card, &NodeCard::activated, this, [this, node] { emit nodeActivated(node); });
 }
 
+/// An external broker can come back in another rack, and a controller's rack can become known later.
+void AzCanvas::placeCard(NodeCard* card, const std::string& az, int position) {
+    if (AzColumn* target = column(az); card->parentWidget() != target)
+        target->body()->insertWidget(position, card);
+}
+
+void AzCanvas::hideEmptyColumns(const api::RowStore& rows) {
+    std::set<std::string> used;
+    for (const auto& [key, row] : rows.brokers) used.insert(row.az);
+    for (const auto& [key, row] : rows.controllers) used.insert(row.az);
+    for (const auto& [name, made] : columns_) made->setVisible(used.contains(name));
+}
+
 void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
+    isExternal_ = rows.cluster.external.has_value();
+    const BrokerMeasurements measured{isBytesInKnown(rows.cluster), isBytesOutKnown(rows.cluster),
+                                      isKnown(rows.cluster, api::DataKind::log_sizes), !isExternal_};
     for (const auto& [name, az] : rows.azs)
         column(name)->setTitle(QString::fromStdString(name), QString::fromStdString(az.subnet));
     updateCutOffLabels(rows, nowMs);
+    std::map<std::string, int> brokersInAz;
     for (const auto& [key, row] : rows.brokers) {
         BrokerCard*& card = brokers_[key.id];
         if (!card) {
             card = new BrokerCard(this);
             card->setObjectName(u"broker.%1"_s.arg(key.id));
             connectCard(card, {api::NodeKind::broker, key.id});
-            // Place brokers above controllers, and sort each kind by id.
-            int place = 0;
-            for (const auto& [id, other] : brokers_)
-                if (id < key.id && other && other->row().az == row.az) ++place;
-            column(row.az)->body()->insertWidget(place, card);
         }
+        // Place brokers above controllers, and sort each kind by id.
+        placeCard(card, row.az, brokersInAz[row.az]++);
+        card->setMeasurements(measured);
         card->setRow(row, column(row.az)->isCut());
     }
     for (const auto& [key, row] : rows.controllers) {
@@ -187,8 +204,8 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
             card = new ControllerCard(this);
             card->setObjectName(u"controller.%1"_s.arg(key.id));
             connectCard(card, {api::NodeKind::controller, key.id});
-            column(row.az)->body()->addWidget(card);
         }
+        placeCard(card, row.az, -1);
         card->setRow(row, column(row.az)->isCut());
     }
     const auto drop = [](auto& cards, const auto& known) {
@@ -200,10 +217,11 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
     };
     drop(brokers_, rows.brokers);
     drop(controllers_, rows.controllers);
+    if (isExternal_) hideEmptyColumns(rows);
     setReplicas(rows);
     loadGenerators_->setRows(rows);
     links_->setLinks(rows.links);
-    links_->setVisible(rows.azs.size() > 1 && !rows.links.empty());
+    links_->setVisible(!isExternal_ && rows.azs.size() > 1 && !rows.links.empty());
 }
 
 void AzCanvas::updateCutOffLabels(const api::RowStore& rows, qint64 nowMs) {
@@ -246,6 +264,7 @@ void AzCanvas::setReplicas(const api::RowStore& rows) {
 // Called only from advance(), so that short-lived metadata clients do not flicker. Client activity is not
 // recorded, so replays do not show it.
 void AzCanvas::setClients(const api::RowStore& rows) {
+    if (isExternal_) return; // Kafka has no API that lists the clients of a broker.
     for (const auto& [name, made] : columns_) made->clients()->setRows(rows, name);
 }
 

@@ -88,10 +88,13 @@ private:
     void setReplicas(const api::RowStore& rows);
     void setClients(const api::RowStore& rows);
     void connectCard(NodeCard* card, const api::NodeRef& node);
+    void placeCard(NodeCard* card, const std::string& az, int position);
+    void hideEmptyColumns(const api::RowStore& rows);
     void placeLinks();
     void fitButtons();
 
     bool readOnly_ = false;
+    bool isExternal_ = false;
     QHBoxLayout* columnsLayout_ = nullptr;
     LinkBand* links_ = nullptr;
     LoadGeneratorChips* loadGenerators_ = nullptr;

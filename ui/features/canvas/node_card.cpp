@@ -31,6 +31,14 @@ QString host(const std::string& address) {
     return text.section(u':', 0, 0);
 }
 
+std::optional<double> rateIf(bool isMeasured, double rate) {
+    return isMeasured ? std::optional(rate) : std::nullopt;
+}
+
+QString cardRateText(std::optional<double> rate) {
+    return rate ? format::byteRate(*rate) : QString(format::none);
+}
+
 double diskFraction(const api::BrokerRow& row) {
     return row.disk_size > 0 ? static_cast<double>(row.disk_used) / static_cast<double>(row.disk_size) : 0;
 }
@@ -95,14 +103,18 @@ void BrokerCard::setReplicas(BrokerReplicas replicas) {
 void BrokerCard::describe() {
     const QString name = tr("Broker %1").arg(row_.id);
     setAccessibleName(u"%1, %2"_s.arg(name, stateLabel()));
+    const QString none(format::none);
     setAccessibleDescription(tr("in %1, out %2, leads %3, replicas %4, %5 catching up, disk %6 of %7")
-                                 .arg(format::byteRate(row_.bytes_in_rate),
-                                      format::byteRate(row_.bytes_out_rate), format::number(row_.leaders),
-                                      format::number(row_.replicas), format::number(replicas_.counts[2]),
-                                      format::bytes(row_.disk_used), format::bytes(row_.disk_size)));
-    setToolTip(tr("%1 at %2\n%n connection(s)", nullptr, row_.connections)
-                   .arg(name, QString::fromStdString(row_.address)) +
-               u'\n' + tr("Enter shows its partitions. The Menu key shows its actions."));
+                                 .arg(cardRateText(rateIf(measured_.bytesIn, row_.bytes_in_rate)),
+                                      cardRateText(rateIf(measured_.bytesOut, row_.bytes_out_rate)),
+                                      format::number(row_.leaders), format::number(row_.replicas),
+                                      format::number(replicas_.counts[2]),
+                                      measured_.diskUsed ? format::bytes(row_.disk_used) : none,
+                                      row_.disk_size > 0 ? format::bytes(row_.disk_size) : none));
+    const QString place =
+        measured_.connections ? tr("%1 at %2\n%n connection(s)", nullptr, row_.connections) : tr("%1 at %2");
+    setToolTip(place.arg(name, QString::fromStdString(row_.address)) + u'\n' +
+               tr("Enter shows its partitions. The Menu key shows its actions."));
 }
 
 void BrokerCard::advance(const api::BrokerRow& now) {
@@ -138,10 +150,10 @@ void BrokerCard::paintEvent(QPaintEvent*) {
     paintCardHeader(painter, QRectF(inside.left(), inside.top(), inside.width(), line));
     qreal y = inside.top() + line + row_gap + 2;
     paintTraffic(painter, {inside.left(), y, inside.width(), spark_height}, tr("in"), bytesInSparkline_,
-                 row_.bytes_in_rate);
+                 rateIf(measured_.bytesIn, row_.bytes_in_rate));
     y += spark_height + row_gap;
     paintTraffic(painter, {inside.left(), y, inside.width(), spark_height}, tr("out"), bytesOutSparkline_,
-                 row_.bytes_out_rate);
+                 rateIf(measured_.bytesOut, row_.bytes_out_rate));
     y += spark_height + row_gap;
     paintCardFooter(painter, {inside.left(), y, inside.width(), line + 12});
     y += line + 12 + 8;
@@ -174,7 +186,7 @@ void BrokerCard::paintCardHeader(QPainter& painter, const QRectF& rect) {
 }
 
 void BrokerCard::paintTraffic(QPainter& painter, const QRectF& rect, const QString& name,
-                              const Sparkline& line, double rate) {
+                              const Sparkline& line, std::optional<double> rate) {
     const style::Colors& c = style::colors();
     const bool online = row_.state == api::NodeState::online && !isUnreachable();
     const QFont caption = style::font(style::Text::caption);
@@ -184,8 +196,7 @@ void BrokerCard::paintTraffic(QPainter& painter, const QRectF& rect, const QStri
     painter.drawText(rect, Qt::AlignLeft | Qt::AlignVCenter, name);
     painter.setFont(body);
     painter.setPen(online ? c.text : c.textMuted);
-    style::drawTabular(painter, rect, Qt::AlignRight,
-                       online ? format::byteRate(rate) : QString(format::none));
+    style::drawTabular(painter, rect, Qt::AlignRight, cardRateText(online ? rate : std::nullopt));
     const qreal number = style::tabularWidth(QFontMetricsF(body), u"888.8 MB/s"_s);
     const qreal word = std::max(QFontMetricsF(caption).horizontalAdvance(tr("in")),
                                 QFontMetricsF(caption).horizontalAdvance(tr("out")));
@@ -194,7 +205,17 @@ void BrokerCard::paintTraffic(QPainter& painter, const QRectF& rect, const QStri
     painter.setPen(QPen(c.lineSoft, 1));
     painter.drawLine(QPointF(place.left(), place.bottom() + 0.5),
                      QPointF(place.right(), place.bottom() + 0.5));
-    if (place.width() > 24) line.paint(painter, place, color);
+    if (rate && place.width() > 24) line.paint(painter, place, color);
+}
+
+QString BrokerCard::diskText(bool isShort) const {
+    if (row_.disk == api::DiskState::full) return tr("disk full");
+    const bool known = measured_.diskUsed &&
+                       (row_.state != api::NodeState::offline || row_.disk_used > 0 || row_.replicas > 0);
+    const QString used = known ? format::bytes(row_.disk_used) : QString(format::none);
+    if (row_.disk_size <= 0) return tr("disk %1").arg(used);
+    return isShort ? tr("disk %1").arg(format::percent(diskFraction(row_)))
+                   : tr("disk %1 of %2").arg(used, format::bytes(row_.disk_size));
 }
 
 void BrokerCard::paintCardFooter(QPainter& painter, const QRectF& rect) {
@@ -209,12 +230,10 @@ void BrokerCard::paintCardFooter(QPainter& painter, const QRectF& rect) {
     const QString none(format::none);
     const QString first = tr("leads %1").arg(known ? format::number(row_.leaders) : none);
     const QString second = tr("replicas %1").arg(known ? format::number(row_.replicas) : none);
-    QString disk =
-        tr("disk %1 of %2").arg(known ? format::bytes(row_.disk_used) : none, format::bytes(row_.disk_size));
+    QString disk = diskText(false);
     if (style::tabularWidth(QFontMetricsF(leads), first) + style::tabularWidth(metrics, disk) + 10 >
         rect.width())
-        disk = tr("disk %1").arg(format::percent(diskFraction(row_)));
-    if (row_.disk == api::DiskState::full) disk = tr("disk full");
+        disk = diskText(true);
     const qreal firstWidth = style::tabularWidth(QFontMetricsF(leads), first);
     const qreal secondWidth = style::tabularWidth(metrics, second);
     const qreal diskWidth = style::tabularWidth(metrics, disk);
@@ -226,6 +245,7 @@ void BrokerCard::paintCardFooter(QPainter& painter, const QRectF& rect) {
     style::drawTabular(painter, line, Qt::AlignRight, disk);
     if (firstWidth + secondWidth + diskWidth + 28 < rect.width())
         style::drawTabular(painter, line.adjusted(firstWidth + 14, 0, 0, 0), Qt::AlignLeft, second);
+    if (row_.disk_size <= 0) return;
     const double full = diskFraction(row_);
     const QColor color = full > 0.95   ? c.bad.shape
                          : full > 0.85 ? c.warning.shape
@@ -289,9 +309,10 @@ void ControllerCard::setRow(const api::ControllerRow& row, bool cut) {
     row_ = row;
     azCutOff_ = cut;
     setAccessibleName(tr("Controller %1, %2").arg(row.id).arg(message()));
-    setToolTip(tr("Controller %1 at %2: keeps the cluster's metadata log")
-                   .arg(row.id)
-                   .arg(QString::fromStdString(row.address)));
+    setToolTip(row.address.empty() ? tr("Controller %1: keeps the cluster's metadata log").arg(row.id)
+                                   : tr("Controller %1 at %2: keeps the cluster's metadata log")
+                                         .arg(row.id)
+                                         .arg(QString::fromStdString(row.address)));
     update();
 }
 

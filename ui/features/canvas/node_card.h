@@ -19,6 +19,11 @@ struct BrokerReplicas {
     bool operator==(const BrokerReplicas&) const = default;
 };
 
+/// Which of a broker's values are measured. An external cluster does not report all of them.
+struct BrokerMeasurements {
+    bool bytesIn = true, bytesOut = true, diskUsed = true, connections = true;
+};
+
 /// Base class: a focusable card that Enter activates and that has a context menu.
 class NodeCard : public QWidget {
     Q_OBJECT
@@ -45,6 +50,8 @@ public:
     /// broker.
     void setRow(const api::BrokerRow& row, bool cut = false);
     const api::BrokerRow& row() const { return row_; }
+    /// Takes effect at the next setRow().
+    void setMeasurements(const BrokerMeasurements& measured) { measured_ = measured; }
     void setReplicas(BrokerReplicas replicas);
     /// Advances the sparklines. Call it once per second.
     void advance(const api::BrokerRow& now);
@@ -58,16 +65,18 @@ protected:
 private:
     void describe();
     QString stateLabel() const;
+    QString diskText(bool isShort) const;
     bool isUnreachable() const;
     void paintCardHeader(QPainter& painter, const QRectF& rect);
     void paintTraffic(QPainter& painter, const QRectF& rect, const QString& name, const Sparkline& line,
-                      double rate);
+                      std::optional<double> rate);
     void paintCardFooter(QPainter& painter, const QRectF& rect);
     void paintReplicas(QPainter& painter, const QRectF& rect);
     qreal lineHeight() const;
 
     api::BrokerRow row_;
     bool azCutOff_ = false;
+    BrokerMeasurements measured_;
     BrokerReplicas replicas_;
     Sparkline bytesInSparkline_;
     Sparkline bytesOutSparkline_;

@@ -195,7 +195,8 @@ QModelIndex ConfigEditor::current() const {
 // ---- Broker requests
 
 QString ConfigEditor::unavailableReason() const {
-    const QString reason = topicAdminDisabledReason(cluster_);
+    const QString reason =
+        cluster_.isExternal() ? notRunningReason(cluster_) : topicAdminDisabledReason(cluster_);
     if (!reason.isEmpty() || resource_.kind != api::ConfigResource::broker) return reason;
     const auto broker = cluster_.bridge().brokers().find({qt(resource_.name).toInt()});
     const bool runs =
@@ -206,7 +207,7 @@ QString ConfigEditor::unavailableReason() const {
 
 void ConfigEditor::onAvailabilityChanged() {
     const QString reason = unavailableReason();
-    if (reason == unavailableReason_) return;
+    if (reason == unavailableReason_) return refreshSaveButton(); // The cluster may have become read-only.
     unavailableReason_ = reason;
     if (reason.isEmpty() && isVisible()) load();
     refresh();
@@ -319,6 +320,7 @@ void ConfigEditor::review() {
 }
 
 QString ConfigEditor::saveDisabledReason() const {
+    if (cluster_.isReadOnly()) return readOnlyReason(cluster_);
     if (model_.changes().empty()) return tr("No changes.");
     if (saving_) return tr("Saving…");
     if (model_.isEmpty() && unavailableReason_.isEmpty() && brokerError_.isEmpty()) return tr("Loading…");
@@ -403,6 +405,10 @@ void ConfigEditor::refresh() {
     style::setTone(errorLabel_, wrong.isEmpty() ? style::Tone::warning : style::Tone::bad);
     undoButton_->setVisible(undoChanges_ && count == 0 && !saving_);
     discardButton_->setVisible(count > 0);
+    refreshSaveButton();
+}
+
+void ConfigEditor::refreshSaveButton() {
     enableUnless(saveButton_, saveDisabledReason(), tr("Review and save the changes (Ctrl+Enter)"));
 }
 

@@ -42,6 +42,7 @@ private:
     QWidget* buildFoot();
     void fillCategories();
     void refresh();
+    void refreshSaveButton();
     void selectPendingKey();
     void describeCurrent();
     void showEmptyState();

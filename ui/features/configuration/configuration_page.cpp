@@ -52,7 +52,9 @@ void ConfigurationPage::listBrokers() {
     brokerCombo_->clear();
     brokerCombo_->addItem(tr("All brokers"), QString());
     for (const auto& [key, row] : brokers)
-        brokerCombo_->addItem(tr("Broker %1 · AZ %2").arg(key.id).arg(qt(row.az)), QString::number(key.id));
+        brokerCombo_->addItem(row.az.empty() ? tr("Broker %1").arg(key.id)
+                                             : tr("Broker %1 · AZ %2").arg(key.id).arg(qt(row.az)),
+                              QString::number(key.id));
     brokerCombo_->setCurrentIndex(std::max(0, brokerCombo_->findData(chosen)));
 }
 

@@ -79,6 +79,7 @@ public:
         made.menu = u"faults"_s;
         made.submenu = submenu_;
         made.group = group;
+        made.offeredFor = OfferedFor::local;
         const QString reason = unavailableReason_.isEmpty() ? disabledReason : unavailableReason_;
         made.disabledReason = [reason](const ClusterContext*) { return reason; };
         made.run = std::move(run);
@@ -204,6 +205,7 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
 }
 
 std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
+    if (cluster.isExternal()) return {};
     std::vector<ActionInfo> all;
     const auto add = [&](std::vector<ActionInfo> some) {
         for (ActionInfo& action : some) all.push_back(std::move(action));
@@ -222,6 +224,7 @@ void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo
     menu.setToolTipsVisible(true);
     int group = actions.empty() ? 0 : actions.front().group;
     for (const ActionInfo& info : actions) {
+        if (!info.appliesTo(&cluster)) continue;
         if (info.group != group) menu.addSeparator();
         group = info.group;
         QAction* made = menu.addAction(info.shortTitle.isEmpty() ? info.title : info.shortTitle);
@@ -259,16 +262,17 @@ void addFaultActions(PaneRegistry& registry) {
         if (!reason.isEmpty()) return reason;
         return cluster->bridge().faults().empty() ? Faults::tr("No faults are active.") : QString();
     };
-    registry.add(ActionInfo{.id = u"fault.lift_all"_s,
-                            .title = Faults::tr("Undo all faults"),
-                            .menu = u"faults"_s,
-                            .group = 0,
-                            .icon = u"undo"_s,
-                            .shortcut = QKeySequence(u"Ctrl+Shift+Z"_s),
-                            .disabledReason = anyFault,
-                            .run = [](ClusterContext* cluster, QWidget* window) {
-                                submitOrReport(*cluster, api::LiftAllFaults{}, window);
-                            }});
+    registry.add(
+        ActionInfo{.id = u"fault.lift_all"_s,
+                   .title = Faults::tr("Undo all faults"),
+                   .menu = u"faults"_s,
+                   .group = 0,
+                   .icon = u"undo"_s,
+                   .shortcut = QKeySequence(u"Ctrl+Shift+Z"_s),
+                   .disabledReason = anyFault,
+                   .run = [](ClusterContext* cluster,
+                             QWidget* window) { submitOrReport(*cluster, api::LiftAllFaults{}, window); },
+                   .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{
         .id = u"fault.power_all"_s,
         .title = Faults::tr("Power loss of the whole cluster…"),
@@ -279,7 +283,8 @@ void addFaultActions(PaneRegistry& registry) {
             [](ClusterContext* cluster, QWidget* window) {
                 submitAfterWarning(*cluster, api::LosePower{}, {api::LossKind::cluster, {}, {}},
                                    Faults::tr("Cut the power of the whole cluster"), window);
-            }});
+            },
+        .offeredFor = OfferedFor::local});
     registry.add(ActionSource{[](const ClusterContext& cluster) { return allFaults(cluster); }});
 }
 

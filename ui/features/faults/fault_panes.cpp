@@ -1,6 +1,7 @@
 #include "ui/features/faults/fault_panes.h"
 
 #include "ui/core/panes/pane_registry.h"
+#include "ui/core/panes/reasons.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/operations.h"
 #include "ui/features/faults/problems_dock.h"
@@ -41,6 +42,7 @@ void addFaultPanes(PaneRegistry& registry) {
         .shortcut = QKeySequence(u"Ctrl+Shift+W"_s),
         .disabledReason =
             [](const ClusterContext* cluster) {
+                if (cluster->isExternal()) return notRunningReason(*cluster);
                 return cluster->isRunning() ? QString() : FaultPanes::tr("Start the cluster first.");
             },
         .run = [](ClusterContext* cluster, QWidget* window) { WhatIfDialog::show(*cluster, window); },

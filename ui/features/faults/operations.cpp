@@ -164,14 +164,16 @@ std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_
             .shortTitle = brief,
             .disabledReason = [reason](const ClusterContext*) { return reason; },
             .run = [broker, remove](ClusterContext* of,
-                                    QWidget* window) { ReassignDialog::drain(*of, broker, window, remove); }};
+                                    QWidget* window) { ReassignDialog::drain(*of, broker, window, remove); },
+            .offeredFor = remove ? OfferedFor::local : OfferedFor::all};
     };
     const ActionInfo grow{
         .id = u"broker.storage.%1"_s.arg(broker),
         .title = Operations::tr("Grow the storage of broker %1…").arg(broker),
         .shortTitle = Operations::tr("Grow storage…"),
         .disabledReason = [why = faultsDisabledReason(cluster)](const ClusterContext*) { return why; },
-        .run = [broker](ClusterContext* of, QWidget* window) { growStorage(*of, broker, window); }};
+        .run = [broker](ClusterContext* of, QWidget* window) { growStorage(*of, broker, window); },
+        .offeredFor = OfferedFor::local};
     return {
         grow, made(u"broker.drain.%1"_s, Operations::tr("Drain broker %1…"), Operations::tr("Drain…"), false),
         made(u"broker.remove.%1"_s, Operations::tr("Remove broker %1…"), Operations::tr("Remove…"), true)};
@@ -195,8 +197,8 @@ ActionInfo addBrokerAction(const ClusterContext& cluster, const std::string& az)
         .title = Operations::tr("Add a broker to AZ %1").arg(name),
         .shortTitle = Operations::tr("Add a broker"),
         .disabledReason = [reason = faultsDisabledReason(cluster)](const ClusterContext*) { return reason; },
-        .run = [az](ClusterContext* of,
-                    QWidget* window) { submitOrReport(*of, api::AddBroker{az}, window); }};
+        .run = [az](ClusterContext* of, QWidget* window) { submitOrReport(*of, api::AddBroker{az}, window); },
+        .offeredFor = OfferedFor::local};
 }
 
 void addOperations(PaneRegistry& registry) {
@@ -214,7 +216,8 @@ void addOperations(PaneRegistry& registry) {
                                                           : Operations::tr("There is only one AZ.");
             },
         .run = [](ClusterContext* cluster, QWidget* window) { LatencyDialog::show(*cluster, window); },
-        .keywords = u"network, delay"_s});
+        .keywords = u"network, delay"_s,
+        .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{
         .id = u"maintenance.start"_s,
         .title = Operations::tr("Rolling restart (MSK maintenance)…"),
@@ -222,20 +225,23 @@ void addOperations(PaneRegistry& registry) {
         .group = 1,
         .disabledReason = maintenanceDisabledReason,
         .run = [](ClusterContext* cluster, QWidget* window) { MaintenanceDialog::show(*cluster, window); },
-        .keywords = u"patch, upgrade, reboot"_s});
+        .keywords = u"patch, upgrade, reboot"_s,
+        .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{.id = u"maintenance.stop"_s,
                             .title = Operations::tr("Stop rolling restart"),
                             .menu = u"faults"_s,
                             .group = 1,
                             .disabledReason = stopMaintenanceDisabledReason,
-                            .run = runCommand<api::StopMaintenance>});
+                            .run = runCommand<api::StopMaintenance>,
+                            .offeredFor = OfferedFor::local});
     registry.add(ActionInfo{.id = u"cluster.graduate"_s,
                             .title = Operations::tr("Export to Apache Kafka…"),
                             .menu = u"cluster"_s,
                             .group = 2,
                             .disabledReason = exportDisabledReason,
                             .run = exportToKafka,
-                            .keywords = u"migrate"_s});
+                            .keywords = u"migrate"_s,
+                            .offeredFor = OfferedFor::local});
 }
 
 } // namespace ui

@@ -328,6 +328,11 @@ void ProblemsDock::refresh() {
         healthyPlaceholder_->set(
             u"warning"_s, alarms > 0 ? tr("%1 in ALARM").arg(alarms) : tr("A fault is active"),
             tr("All partitions have a leader and are in sync, but clients may still be affected."), {});
+    else if (cluster_.isExternal())
+        healthyPlaceholder_->set(running ? u"check"_s : u"cluster"_s,
+                                 running ? tr("No problems") : tr("The cluster is not connected"),
+                                 running ? tr("All partitions have a leader and are in sync.") : QString(),
+                                 {});
     else if (running)
         healthyPlaceholder_->set(
             u"check"_s, tr("No problems"),

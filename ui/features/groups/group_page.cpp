@@ -1,6 +1,7 @@
 #include "ui/features/groups/group_page.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -35,6 +36,10 @@ GroupPage::GroupPage(ClusterContext& cluster, QWidget* parent)
     rebalances_ = new RebalancesTab(cluster_, tabs_);
     tabs_->addTab(partitionsTab_, tr("Partitions"));
     tabs_->addTab(rebalances_, tr("Rebalances"));
+    if (cluster_.isExternal()) {
+        tabs_->setTabEnabled(rebalancesTab, false);
+        tabs_->setTabToolTip(rebalancesTab, tr("Kafka's APIs do not report the rebalance history."));
+    }
     emptyState_ = new EmptyState(stack_);
     connect(emptyState_, &EmptyState::triggered, this, [this] { cluster_.go(u"groups"_s); });
     stack_->addWidget(tabs_);
@@ -79,7 +84,8 @@ void GroupPage::open(const QStringList& path) {
     title_->setText(name_);
     rebalances_->setGroup(name_);
     groupPoller_->startPolling(name_);
-    if (path.size() > 1) tabs_->setCurrentIndex(path[1] == "rebalances"_L1 ? rebalancesTab : readingTab);
+    if (path.size() > 1 && !cluster_.isExternal())
+        tabs_->setCurrentIndex(path[1] == "rebalances"_L1 ? rebalancesTab : readingTab);
     refresh();
 }
 
@@ -152,15 +158,12 @@ void GroupPage::reset() {
 }
 
 void GroupPage::confirmDelete() {
-    auto* dialog = new QDialog(window());
-    beginDialog(dialog, tr("Delete group %1?").arg(name_),
-                tr("Its committed offsets are deleted. Consumers that reuse this group ID start according to "
-                   "auto.offset.reset."));
-    endDialog(dialog, tr("Delete group"), "danger"_L1, [this, dialog] {
-        dialog->accept();
-        remove();
-    });
-    openDialog(cluster_, dialog);
+    const Deletion deletion{
+        name_, tr("Delete group %1?").arg(name_),
+        tr("Its committed offsets are deleted. Consumers that reuse this group ID start according to "
+           "auto.offset.reset."),
+        tr("Delete group")};
+    confirmDeletion(cluster_, this, deletion, [this] { remove(); });
 }
 
 void GroupPage::remove() {

@@ -139,7 +139,8 @@ void GroupsPage::refresh() {
 }
 
 void GroupsPage::showEmptyState() {
-    const QString reason = consumeDisabledReason(cluster_);
+    const QString reason = cluster_.isExternal() ? readDisabledReason(cluster_, api::DataKind::groups)
+                                                 : consumeDisabledReason(cluster_);
     if (!reason.isEmpty())
         emptyState_->set(u"search"_s, tr("No groups to show"), reason,
                          cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster")

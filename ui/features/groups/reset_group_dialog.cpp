@@ -1,6 +1,7 @@
 #include "ui/features/groups/reset_group_dialog.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
@@ -241,6 +242,14 @@ void ResetGroupDialog::showPlan() {
 
 void ResetGroupDialog::submit() {
     if (!submitButton_->isEnabled()) return;
+    const QString name = qt(group_.id);
+    const Deletion deletion{name, tr("Reset the offsets of %1?").arg(name),
+                            tr("The committed offsets are replaced. This cannot be undone."),
+                            tr("Reset offsets")};
+    confirmDeletionInProduction(cluster_, this, deletion, [this] { sendReset(); });
+}
+
+void ResetGroupDialog::sendReset() {
     enableUnless(submitButton_, tr("Resetting offsets…"));
     errorLabel_->hide();
     cluster_.bridge().submit(api::ResetGroup{group_.id, checkedOffsets()}, this,

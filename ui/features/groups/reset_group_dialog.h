@@ -45,6 +45,7 @@ private:
     std::vector<api::GroupOffset> checkedOffsets() const;
     void showPlan();
     void submit();
+    void sendReset();
 
     ClusterContext& cluster_;
     api::Group group_;

@@ -24,6 +24,7 @@ struct PaneTopic {
 /// The first matching row wins, so tabs come before their page.
 constexpr PaneTopic pane_topics[] = {
     {"welcome", "getting-started.md"},
+    {"external-clusters", "external-clusters.md"},
     {"home", "clusters.md#read-the-overview-page"},
     {"brokers", "brokers.md"},
     {"partitions", "brokers.md#check-replication"},

@@ -11,6 +11,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/features/home/connect_snippets.h"
+#include "ui/features/home/default_port.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
@@ -107,6 +108,7 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     column->addSpacing(8);
     column->addWidget(caption);
     column->addWidget(servers_);
+    column->addWidget(makeDefaultPortLabel(cluster, this));
     column->addWidget(fromOutside_);
     column->addWidget(buildIdentity(as));
     column->addSpacing(8);

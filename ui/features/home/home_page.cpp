@@ -2,6 +2,7 @@
 
 #include "api/analysis/disk_forecast.h"
 #include "ui/core/bridge/health.h"
+#include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
@@ -14,6 +15,7 @@
 #include "ui/features/dashboards/chart_set.h"
 #include "ui/features/faults/operations.h"
 #include "ui/features/faults/what_if_dialog.h"
+#include "ui/features/home/default_port.h"
 #include "ui/features/home/stat_strip.h"
 #include "ui/features/home/top_topics.h"
 #include "ui/features/load_generators/load_generator_actions.h"
@@ -46,7 +48,8 @@ struct Totals {
     std::int64_t topics = 0, internal = 0;                  ///< User topics and internal topics.
     std::int64_t partitions = 0, replicas = 0, records = 0; ///< These count user topics only.
     std::int64_t internalPartitions = 0;
-    bool known = false; ///< False if the cluster is stopped and has not reported its topics.
+    bool isSizeKnown = true; ///< Kafka reports the size of a disk since 3.3 (KIP-827).
+    bool known = false;      ///< False if the cluster is stopped and has not reported its topics.
 };
 
 Totals totalsOf(const SessionBridge& bridge) {
@@ -56,6 +59,7 @@ Totals totalsOf(const SessionBridge& bridge) {
         t.out += row.bytes_out_rate;
         t.used += row.disk_used;
         t.size += row.disk_size;
+        t.isSizeKnown &= row.disk_size > 0 || row.state == api::NodeState::offline;
     }
     for (const auto& [key, row] : bridge.topics()) {
         if (row.internal) {
@@ -133,6 +137,28 @@ QString forecastText(const api::DiskForecast& forecast) {
         return HomePage::tr("a disk is full");
     }
     return HomePage::tr("not filling up");
+}
+
+/// Replaces the values that an external cluster does not report.
+void showUnknownTotals(StatStrip& strip, const api::ClusterRow& cluster, const Totals& t) {
+    const QString none(format::none);
+    const auto unknown = [&](StatIndex index, const QString& why) {
+        strip.set(index, none, {}, style::Tone::muted, why);
+    };
+    if (!t.known)
+        for (const StatIndex index : {brokers, underReplicated}) unknown(index, {});
+    if (!isKnown(cluster, api::DataKind::offsets))
+        unknown(records, dataUnavailableReason(cluster, api::DataKind::offsets));
+    if (!isBytesInKnown(cluster)) unknown(produce, dataUnavailableReason(cluster, api::DataKind::log_sizes));
+    if (!isBytesOutKnown(cluster))
+        unknown(consume,
+                HomePage::tr("Kafka's APIs do not report this rate. Edit the connection and enter the "
+                             "brokers' Prometheus ports."));
+    if (!isKnown(cluster, api::DataKind::log_sizes))
+        unknown(storage, dataUnavailableReason(cluster, api::DataKind::log_sizes));
+    else if (!t.isSizeKnown || t.size == 0)
+        strip.set(storage, format::bytes(t.used), {}, style::Tone::normal,
+                  HomePage::tr("The brokers do not report the size of their disks."));
 }
 
 QString capitalised(QString word) {
@@ -218,7 +244,7 @@ void HomePage::build() {
     column->setSpacing(10);
     column->addWidget(canvas_);
     column->addWidget(buildTraffic(), 1);
-    column->addWidget(makeCostCard(cluster_, content));
+    if (!cluster_.isExternal()) column->addWidget(makeCostCard(cluster_, content));
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
@@ -229,6 +255,7 @@ void HomePage::build() {
     page->setContentsMargins(0, 0, 0, 0);
     page->setSpacing(10);
     page->addWidget(statStrip_);
+    page->addWidget(makeDefaultPortLabel(cluster_, this));
     page->addWidget(scroll, 1);
 }
 
@@ -252,7 +279,8 @@ QWidget* HomePage::buildTraffic() {
     noTopicsPlaceholder_->set(u"topics"_s, tr("No topics yet"),
                               tr("A topic holds records in partitions, spread over the brokers."),
                               tr("Create topic…"), tr("Load sample"));
-    connect(stoppedPlaceholder_, &EmptyState::triggered, this, [this] { cluster_.run(u"cluster.start"_s); });
+    connect(stoppedPlaceholder_, &EmptyState::triggered, this,
+            [this] { cluster_.run(cluster_.isExternal() ? u"context.refresh"_s : u"cluster.start"_s); });
     connect(noTopicsPlaceholder_, &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
     connect(noTopicsPlaceholder_, &EmptyState::secondTriggered, this,
             [this] { cluster_.run(u"application.sample"_s); });
@@ -267,7 +295,10 @@ QWidget* HomePage::buildTraffic() {
     };
     grid->addWidget(chart(tr("Bytes in"), "BytesInPerSec"), 0, 0, 1, 2);
     grid->addWidget(nextStepStack_, 0, 2);
-    grid->addWidget(chart(tr("Produce time, p99"), "ProduceTotalTimeMsP99"), 1, 0);
+    // Kafka's APIs report no request times.
+    grid->addWidget(cluster_.isExternal() ? chart(tr("Records in"), "MessagesInPerSec")
+                                          : chart(tr("Produce time, p99"), "ProduceTotalTimeMsP99"),
+                    1, 0);
     grid->addWidget(chart(tr("Consumer lag"), "SumOffsetLag", api::Dimension::group), 1, 1);
     diskChart_ = chart(tr("Disk used"), "KafkaDataLogsDiskUsed");
     grid->addWidget(diskChart_, 1, 2);
@@ -335,7 +366,7 @@ void HomePage::refreshTotals() {
     if (now == api::ClusterState::running)
         statStrip_->set(health, displayName(summary.verdict), {}, toneOf(summary.verdict), why.join(u'\n'));
     else
-        statStrip_->set(health, capitalised(displayName(now)), {}, stateTone(now));
+        statStrip_->set(health, capitalised(displayName(bridge.cluster())), {}, stateTone(now));
     const std::int64_t missing = summary.partitions.count(api::PartitionState::under_replicated);
     statStrip_->set(underReplicated, format::number(missing), {},
                     missing > 0 ? style::Tone::warning : style::Tone::normal,
@@ -347,7 +378,7 @@ void HomePage::refreshTotals() {
     showContentTotals(*statStrip_, t);
     const bool running = now == api::ClusterState::running;
     const api::DiskForecast forecast = running ? api::forecast_disks(bridge.rows()) : api::DiskForecast();
-    diskChart_->setNote(running ? forecastText(forecast) : QString());
+    if (!cluster_.isExternal()) diskChart_->setNote(running ? forecastText(forecast) : QString());
     statStrip_->set(
         storage, t.known ? format::percent(full) : QString(format::none),
         isDiskWarning(forecast) ? forecastText(forecast) : tr("of %1").arg(format::bytes(t.size)),
@@ -356,6 +387,7 @@ void HomePage::refreshTotals() {
                       : style::Tone::normal,
         tr("%1 of %2 used. The forecast uses the current produce rate and each topic's retention.")
             .arg(format::bytes(t.used), format::bytes(t.size)));
+    if (cluster_.isExternal()) showUnknownTotals(*statStrip_, bridge.cluster(), t);
 }
 
 void HomePage::refreshCanvas() {
@@ -372,6 +404,9 @@ void HomePage::refreshNextStep() {
         return;
     }
     nextStepStack_->setCurrentIndex(0);
+    if (cluster_.isExternal())
+        return stoppedPlaceholder_->set(u"plug"_s, capitalised(displayName(row)), {},
+                                        row.state == api::ClusterState::failed ? tr("Try again") : QString());
     const bool moving = row.state == api::ClusterState::starting || row.state == api::ClusterState::stopping;
     const bool failed = row.state == api::ClusterState::failed;
     const QString name = cluster_.name();

@@ -3,6 +3,8 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/home/connect_dialog.h"
+#include "ui/features/home/default_port.h"
+#include "ui/features/home/external_client_config.h"
 #include "ui/features/home/home_page.h"
 
 #include <QCoreApplication>
@@ -25,7 +27,9 @@ void addHomePanes(PaneRegistry& registry) {
                           .icon = u"home"_s,
                           .shortcut = QKeySequence(u"Ctrl+1"_s),
                           .create = makePage<HomePage>,
-                          .keywords = u"home, availability zones, AZ, controllers, KRaft quorum"_s});
+                          .keywords = u"home, availability zones, AZ, controllers, KRaft quorum"_s,
+                          .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
+                                   api::DataKind::quorum, api::DataKind::prometheus}});
     registry.add(ActionInfo{
         .id = u"cluster.connect"_s,
         .title = HomePanes::tr("Client configuration…"),
@@ -34,15 +38,19 @@ void addHomePanes(PaneRegistry& registry) {
         .icon = u"plug"_s,
         .disabledReason =
             [](const ClusterContext* cluster) {
-                return cluster->isRunning()
+                return cluster->isRunning() || cluster->isExternal()
                            ? QString()
                            : HomePanes::tr(
                                  "Start the cluster first. It has addresses only while it is running.");
             },
-        .run = [](ClusterContext* cluster,
-                  QWidget* window) { openDialog(*cluster, new ConnectDialog(*cluster, window)); },
+        .run =
+            [](ClusterContext* cluster, QWidget* window) {
+                if (cluster->isExternal()) return openExternalClientConfig(*cluster, window);
+                openDialog(*cluster, new ConnectDialog(*cluster, window));
+            },
         .keywords =
             u"bootstrap, bootstrap.servers, bootstrap servers, connect, address, endpoint, client.properties"_s});
+    registry.add(defaultPortAction());
 }
 
 } // namespace ui

@@ -60,7 +60,8 @@ void addMskPanes(PaneRegistry& registry) {
                    .title = MskPanes::tr("Export as CloudFormation, Terraform or script"),
                    .menu = u"cluster"_s,
                    .group = 1,
-                   .run = [](ClusterContext* cluster, QWidget*) { cluster->go(u"msk"_s, {u"export"_s}); }});
+                   .run = [](ClusterContext* cluster, QWidget*) { cluster->go(u"msk"_s, {u"export"_s}); },
+                   .offeredFor = OfferedFor::local});
     registry.add(pageAction(u"iam.add"_s, MskPanes::tr("Add an IAM user or role…"), {},
                             {u"identities"_s, {}, u"addIdentity"_s}));
     registry.add(

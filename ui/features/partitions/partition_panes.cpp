@@ -36,7 +36,9 @@ void addPartitionPanes(PaneRegistry& registry) {
         .shortcut = QKeySequence(u"Ctrl+3"_s),
         .create = makePage<PartitionsPage>,
         .count = unhealthyCount,
-        .keywords = u"replicas, leader, ISR, in-sync, under-replicated, URP, offline, high watermark"_s});
+        .keywords = u"replicas, leader, ISR, in-sync, under-replicated, URP, offline, high watermark"_s,
+        .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
+                 api::DataKind::reassignments}});
 }
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/features/partitions/partitions_model.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/style/colors.h"
@@ -171,6 +172,8 @@ int PartitionsModel::columnCount(const QModelIndex& parent) const {
 }
 
 QString PartitionsModel::text(const api::PartitionRow& row, int column) const {
+    const bool isOffset = column == logStart || column == highWatermark || column == logEnd;
+    if (isOffset && !isKnown(bridge_.cluster(), api::DataKind::offsets)) return QString(format::none);
     switch (column) {
     case partition:
         return topic_.empty() ? partitionName(row.key) : QString::number(row.key.partition);
@@ -185,7 +188,7 @@ QString PartitionsModel::text(const api::PartitionRow& row, int column) const {
     case logEnd:
         return row.leader < 0 ? QString(format::none) : format::id(row.log_end_offset);
     case size:
-        return format::bytes(row.size);
+        return textIfKnown(bridge_.cluster(), api::DataKind::log_sizes, format::bytes(row.size));
     case state:
         return displayName(stateOf(row));
     }
@@ -212,6 +215,8 @@ QString PartitionsModel::toolTip(const api::PartitionRow& row, int column) const
     case logStart:
         return tr("The earliest offset that is still retained.");
     case size:
+        if (!isKnown(bridge_.cluster(), api::DataKind::log_sizes))
+            return dataUnavailableReason(bridge_.cluster(), api::DataKind::log_sizes);
         return tr("%1 bytes on the leader").arg(format::number(row.size));
     }
     return {};

@@ -1,6 +1,7 @@
 #include "ui/features/quotas/quota_dialog.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -12,6 +13,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <algorithm>
 
 namespace ui {
 
@@ -147,15 +149,24 @@ void QuotaDialog::updateForm() {
 void QuotaDialog::save() {
     const auto wanted = changes();
     if (!wanted || wanted->empty()) return;
+    const api::AlterQuota command{owner(), *wanted};
+    if (std::ranges::all_of(*wanted, [](const auto& change) { return change.second.has_value(); }))
+        return submit(command);
+    const Deletion deletion{quotaEntityName(command.owner),
+                            tr("Remove limits of %1?").arg(quotaEntityText(command.owner)),
+                            tr("The limits that you cleared are removed."), tr("Remove limits")};
+    confirmDeletionInProduction(cluster_, this, deletion, [this, command] { submit(command); });
+}
+
+void QuotaDialog::submit(const api::AlterQuota& command) {
     enableUnless(save_, tr("Saving…"));
-    cluster_.bridge().submit(api::AlterQuota{owner(), *wanted}, this,
-                             [this](const api::ResponseBody& response) {
-                                 const auto* failed = response.get_if<api::Failed>();
-                                 if (!failed) return accept();
-                                 updateForm();
-                                 note_->setText(failureMessage(*failed));
-                                 style::setTone(note_, style::Tone::bad);
-                             });
+    cluster_.bridge().submit(command, this, [this](const api::ResponseBody& response) {
+        const auto* failed = response.get_if<api::Failed>();
+        if (!failed) return accept();
+        updateForm();
+        note_->setText(failureMessage(*failed));
+        style::setTone(note_, style::Tone::bad);
+    });
 }
 
 } // namespace ui

@@ -31,6 +31,7 @@ private:
     /// The changed limits, or nullopt if a field is invalid.
     std::optional<std::map<std::string, std::optional<double>>> changes() const;
     void save();
+    void submit(const api::AlterQuota& command);
 
     ClusterContext& cluster_;
     api::Quota original_;

@@ -25,7 +25,8 @@ void addQuotaPanes(PaneRegistry& registry) {
                           .create = makePage<QuotasPage>,
                           .section = PaneSection::settings,
                           .keywords = u"throttle, rate limit, producer_byte_rate, consumer_byte_rate"_s,
-                          .needs = &api::Capabilities::manage_topics});
+                          .needs = &api::Capabilities::consume,
+                          .data = {api::DataKind::quotas}});
     registry.add(pageAction(u"quota.add"_s, QuotaPanes::tr("Add quota…"), u"throttle"_s,
                             {u"quotas"_s, {}, u"addQuota"_s}));
 }

@@ -1,6 +1,7 @@
 #include "ui/features/quotas/quotas_page.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -146,7 +147,7 @@ void QuotasPage::showThrottled() {
     throttledTable_->setVisible(!lines.empty());
     static_cast<QVBoxLayout*>(layout())->setStretchFactor(throttledCard_, lines.empty() ? 0 : 2);
     throttledCard_->setSubtitle(lines.empty() ? tr("none") : QString());
-    throttledCard_->setVisible(cluster_.isRunning());
+    throttledCard_->setVisible(cluster_.isRunning() && !cluster_.isExternal());
     throttled_.set(std::move(lines));
 }
 
@@ -179,7 +180,8 @@ void QuotasPage::refresh() {
 }
 
 void QuotasPage::refreshActions() {
-    const QString reason = topicAdminDisabledReason(cluster_);
+    QString reason = readDisabledReason(cluster_, api::DataKind::quotas);
+    if (reason.isEmpty()) reason = topicAdminDisabledReason(cluster_);
     const QString noneChosen = current() ? QString() : tr("Select a quota first.");
     enableUnless(add_, reason, tr("Limit a user, client ID or IP address"));
     enableUnless(edit_, reason.isEmpty() ? noneChosen : reason, tr("Edit the selected quota (Enter)"));
@@ -188,7 +190,7 @@ void QuotasPage::refreshActions() {
 }
 
 void QuotasPage::showEmptyState() {
-    const QString reason = topicAdminDisabledReason(cluster_);
+    const QString reason = readDisabledReason(cluster_, api::DataKind::quotas);
     if (!reason.isEmpty())
         empty_->set(u"settings"_s, tr("No quotas to show"), reason,
                     cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString());
@@ -200,7 +202,7 @@ void QuotasPage::showEmptyState() {
         empty_->set(u"settings"_s, tr("No quotas"),
                     tr("A quota limits how much of each broker a user, client ID or IP address can use, so "
                        "that one application cannot starve the others."),
-                    tr("Add quota…"));
+                    cluster_.isReadOnly() ? QString() : tr("Add quota…"));
 }
 
 void QuotasPage::edit(api::Quota quota) {
@@ -213,12 +215,19 @@ void QuotasPage::edit(api::Quota quota) {
 void QuotasPage::remove() {
     const api::Quota* it = current();
     if (!it || !topicAdminDisabledReason(cluster_).isEmpty()) return;
-    api::AlterQuota gone{it->owner, {}}, back{it->owner, {}};
-    for (const auto& [key, limit] : it->limits) {
+    const Deletion deletion{quotaEntityName(it->owner),
+                            tr("Remove the quota of %1?").arg(quotaEntityText(it->owner)),
+                            tr("All its limits are removed."), tr("Remove quota")};
+    confirmDeletionInProduction(cluster_, this, deletion, [this, quota = *it] { submitRemoval(quota); });
+}
+
+void QuotasPage::submitRemoval(const api::Quota& quota) {
+    api::AlterQuota gone{quota.owner, {}}, back{quota.owner, {}};
+    for (const auto& [key, limit] : quota.limits) {
         gone.changes[key] = std::nullopt;
         back.changes[key] = limit;
     }
-    const QString entityText = quotaEntityText(it->owner);
+    const QString entityText = quotaEntityText(quota.owner);
     cluster_.bridge().submit(
         std::move(gone), this, [this, entityText, back](const api::ResponseBody& response) {
             poller_->poll();

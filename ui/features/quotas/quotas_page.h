@@ -34,6 +34,7 @@ private:
     void showEmptyState();
     void edit(api::Quota quota);
     void remove();
+    void submitRemoval(const api::Quota& quota);
     /// The selected quota, or null.
     const api::Quota* current() const;
 

@@ -35,6 +35,7 @@ void addRecordPanes(PaneRegistry& registry) {
                    .menu = u"view"_s,
                    .icon = u"send"_s,
                    .shortcut = QKeySequence(u"Ctrl+Shift+P"_s),
+                   .disabledReason = [](const ClusterContext* cluster) { return readOnlyReason(*cluster); },
                    .run = [](ClusterContext*, QWidget* window) { showPanelTab(window, u"produce"_s); }});
     registry.add(ActionInfo{
         .id = u"produce.file"_s,

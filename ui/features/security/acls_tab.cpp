@@ -2,7 +2,9 @@
 
 #include "api/acl_text.h"
 #include "ui/core/models/security_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/banner.h"
@@ -44,7 +46,8 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(list_, 1);
-    column->addWidget(new DefaultAccessBar(cluster, list_->banner(), this));
+    // The setting needs a restart of the brokers.
+    if (!cluster.isExternal()) column->addWidget(new DefaultAccessBar(cluster, list_->banner(), this));
     noAclWarning_ =
         new QLabel(tr("Any client can change ACLs and passwords until the cluster resource has an ACL. "
                       "Allow one principal to administer the cluster."),
@@ -71,9 +74,11 @@ void AclsTab::onDefaultAccessChanged() {
     if (std::exchange(allowIfNoAcl_, open) == open) return;
     list_->setEmptyText(
         {tr("No ACLs"),
-         open ? tr("A topic or group without an ACL is open to every authenticated client. Its first ACL "
-                   "restricts it to the clients that an ACL allows.")
-              : tr("Access is denied by default. Clients can use nothing until an ACL allows it."),
+         cluster_.isExternal() ? tr("The brokers' setting allow.everyone.if.no.acl.found decides who can use "
+                                    "a resource that has no ACL.")
+         : open ? tr("A topic or group without an ACL is open to every authenticated client. Its first ACL "
+                     "restricts it to the clients that an ACL allows.")
+                : tr("Access is denied by default. Clients can use nothing until an ACL allows it."),
          tr("Allow access…")});
     matrix_->clearVerdicts();
     showMatrix();
@@ -136,7 +141,8 @@ void AclsTab::show(std::vector<api::Acl> acls) {
     }
     accessTest_->setPrincipals(principals);
     const auto guards = [](const api::Acl& acl) { return acl.resource.kind == api::ResourceKind::cluster; };
-    noAclWarning_->setVisible(!acls_.empty() && cluster_.bridge().cluster().security.open_without_acl &&
+    noAclWarning_->setVisible(!cluster_.isExternal() && !acls_.empty() &&
+                              cluster_.bridge().cluster().security.open_without_acl &&
                               std::ranges::none_of(acls_, guards));
     list_->set(std::move(lines));
     if (!same || !matrix_->hasVerdicts()) showMatrix();
@@ -181,8 +187,8 @@ void AclsTab::refresh() {
                   inMatrix ? tr("Select an ACL in the List view.") : QString());
     list_->enable(allow_, false, tr("Create the ACLs for a producer, consumer or other role"));
     list_->enable(import_, false, tr("Import the output of kafka-acls.sh --list"));
-    list_->enable(export_, false, tr("Export in the format of kafka-acls.sh --list"),
-                  acls_.empty() ? tr("There is nothing to export.") : QString());
+    enableUnless(export_, acls_.empty() ? tr("There is nothing to export.") : list_->disabledReason(),
+                 tr("Export in the format of kafka-acls.sh --list"));
 }
 
 bool AclsTab::find() {
@@ -192,7 +198,7 @@ bool AclsTab::find() {
 }
 
 void AclsTab::allow(const std::optional<api::Acl>& proposed) {
-    if (!list_->disabledReason().isEmpty()) return;
+    if (!list_->changeDisabledReason().isEmpty()) return;
     QStringList principals;
     for (const api::Acl& acl : acls_)
         if (!principals.contains(qt(acl.principal))) principals << qt(acl.principal);
@@ -203,10 +209,16 @@ void AclsTab::allow(const std::optional<api::Acl>& proposed) {
 }
 
 void AclsTab::remove(const api::Acl& acl) {
+    const Deletion deletion{qt(acl.resource.name), tr("Remove this ACL?"), aclText(acl), tr("Remove ACL")};
+    confirmDeletionInProduction(cluster_, this, deletion, [this, acl] { submitRemoval(acl); });
+}
+
+void AclsTab::submitRemoval(const api::Acl& acl) {
     // Fetch the ACLs again, because this tab may never have been shown.
     const auto removed = [this, acl](const api::ResponseBody& response) {
         const auto* left = response.get_if<api::AclsResponse>();
-        const bool opens = left && cluster_.bridge().cluster().security.open_without_acl &&
+        const bool opens = left && !cluster_.isExternal() &&
+                           cluster_.bridge().cluster().security.open_without_acl &&
                            std::ranges::none_of(left->acls, [&](const api::Acl& other) {
                                return other != acl && covers(other.resource, acl.resource);
                            });

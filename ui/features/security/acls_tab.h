@@ -26,6 +26,7 @@ public:
     bool find();
 
 private:
+    void submitRemoval(const api::Acl& acl);
     void buildBar();
     void buildMatrix();
     void show(std::vector<api::Acl> acls);

@@ -113,8 +113,13 @@ QString SecurityList::disabledReason() const {
     return securityDisabledReason(cluster_, options_.part);
 }
 
+QString SecurityList::changeDisabledReason() const {
+    const QString reason = disabledReason();
+    return reason.isEmpty() ? readOnlyReason(cluster_) : reason;
+}
+
 void SecurityList::enable(QPushButton* button, bool needsLine, const QString& help, const QString& reason) {
-    QString why = disabledReason();
+    QString why = changeDisabledReason();
     if (why.isEmpty() && needsLine && currentKey().isEmpty()) why = tr("Select a row first.");
     enableUnless(button, why.isEmpty() ? reason : why, help);
 }
@@ -154,7 +159,8 @@ void SecurityList::refresh() {
     else if (pollingEnabled_ && !poller_->hasResponse())
         empty_->set(icon, tr("Loading…"), {}, {});
     else
-        empty_->set(icon, options_.nothing.title, options_.nothing.message, options_.nothing.action);
+        empty_->set(icon, options_.nothing.title, options_.nothing.message,
+                    cluster_.isReadOnly() ? QString() : options_.nothing.action);
 }
 
 } // namespace ui

@@ -44,7 +44,8 @@ public:
     void set(std::vector<Line> lines);
     /// Takes effect at the next set().
     void setEmptyText(EmptyText nothing);
-    /// Enables `button` if the cluster is available and, with `needsLine`, a row is selected.
+    /// Enables `button`, which changes the cluster, if that is possible and, with `needsLine`, a row is
+    /// selected.
     void enable(QPushButton* button, bool needsLine, const QString& help, const QString& disabledReason = {});
     /// The key of the selected row, or empty.
     QString currentKey() const;
@@ -56,7 +57,10 @@ public:
     DataTable& table() { return *table_; }
     Banner& banner() { return *banner_; }
     Poller& poller() { return *poller_; }
+    /// Why the list cannot be read.
     QString disabledReason() const;
+    /// Why the list cannot be changed.
+    QString changeDisabledReason() const;
     /// Submits `command`, polls again, and shows `done` or the error in the banner. Calls `then` on success.
     void submit(api::Command command, const QString& done,
                 std::function<void(const api::ResponseBody&)> then = {});

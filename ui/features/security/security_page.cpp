@@ -1,5 +1,6 @@
 #include "ui/features/security/security_page.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
@@ -44,6 +45,12 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
     add(network_ = new NetworkTab(cluster, tabs_), u"network"_s, tr("Network"));
     add(new KeysTab(cluster, tabs_), u"keys"_s, tr("Encryption at rest"));
     add(deniedRequests_ = new DeniedRequestsTab(cluster, tabs_), u"refusals"_s, tr("Denied"));
+    if (cluster.isExternal()) {
+        // The other tabs manage the brokers' own files, which Kafka's APIs do not reach.
+        tabs_->setCurrentWidget(users_);
+        for (int tab = 0; tab < tabs_->count(); ++tab)
+            if (tabs_->widget(tab) != users_ && tabs_->widget(tab) != acls_) tabs_->setTabVisible(tab, false);
+    }
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
@@ -58,7 +65,8 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
 void SecurityPage::open(const QStringList& path) {
     if (path.isEmpty()) return;
     for (int tab = 0; tab < tabs_->count(); ++tab)
-        if (tabs_->widget(tab)->objectName() == path.front()) tabs_->setCurrentIndex(tab);
+        if (tabs_->widget(tab)->objectName() == path.front() && tabs_->isTabVisible(tab))
+            tabs_->setCurrentIndex(tab);
 }
 
 bool SecurityPage::find() {
@@ -67,6 +75,8 @@ bool SecurityPage::find() {
 }
 
 void SecurityPage::refresh() {
+    if (const auto& external = cluster_.bridge().cluster().external)
+        return summary_->setText(tr("Riparium connects with %1").arg(protocolText(*external)));
     const api::SecurityRow& row = cluster_.bridge().cluster().security;
     QStringList open;
     for (const api::ListenerKind kind : api::listener_kinds)

@@ -19,6 +19,10 @@ struct SecurityPanes {
 } // namespace
 
 void addSecurityPanes(PaneRegistry& registry) {
+    const auto addForLocal = [&registry](ActionInfo action) {
+        action.offeredFor = OfferedFor::local;
+        registry.add(std::move(action));
+    };
     registry.add(PaneInfo{.id = u"security"_s,
                           .title = SecurityPanes::tr("Security"),
                           .area = PaneArea::page,
@@ -26,39 +30,39 @@ void addSecurityPanes(PaneRegistry& registry) {
                           .icon = u"lock"_s,
                           .create = makePage<SecurityPage>,
                           .section = PaneSection::settings,
-                          .keywords = u"authentication, authorization"_s});
-    registry.add(
+                          .keywords = u"authentication, authorization"_s,
+                          .data = {api::DataKind::acls, api::DataKind::scram_users}});
+    addForLocal(
         pageAction(u"security.listeners"_s, SecurityPanes::tr("Configure listeners: TLS, SCRAM, plaintext"),
                    u"SASL, SSL, mTLS, OAuth, public access"_s, {u"security"_s, {u"listeners"_s}, {}}));
     registry.add(pageAction(u"security.users"_s, SecurityPanes::tr("Show users"), u"SCRAM, SASL, password"_s,
                             {u"security"_s, {u"users"_s}, {}}));
-    registry.add(pageAction(u"security.certificates"_s, SecurityPanes::tr("Show certificates"),
-                            u"TLS, mTLS, CA, truststore, renew, revoke"_s,
-                            {u"security"_s, {u"certificates"_s}, {}}));
+    addForLocal(pageAction(u"security.certificates"_s, SecurityPanes::tr("Show certificates"),
+                           u"TLS, mTLS, CA, truststore, renew, revoke"_s,
+                           {u"security"_s, {u"certificates"_s}, {}}));
     registry.add(pageAction(u"security.rules"_s, SecurityPanes::tr("Show ACLs"),
                             u"ACL, authorization, permissions, principal, deny by default"_s,
                             {u"security"_s, {u"rules"_s}, {}}));
-    registry.add(pageAction(u"security.network"_s, SecurityPanes::tr("Show network rules"),
-                            u"firewall, security group, CIDR"_s, {u"security"_s, {u"network"_s}, {}}));
-    registry.add(pageAction(u"security.keys"_s, SecurityPanes::tr("Show encryption at rest"),
-                            u"KMS, master key, rotate, re-encrypt, decrypt"_s,
-                            {u"security"_s, {u"keys"_s}, {}}));
-    registry.add(pageAction(u"security.refusals"_s, SecurityPanes::tr("Show denied requests"),
-                            u"authentication failed, authorization failed"_s,
-                            {u"security"_s, {u"refusals"_s}, {}}));
+    addForLocal(pageAction(u"security.network"_s, SecurityPanes::tr("Show network rules"),
+                           u"firewall, security group, CIDR"_s, {u"security"_s, {u"network"_s}, {}}));
+    addForLocal(pageAction(u"security.keys"_s, SecurityPanes::tr("Show encryption at rest"),
+                           u"KMS, master key, rotate, re-encrypt, decrypt"_s,
+                           {u"security"_s, {u"keys"_s}, {}}));
+    addForLocal(pageAction(u"security.refusals"_s, SecurityPanes::tr("Show denied requests"),
+                           u"authentication failed, authorization failed"_s,
+                           {u"security"_s, {u"refusals"_s}, {}}));
     registry.add(pageAction(u"user.add"_s, SecurityPanes::tr("Add a SCRAM user…"), u"create user, SASL"_s,
                             {u"security"_s, {u"users"_s}, u"addUser"_s}));
     registry.add(pageAction(u"acl.add"_s, SecurityPanes::tr("Add an ACL…"),
                             u"create ACL, allow access, grant"_s,
                             {u"security"_s, {u"rules"_s}, u"allowAccess"_s}));
-    registry.add(pageAction(u"certificate.issue"_s, SecurityPanes::tr("Issue certificate…"),
-                            u"mTLS, keystore"_s,
-                            {u"security"_s, {u"certificates"_s}, u"issueCertificate"_s}));
-    registry.add(pageAction(u"certificate.import_ca"_s, SecurityPanes::tr("Import CA…"),
-                            u"certificate authority"_s,
-                            {u"security"_s, {u"certificates"_s}, u"importAuthority"_s}));
-    registry.add(pageAction(u"network_rule.add"_s, SecurityPanes::tr("Add a network rule…"),
-                            u"firewall, CIDR"_s, {u"security"_s, {u"network"_s}, u"addNetworkRule"_s}));
+    addForLocal(pageAction(u"certificate.issue"_s, SecurityPanes::tr("Issue certificate…"),
+                           u"mTLS, keystore"_s, {u"security"_s, {u"certificates"_s}, u"issueCertificate"_s}));
+    addForLocal(pageAction(u"certificate.import_ca"_s, SecurityPanes::tr("Import CA…"),
+                           u"certificate authority"_s,
+                           {u"security"_s, {u"certificates"_s}, u"importAuthority"_s}));
+    addForLocal(pageAction(u"network_rule.add"_s, SecurityPanes::tr("Add a network rule…"),
+                           u"firewall, CIDR"_s, {u"security"_s, {u"network"_s}, u"addNetworkRule"_s}));
 }
 
 } // namespace ui

@@ -1,5 +1,6 @@
 #include "ui/features/security/users_tab.h"
 
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -37,6 +38,7 @@ UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), 
     remove_ = list_->addButton(tr("Remove…"), {}, [this] { confirmRemove(); });
     add_ = list_->addButton(tr("Add user…"), "primary"_L1, [this] { add(); });
     add_->setObjectName(u"addUser"_s);
+    connect_->setVisible(!cluster.isExternal());
     connect(list_, &SecurityList::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::UsersResponse>()) show(*result);
     });
@@ -75,10 +77,12 @@ void UsersTab::refresh() {
 }
 
 void UsersTab::add(const QString& proposed) {
-    if (!list_->disabledReason().isEmpty()) return;
+    if (!list_->changeDisabledReason().isEmpty()) return;
     auto* dialog = new UserDialog(cluster_, {}, proposed, window());
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         list_->poller().poll();
+        if (cluster_.isExternal())
+            return list_->banner().showMessage(Banner::Kind::info, tr("Added %1.").arg(dialog->name()));
         const ConnectAs connectAs{api::ListenerKind::scram, dialog->name(), dialog->password()};
         if (const api::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
             !plan.scram && !plan.sasl_plaintext)
@@ -94,7 +98,7 @@ void UsersTab::add(const QString& proposed) {
 }
 
 void UsersTab::changePassword(const QString& user) {
-    if (user.isEmpty() || !list_->disabledReason().isEmpty()) return;
+    if (user.isEmpty() || !list_->changeDisabledReason().isEmpty()) return;
     auto* dialog = new UserDialog(cluster_, user, {}, window());
     connect(dialog, &QDialog::accepted, this, [this, user] {
         list_->poller().poll();
@@ -109,15 +113,14 @@ void UsersTab::changePassword(const QString& user) {
 void UsersTab::confirmRemove() {
     const QString user = list_->currentKey();
     if (user.isEmpty()) return;
-    auto* dialog = new QDialog(window());
-    beginDialog(dialog, tr("Remove user %1?").arg(user),
-                tr("The user can no longer log in. Existing connections stay open until they reauthenticate. "
-                   "The user's ACLs remain and apply to any future user with this name."));
-    endDialog(dialog, tr("Remove user"), "danger"_L1, [this, dialog, user] {
-        dialog->accept();
+    const Deletion deletion{
+        user, tr("Remove user %1?").arg(user),
+        tr("The user can no longer log in. Existing connections stay open until they reauthenticate. "
+           "The user's ACLs remain and apply to any future user with this name."),
+        tr("Remove user")};
+    confirmDeletion(cluster_, this, deletion, [this, user] {
         list_->submit(api::RemoveUser{user.toStdString()}, tr("Removed user %1.").arg(user));
     });
-    openDialog(cluster_, dialog);
 }
 
 } // namespace ui

@@ -18,9 +18,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The name need not be typed for a temporary cluster or an empty topic.
+/// The name need not be typed for a temporary cluster or an empty topic, except in production.
 bool mustTypeName(const ClusterContext& cluster, const api::TopicRow& topic) {
-    return !cluster.bridge().cluster().data_dir_is_temporary && topic.records > 0;
+    return cluster.isProduction() || (!cluster.bridge().cluster().data_dir_is_temporary && topic.records > 0);
 }
 
 } // namespace

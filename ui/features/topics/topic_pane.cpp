@@ -1,5 +1,6 @@
 #include "ui/features/topics/topic_pane.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -43,6 +44,7 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
     head->addWidget(summaryLabel_, 1, Qt::AlignBottom);
     for (const auto& [text, page] :
          {std::pair(tr("Metrics"), u"dashboards"_s), {tr("Log segments"), u"xray"_s}}) {
+        if (page == "xray"_L1 && cluster_.isExternal()) continue;
         auto* link = new QPushButton(text, this);
         style::setKind(link, "link"_L1);
         connect(link, &QPushButton::clicked, this, [this, to = page] {
@@ -132,7 +134,8 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
     if (it.records > 1 && (it.cleanup_policy.find("compact") != std::string::npos ||
                            cluster_.bridge().topics().contains({"__transaction_state"})))
         parts.last() = tr("at most %1").arg(parts.last());
-    parts << format::bytes(it.size);
+    if (!isKnown(cluster_.bridge().cluster(), api::DataKind::offsets)) parts.removeLast();
+    if (isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes)) parts << format::bytes(it.size);
     if (it.records_in_rate >= 0.5) parts << tr("%1 in").arg(format::recordRate(it.records_in_rate));
     return parts.join(u" · "_s);
 }

@@ -57,13 +57,17 @@ void addPages(PaneRegistry& registry) {
                           .create = makePage<TopicsPane>,
                           .count = topicCount,
                           .section = PaneSection::data,
-                          .keywords = u"records, messages"_s});
-    registry.add(PaneInfo{.id = u"topic"_s,
-                          .title = TopicPanes::tr("Topic"),
-                          .area = PaneArea::child_page,
-                          .parent = u"topics"_s,
-                          .icon = u"topics"_s,
-                          .create = makePage<TopicPane>});
+                          .keywords = u"records, messages"_s,
+                          .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
+                                   api::DataKind::topic_configs}});
+    registry.add(
+        PaneInfo{.id = u"topic"_s,
+                 .title = TopicPanes::tr("Topic"),
+                 .area = PaneArea::child_page,
+                 .parent = u"topics"_s,
+                 .icon = u"topics"_s,
+                 .create = makePage<TopicPane>,
+                 .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes}});
 }
 
 } // namespace

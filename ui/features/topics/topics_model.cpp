@@ -1,5 +1,6 @@
 #include "ui/features/topics/topics_model.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
@@ -19,11 +20,18 @@ double niceCeiling(double value) {
 }
 
 QString retentionText(const api::TopicRow& row) {
+    if (row.cleanup_policy.empty()) return QString(format::none);      // The configuration is not known.
     if (row.cleanup_policy == "compact") return QString(format::none); // Retention does not apply.
     QString text = quantityText(Quantity::duration, row.retention_ms);
     if (row.retention_bytes >= 0)
         text += QStringLiteral(" · ") + quantityText(Quantity::bytes, row.retention_bytes);
     return text;
+}
+
+api::DataKind dataKindOfColumn(int column) {
+    if (column == TopicsModel::records) return api::DataKind::offsets;
+    if (column == TopicsModel::size) return api::DataKind::log_sizes;
+    return api::DataKind::metadata;
 }
 
 /// Returns the range of columns in which two rows differ. The range is empty if they are equal.
@@ -115,6 +123,7 @@ int TopicsModel::columnCount(const QModelIndex& parent) const {
 }
 
 QString TopicsModel::text(const api::TopicRow& row, int column) const {
+    if (!isKnown(bridge_.cluster(), dataKindOfColumn(column))) return QString(format::none);
     switch (column) {
     case name:
         return QString::fromStdString(row.name);
@@ -134,7 +143,8 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
     case retention:
         return retentionText(row);
     case cleanup:
-        return QString::fromStdString(row.cleanup_policy);
+        return row.cleanup_policy.empty() ? QString(format::none)
+                                          : QString::fromStdString(row.cleanup_policy);
     case lastRecord:
         if (!row.last_record_ms) return QString(format::none);
         return format::relativeTime(*row.last_record_ms, QDateTime::currentMSecsSinceEpoch());
@@ -154,9 +164,11 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
     case rate:
         return tr("Incoming: %1").arg(format::recordRate(row.records_in_rate));
     case retention:
+        if (row.cleanup_policy.empty())
+            return dataUnavailableReason(bridge_.cluster(), api::DataKind::topic_configs);
         return tr("retention.ms %1, retention.bytes %2").arg(row.retention_ms).arg(row.retention_bytes);
     case lastRecord:
-        if (!row.last_record_ms) return tr("There is no record yet.");
+        if (!row.last_record_ms) return row.records > 0 ? QString() : tr("There is no record yet.");
         return format::absoluteTime(*row.last_record_ms);
     }
     return {};

@@ -1,5 +1,6 @@
 #include "ui/features/topics/topics_pane.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -143,7 +144,7 @@ QString TopicsPane::summary() const {
     const QString all =
         QStringList{topics == 1 ? tr("1 topic") : tr("%1 topics").arg(format::number(topics)),
                     partitions == 1 ? tr("1 partition") : tr("%1 partitions").arg(format::number(partitions)),
-                    format::bytes(bytes)}
+                    textIfKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes, format::bytes(bytes))}
             .join(u" · "_s);
     if (filter_.rowCount() == topics) return all;
     return tr("%1 of %2").arg(format::number(filter_.rowCount()), all);

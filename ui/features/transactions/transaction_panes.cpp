@@ -25,7 +25,8 @@ void addTransactionPanes(PaneRegistry& registry) {
         .create = makePage<TransactionsPage>,
         .section = PaneSection::data,
         .keywords = u"abort, hanging transaction, transactional.id, exactly-once, EOS, last stable offset"_s,
-        .needs = &api::Capabilities::consume});
+        .needs = &api::Capabilities::consume,
+        .data = {api::DataKind::transactions}});
 }
 
 } // namespace ui

@@ -250,7 +250,8 @@ void TransactionsPage::showTransactionPartitions(const api::Transaction* transac
 }
 
 void TransactionsPage::showEmptyState() {
-    const QString reason = consumeDisabledReason(cluster_);
+    const QString reason = cluster_.isExternal() ? readDisabledReason(cluster_, api::DataKind::transactions)
+                                                 : consumeDisabledReason(cluster_);
     if (!reason.isEmpty())
         empty_->set(u"search"_s, tr("No transactions to show"), reason,
                     cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString());

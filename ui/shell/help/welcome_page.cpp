@@ -1,6 +1,7 @@
 #include "ui/shell/help/welcome_page.h"
 
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
@@ -109,6 +110,8 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
     buttons->setSpacing(8);
     buttons->addWidget(make);
     buttons->addWidget(open);
+    buttons->addWidget(makeButton(tr("Add external cluster…"), "welcomeAddExternal", content,
+                                  [this] { emit addExternalClicked(); }));
     buttons->addStretch(1);
     caption_ = new QLabel(tr("Recent clusters"), content);
     style::styleLabel(caption_, style::Text::title);
@@ -130,6 +133,7 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
     column->addWidget(caption_);
     column->addWidget(list_);
     column->addWidget(hint);
+    column->addLayout(sections_ = new QVBoxLayout);
     column->addStretch(3);
     auto* centre = new QHBoxLayout(content);
     centre->addStretch(1);
@@ -148,6 +152,10 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
     connect(open, &QPushButton::clicked, this, &WelcomePage::openClicked);
     connect(&recent_, &RecentClusters::changed, this, &WelcomePage::refresh);
     refresh();
+}
+
+void WelcomePage::addSection(QWidget* section) {
+    sections_->addWidget(section);
 }
 
 void WelcomePage::open(const QStringList&) {

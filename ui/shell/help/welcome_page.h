@@ -8,6 +8,7 @@
 
 class QGridLayout;
 class QLabel;
+class QVBoxLayout;
 
 namespace ui {
 
@@ -19,10 +20,13 @@ public:
                 QWidget* parent = nullptr);
 
     void open(const QStringList& path) override;
+    /// Adds a widget below the recent clusters.
+    void addSection(QWidget* section);
 
 signals:
     void newClicked();
     void openClicked();
+    void addExternalClicked();
     void recentClusterClicked(const QString& document);
 
 private:
@@ -31,6 +35,7 @@ private:
     RecentClusters& recent_;
     std::function<QString(const QString&)> stateLabelOf_;
     QWidget* list_ = nullptr;
+    QVBoxLayout* sections_ = nullptr;
     QLabel* caption_ = nullptr;
 };
 

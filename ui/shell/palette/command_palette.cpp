@@ -61,6 +61,7 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
     if (cluster) addPanes(registry, *cluster, window);
     if (cluster) addResources(*cluster, window);
     for (const ActionInfo& action : registry.actions()) {
+        if (!action.appliesTo(cluster)) continue;
         const PaneInfo* page = registry.pane(action.page);
         if (cluster ? !page || page->appliesTo(*cluster) : !action.needsCluster)
             addActionEntry(action, cluster, window);
@@ -74,6 +75,13 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
                                 .kind = tr("Cluster"),
                                 .run = [c = other.get()] { c->go(u"home"_s); },
                                 .icon = u"cluster"_s});
+    for (const api::Context& context : openClusters.contexts().all())
+        if (const QString key = OpenClusters::contextKey(QString::fromStdString(context.name));
+            !openClusters.find(key))
+            entries_.push_back({.title = QString::fromStdString(context.name),
+                                .kind = tr("External cluster"),
+                                .run = [&openClusters, key] { openClusters.show(key); },
+                                .icon = u"plug"_s});
 
     queryEdit_->installEventFilter(this);
     connect(queryEdit_, &QLineEdit::textChanged, this, &CommandPalette::filter);
@@ -118,7 +126,9 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
     for (const auto& [key, row] : topics) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);
     for (const auto& [key, row] : cluster.bridge().groups())
         add(key.id, tr("Group"), u"group"_s, u"groups"_s);
-    if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
+    if (!cluster.isRunning() ||
+        !(cluster.isExternal() || cluster.bridge().cluster().capabilities.manage_topics))
+        return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
     const auto any = std::ranges::find_if(topics, [](const auto& topic) { return !topic.second.internal; });

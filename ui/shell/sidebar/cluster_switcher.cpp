@@ -2,6 +2,7 @@
 
 #include "ui/core/bridge/health.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
@@ -18,7 +19,18 @@ namespace {
 /// A running cluster is described by its health, and any other by its lifecycle state.
 QString switcherState(ClusterContext& cluster) {
     return cluster.isRunning() ? displayName(Health::of(cluster.bridge()).summary().verdict)
-                               : displayName(cluster.state());
+                               : displayName(cluster.bridge().cluster());
+}
+
+/// What distinguishes the cluster from the others, or an empty string.
+QString switcherTag(const ClusterContext& cluster) {
+    if (cluster.isProduction()) return ClusterSwitcher::tr("production");
+    if (cluster.isExternal()) return ClusterSwitcher::tr("external");
+    return cluster.bridge().cluster().default_port.chosen ? u"localhost:9092"_s : QString();
+}
+
+QString switcherPlace(const ClusterContext& cluster) {
+    return cluster.isExternal() ? qt(cluster.bridge().cluster().bootstrap) : cluster.document();
 }
 
 QColor switcherColor(ClusterContext& cluster) {
@@ -47,8 +59,10 @@ void ClusterSwitcher::setCluster(ClusterContext* cluster) {
 
 void ClusterSwitcher::refresh() {
     if (cluster_) {
-        QStringList parts{switcherState(*cluster_),
-                          tr("%n AZ(s)", nullptr, static_cast<int>(cluster_->layout().azs.size()))};
+        const QString tag = switcherTag(*cluster_);
+        QStringList parts{
+            switcherState(*cluster_),
+            tag.isEmpty() ? tr("%n AZ(s)", nullptr, static_cast<int>(cluster_->layout().azs.size())) : tag};
         if (const std::size_t open = openClusters_.clusters().size(); open > 1)
             parts << tr("%1 more").arg(open - 1);
         summary_ = parts.join(u" · "_s);
@@ -57,7 +71,7 @@ void ClusterSwitcher::refresh() {
     }
     const QString name = cluster_ ? cluster_->name() : tr("No cluster");
     setAccessibleName(tr("Switch cluster: %1, %2").arg(name, summary_));
-    setToolTip(cluster_ ? QStringList{name, summary_, cluster_->document()}.join(u'\n') : QString());
+    setToolTip(cluster_ ? QStringList{name, summary_, switcherPlace(*cluster_)}.join(u'\n') : QString());
     update();
 }
 
@@ -96,14 +110,23 @@ void ClusterSwitcher::showMenu() {
     menu->setToolTipsVisible(true);
     for (const auto& open : openClusters_.clusters()) {
         ClusterContext* cluster = open.get();
-        QAction* action = menu->addAction(
-            tr("%1: %2").arg(cluster->name().replace(u'&', "&&"_L1), switcherState(*cluster)));
-        action->setToolTip(cluster->document());
+        QString text = tr("%1: %2").arg(cluster->name().replace(u'&', "&&"_L1), switcherState(*cluster));
+        if (const QString tag = switcherTag(*cluster); !tag.isEmpty()) text += u" · "_s + tag;
+        QAction* action = menu->addAction(text);
+        action->setToolTip(switcherPlace(*cluster));
         action->setCheckable(true);
         action->setChecked(cluster == cluster_);
         connect(action, &QAction::triggered, this, [this, guarded = QPointer(cluster)] {
             if (guarded) emit clusterSelected(guarded);
         });
+    }
+    menu->addSeparator();
+    for (const api::Context& context : openClusters_.contexts().all()) {
+        const QString key = OpenClusters::contextKey(qt(context.name));
+        if (openClusters_.find(key)) continue;
+        QAction* action = menu->addAction(tr("Connect to %1").arg(qt(context.name)));
+        action->setToolTip(qt(context.bootstrap_servers));
+        connect(action, &QAction::triggered, this, [this, key] { openClusters_.show(key); });
     }
     emit menuOpening(menu);
     popUp(menu, mapToGlobal(QPoint(0, height() + 2)));

@@ -1,0 +1,87 @@
+#include "app/contexts.h"
+
+#include "app/background_task.h"
+#include "aws/sdk/msk_client.h"
+#include "session/contexts/connection_check.h"
+#include "session/contexts/context_store.h"
+#include "session/contexts/properties_file.h"
+#include "session/external/external_session.h"
+
+namespace app {
+
+namespace {
+
+/// Runs `work(stop)` in the background, and passes its result to `done` on the UI thread.
+template <typename Work, typename Done>
+void computeInBackground(QObject* owner, Work work, Done done) {
+    runInBackground(owner, [work = std::move(work), done = std::move(done)](const std::stop_token& stop,
+                                                                            const PostToOwner& post) {
+        post([done, result = work(stop)] { done(result); });
+    });
+}
+
+void testContext(const api::Context& context, QObject* owner, ui::ContextPort::StepCallback onStep) {
+    runInBackground(
+        owner, [context, onStep = std::move(onStep)](const std::stop_token& stop, const PostToOwner& post) {
+            const auto report = [&](const api::ConnectionStepResult& result) {
+                post([onStep, result] { onStep(result); });
+            };
+            const base::Result<api::Context> complete = contexts::ContextStore().with_secrets(context);
+            if (complete) {
+                contexts::test_connection(*complete, stop, report);
+                return;
+            }
+            report({api::ConnectionStep::settings, api::StepOutcome::failed, complete.error().detail, {}, 0});
+            for (int step = int(api::ConnectionStep::dns); step <= int(api::ConnectionStep::authorization);
+                 ++step)
+                report({api::ConnectionStep(step), api::StepOutcome::skipped, {}, {}, 0});
+        });
+}
+
+std::unique_ptr<api::Session> openContextSession(const api::Context& context) {
+    external::SessionOptions options;
+    options.context = context;
+    options.load_secrets = true;
+    options.state_folder = contexts::ContextStore().state_folder(context.name);
+    return external::open_session(std::move(options));
+}
+
+} // namespace
+
+ui::ContextPort engineContexts() {
+    ui::ContextPort port;
+    port.list = [] { return contexts::ContextStore().list(); };
+    port.save = [](const api::Context& context, QObject* owner, ui::ResultCallback<void> done) {
+        computeInBackground(
+            owner, [context](const std::stop_token&) { return contexts::ContextStore().save(context); },
+            std::move(done));
+    };
+    port.remove = [](const QString& name, QObject* owner, ui::ResultCallback<void> done) {
+        computeInBackground(
+            owner,
+            [name](const std::stop_token&) { return contexts::ContextStore().remove(name.toStdString()); },
+            std::move(done));
+    };
+    port.importFile = [](const QString& path) { return contexts::import_properties(path.toStdString()); };
+    port.test = testContext;
+    port.open = openContextSession;
+
+    port.awsProfiles = [] {
+        QStringList names;
+        for (const std::string& name : sdk::profile_names()) names << QString::fromStdString(name);
+        return names;
+    };
+    port.awsRegion = [](const QString& profile) {
+        return QString::fromStdString(sdk::default_region(profile.toStdString()));
+    };
+    port.listMskClusters = [](const QString& profile, const QString& region, QObject* owner,
+                              ui::ResultCallback<std::vector<api::MskListing>> done) {
+        const auto list = [profile, region](const std::stop_token& stop) {
+            return sdk::list_msk_clusters(profile.toStdString(), region.toStdString(), stop);
+        };
+        computeInBackground(owner, list, std::move(done));
+    };
+    return port;
+}
+
+} // namespace app

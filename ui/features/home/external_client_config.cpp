@@ -1,0 +1,103 @@
+#include "ui/features/home/external_client_config.h"
+
+#include "api/client_config.h"
+#include "ui/core/models/data_status.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/style/format.h"
+#include "ui/core/widgets/copy_field.h"
+
+#include <QCoreApplication>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QPushButton>
+#include <QTabWidget>
+#include <QVBoxLayout>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ExternalClientConfig {
+    Q_DECLARE_TR_FUNCTIONS(ui::ExternalClientConfig)
+};
+
+/// Pairs of a tab's title and its text.
+using ClientTexts = std::vector<std::pair<QString, QString>>;
+
+/// Source: KIP-768, and librdkafka's CONFIGURATION.md.
+ClientTexts oauthClientTexts(const api::ClusterRow& cluster) {
+    const QString common = u"bootstrap.servers=%1\nsecurity.protocol=%2\nsasl.mechanism=OAUTHBEARER\n"
+                           "sasl.oauthbearer.token.endpoint.url=TOKEN_ENDPOINT\n"_s.arg(
+                               qt(cluster.bootstrap), qt(cluster.external->security_protocol));
+    return {{ExternalClientConfig::tr("Java properties"),
+             common + u"sasl.login.callback.handler.class="
+                      "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\n"
+                      "sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule "
+                      "required clientId=\"CLIENT_ID\" clientSecret=\"CLIENT_SECRET\";\n"_s},
+            {u"librdkafka"_s, common + u"sasl.oauthbearer.method=oidc\nsasl.oauthbearer.client.id=CLIENT_ID\n"
+                                       "sasl.oauthbearer.client.secret=CLIENT_SECRET\n"_s}};
+}
+
+ClientTexts externalClientTexts(const api::ClusterRow& cluster) {
+    const std::string& mechanism = cluster.external->sasl_mechanism;
+    if (mechanism == "OAUTHBEARER") return oauthClientTexts(cluster);
+    api::ClientAccess access;
+    access.bootstrap = cluster.bootstrap;
+    access.encrypted = cluster.external->security_protocol.ends_with("SSL");
+    access.iam = mechanism == "AWS_MSK_IAM";
+    if (!access.iam && !mechanism.empty()) {
+        access.mechanism = mechanism;
+        access.user = "USER";
+        access.password = "PASSWORD";
+    }
+    ClientTexts texts;
+    const auto add = [&](const QString& title, api::ClientLanguage language) {
+        texts.emplace_back(title, qt(api::client_config(language, access).text));
+    };
+    add(ExternalClientConfig::tr("Java properties"), api::ClientLanguage::java);
+    add(u"librdkafka"_s, api::ClientLanguage::librdkafka);
+    add(u"kcat"_s, api::ClientLanguage::kcat);
+    add(u"kafka-python"_s, api::ClientLanguage::python);
+    add(u"confluent-kafka"_s, api::ClientLanguage::confluent);
+    add(u"Node"_s, api::ClientLanguage::node);
+    add(u"Go"_s, api::ClientLanguage::go);
+    return texts;
+}
+
+} // namespace
+
+void openExternalClientConfig(ClusterContext& cluster, QWidget* window) {
+    const api::ClusterRow& row = cluster.bridge().cluster();
+    auto* dialog = new QDialog(window);
+    dialog->setObjectName(u"externalClientConfig"_s);
+    dialog->setWindowTitle(ExternalClientConfig::tr("Client configuration for %1").arg(cluster.name()));
+    QString description =
+        ExternalClientConfig::tr("Clients connect with %1.").arg(protocolText(*row.external));
+    if (row.external->security_protocol != "PLAINTEXT")
+        description +=
+            u' ' + ExternalClientConfig::tr("Stored secrets are never shown. Fill in the credentials, "
+                                            "and add certificates if the cluster needs them.");
+    QVBoxLayout* column = beginDialog(dialog, dialog->windowTitle(), description);
+    auto* servers =
+        new CopyField(ExternalClientConfig::tr("bootstrap servers"), CopyField::Lines::one, dialog);
+    servers->setText(qt(row.bootstrap));
+    auto* tabs = new QTabWidget(dialog);
+    tabs->setDocumentMode(true);
+    for (const auto& [title, text] : externalClientTexts(row)) {
+        auto* field = new CopyField(title, CopyField::Lines::many, tabs);
+        field->setText(text);
+        tabs->addTab(field, title);
+    }
+    auto* buttons = new QDialogButtonBox(dialog);
+    buttons->addButton(ExternalClientConfig::tr("Close"), QDialogButtonBox::RejectRole)->setDefault(true);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    column->addWidget(servers);
+    column->addWidget(tabs, 1);
+    column->addWidget(buttons);
+    dialog->resize(dialog->fontMetrics().averageCharWidth() * 120, dialog->fontMetrics().height() * 28);
+    openDialog(cluster, dialog);
+}
+
+} // namespace ui
