@@ -8,7 +8,6 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/features/migration/change_table.h"
-#include "ui/features/migration/cluster_picker.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
@@ -139,7 +138,7 @@ void ApplyDialog::showPlan(std::vector<api::ResourceChange> changes) {
 }
 
 QString ApplyDialog::applyDisabledReason() const {
-    if (cluster_.isReadOnly()) return readOnlyClusterMessage(cluster_.name());
+    if (cluster_.isReadOnly()) return readOnlyReason(cluster_);
     if (!cluster_.isRunning()) return notRunningReason(cluster_);
     if (!plan_) return {};
     const auto impossible = std::ranges::find(*plan_, PlanAction::impossible, &api::ResourceChange::action);

@@ -1,7 +1,6 @@
 #include "ui/features/migration/cluster_picker.h"
 
 #include "ui/core/panes/dialogs.h"
-#include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/features/migration/dialog_parts.h"
 
@@ -18,16 +17,6 @@ constexpr QLatin1StringView clusterPrefix("cluster:"), contextPrefix("context:")
     browseValue("browse");
 
 } // namespace
-
-QString notRunningReason(const ClusterContext& cluster) {
-    return cluster.isRunning() ? QString() : consumeDisabledReason(cluster);
-}
-
-QString readOnlyClusterMessage(const QString& name) {
-    return ClusterPicker::tr(
-               "%1 is read-only. To allow changes, open it and click “Read-only” above the page.")
-        .arg(name);
-}
 
 ClusterPicker::ClusterPicker(MigrationHost host, const QString& name, Documents documents, QWidget* parent)
     : Choice(name, {}, parent), host_(std::move(host)), documents_(documents) {

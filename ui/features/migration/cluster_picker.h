@@ -9,11 +9,6 @@
 
 namespace ui {
 
-/// Returns why the cluster's resources cannot be read now, or an empty string.
-QString notRunningReason(const ClusterContext& cluster);
-/// Says that the cluster is read-only, and how to change that.
-QString readOnlyClusterMessage(const QString& name);
-
 class ClusterPicker : public Choice {
     Q_OBJECT
 public:

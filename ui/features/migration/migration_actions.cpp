@@ -1,9 +1,9 @@
 #include "ui/features/migration/migration_actions.h"
 
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/reasons.h"
 #include "ui/features/migration/apply_dialog.h"
 #include "ui/features/migration/clone_dialog.h"
-#include "ui/features/migration/cluster_picker.h"
 #include "ui/features/migration/compare_dialog.h"
 #include "ui/features/migration/copy_wizard.h"
 #include "ui/features/migration/export_dialog.h"
