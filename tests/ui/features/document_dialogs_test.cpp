@@ -5,7 +5,6 @@
 #include "ui/features/help/guide_window.h"
 #include "ui/features/migration/apply_dialog.h"
 #include "ui/features/migration/cluster_picker.h"
-#include "ui/features/migration/compare_dialog.h"
 
 #include <QButtonGroup>
 #include <QClipboard>
@@ -153,12 +152,14 @@ private slots:
     void compare_reads_a_saved_context_and_a_document() {
         rig::MigrationFixture f;
         f.saveContext("live", true);
-        f.migration.documents[u"live.yaml"_s].resources.topics = {{"remote", 2, 1, {}, {}}};
-        (new ui::CompareDialog(f.host(), nullptr, &f.window()))->show();
-        f.settleOnDialog();
-        QCOMPARE(f.contextsOpened, 0);
+        f.migration.documents[u"live.yaml"_s].resources.topics = {{"remote", 2, -1, {}, {}}};
+        f.run("migration.compare");
+        QCOMPARE(f.contexts.sessions_opened, 0);
         f.part<ui::ClusterPicker>("left")->choose(u"context:live"_s);
         f.part<ui::ClusterPicker>("right")->selectDocument(u"live.yaml"_s);
+        QCOMPARE(f.placeholder(), u"Reading live…"_s);
+        f.contexts.session().connect();
+        f.contexts.session().cluster.add_topic("remote", 2, 7);
         QTRY_COMPARE(f.placeholder(), u"No differences"_s);
         QVERIFY(f.notes().contains(u"live.yaml does not declare them: users, ACLs, quotas"_s));
         f.part<ui::ClusterPicker>("right")->selectDocument(u"broken.yaml"_s);

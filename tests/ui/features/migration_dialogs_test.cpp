@@ -4,8 +4,7 @@
 #include "support/test_program.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/features/migration/cluster_picker.h"
-#include "ui/features/migration/copy_progress_dialog.h"
-#include "ui/features/migration/copy_wizard.h"
+#include "ui/features/migration/copy_text.h"
 
 #include <QLineEdit>
 #include <QMessageBox>
@@ -117,8 +116,7 @@ private slots:
         rig::MigrationFixture f;
         f.saveContext("live", true);
         f.saveContext("test", false);
-        (new ui::CopyWizard(f.host(), &f.cluster, &f.window()))->show();
-        f.settleOnDialog();
+        f.run("migration.copy");
         auto* target = f.part<ui::ClusterPicker>("target");
         target->selectCluster(f.cluster);
         QVERIFY(!f.part("next")->isEnabled() && f.label("problem").contains(u"must differ"_s));

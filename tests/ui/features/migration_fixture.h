@@ -5,7 +5,6 @@
 #include "tables.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/empty_state.h"
-#include "ui/shell/migration_support.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -17,8 +16,6 @@ struct MigrationFixture : support::WindowFixture {
     ui::ClusterContext& cluster = openRunning();
     support::ScriptedSession& lab = session();
     QPointer<QWidget> dialog;
-    std::vector<api::Context> savedContexts;
-    int contextsOpened = 0;
 
     MigrationFixture() {
         lab.add_topic("orders", 6, 1000);
@@ -45,21 +42,8 @@ struct MigrationFixture : support::WindowFixture {
         support::settle(*this);
     }
     void saveContext(const std::string& name, bool readOnly) {
-        savedContexts.emplace_back().name = name;
-        savedContexts.back().read_only = readOnly;
-    }
-    /// The window's host with `savedContexts`, each of which has the topic "remote".
-    ui::MigrationHost host() {
-        ui::MigrationHost made = ui::migrationHostOf(window().openClusters());
-        made.contexts.list = [this]() -> base::Result<std::vector<api::Context>> { return savedContexts; };
-        made.contexts.open = [this](const api::Context&) -> std::unique_ptr<api::Session> {
-            ++contextsOpened;
-            auto remote = std::make_unique<support::ScriptedSession>(*api::preset("single"));
-            remote->submit(api::StartCluster{});
-            remote->add_topic("remote", 2, 7);
-            return remote;
-        };
-        return made;
+        contexts.saved[name] = support::sample_context(name);
+        contexts.saved[name].read_only = readOnly;
     }
 
     void run(const char* action) {

@@ -1,0 +1,127 @@
+// The document and migration dialogs over the real engine: a YAML document is opened, applied, cloned,
+// copied, exported and compared.
+
+#include "app/migration.h"
+#include "app/sessions.h"
+#include "support/scenes.h"
+#include "support/test_program.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/widgets/empty_state.h"
+#include "ui/features/migration/apply_dialog.h"
+#include "ui/features/migration/cluster_picker.h"
+
+#include <QAbstractButton>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QSpinBox>
+
+using namespace Qt::StringLiterals;
+
+class MigrationEndToEndTest : public QObject {
+    Q_OBJECT
+
+    static constexpr int timeoutMs = 60'000; // Allows for a busy machine.
+    std::unique_ptr<support::WindowFixture> settings_;
+    std::unique_ptr<ui::MainWindow> window_;
+    ui::ClusterContext* shop_ = nullptr;
+
+    QString write(const QString& name, const QByteArray& content) const {
+        const QString path = settings_->dir().filePath(name);
+        return ui::saveFile(path, content).isEmpty() ? path : QString();
+    }
+    QWidget* dialog() const { return support::dialogOver(*window_); }
+    template <class T>
+    T* part(const char* name) const {
+        return dialog()->findChild<T*>(QLatin1StringView(name));
+    }
+    bool press(const char* name) const {
+        auto* button = part<QAbstractButton>(name);
+        if (!QTest::qWaitFor([button] { return button->isEnabled(); }, timeoutMs)) return false;
+        button->click();
+        return true;
+    }
+    QString placeholder() const { return dialog()->findChild<ui::EmptyState*>()->accessibleName(); }
+    static qint64 recordsIn(const ui::ClusterContext& cluster, const std::string& topic) {
+        const auto found = cluster.bridge().topics().find({topic});
+        return found == cluster.bridge().topics().end() ? -1 : found->second.records;
+    }
+
+private slots:
+    void initTestCase() {
+        settings_ = std::make_unique<support::WindowFixture>();
+        ui::PaneRegistry registry;
+        ui::addStandardPanes(registry);
+        ui::SessionFactory sessions = app::engineSessions();
+        sessions.migration = app::engineMigration();
+        window_ = std::make_unique<ui::MainWindow>(std::move(sessions), std::move(registry));
+        window_->show();
+    }
+    void cleanup() {
+        for (QDialog* open : window_->findChildren<QDialog*>()) {
+            if (QTest::currentTestFailed())
+                for (const QLabel* label : open->findChildren<QLabel*>()) qInfo() << label->text();
+            open->accept();
+        }
+    }
+    void a_yaml_document_opens_with_its_topics() {
+        write(u"orders.jsonl"_s, QByteArray("{\"value\": \"order\"}\n").repeated(20));
+        shop_ = window_->openDocument(write(u"shop.yaml"_s,
+                                            "name: shop\npreset: single\ntopics:\n"
+                                            "  - {name: orders, partitions: 1, seed: orders.jsonl}\n"),
+                                      true);
+        QVERIFY(shop_);
+        QTRY_COMPARE_WITH_TIMEOUT(recordsIn(*shop_, "orders"), 20, timeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(shop_->isRunning(), timeoutMs);
+    }
+    void a_document_is_applied() {
+        shop_->run(u"document.apply"_s);
+        auto* apply = qobject_cast<ui::ApplyDialog*>(dialog());
+        apply->load(write(u"more.yaml"_s, "topics:\n  - name: refunds\n    partitions: many\n"));
+        QVERIFY(apply->findChild<ui::Banner*>()->message().contains(u"more.yaml:3: topics[0].partitions"_s));
+        apply->load(write(u"more.yaml"_s, "topics:\n  - name: refunds\n    partitions: 2\n"));
+        QVERIFY(press("applyDocument"));
+        QTRY_COMPARE_WITH_TIMEOUT(recordsIn(*shop_, "refunds"), 0, timeoutMs);
+    }
+    void an_exported_document_does_not_differ_from_its_cluster() {
+        const QString path = settings_->dir().filePath(u"exported.yaml"_s);
+        shop_->run(u"document.export"_s);
+        QVERIFY(press("saveDocument"));
+        auto* files = dialog()->findChild<QFileDialog*>();
+        emit files->fileSelected(path);
+        delete files;
+        shop_->run(u"migration.compare"_s);
+        part<ui::ClusterPicker>("right")->selectDocument(path);
+        QTRY_COMPARE_WITH_TIMEOUT(placeholder(), u"No differences"_s, timeoutMs);
+    }
+    void a_clone_gets_the_topics_and_the_newest_records() {
+        shop_->run(u"migration.clone"_s);
+        part<QLineEdit>("folder")->setText(settings_->dir().filePath(u"clone"_s));
+        QVERIFY(press("copyRecords"));
+        part<QSpinBox>("records")->setValue(5);
+        QVERIFY(press("clone"));
+        QTRY_COMPARE_WITH_TIMEOUT(window_->currentCluster()->name(), u"shop-clone"_s, timeoutMs);
+        // The count includes the markers of the copier's transactions.
+        QTRY_VERIFY_WITH_TIMEOUT(recordsIn(*window_->currentCluster(), "orders") >= 5, timeoutMs);
+        QVERIFY(recordsIn(*window_->currentCluster(), "orders") < 10);
+        QCOMPARE(recordsIn(*window_->currentCluster(), "refunds"), 0);
+    }
+    void the_wizard_copies_and_verifies() {
+        const ui::ClusterContext* target =
+            window_->openDocument(write(u"target.yaml"_s, "name: target\npreset: single\n"), true);
+        QVERIFY(target);
+        shop_->run(u"migration.copy"_s);
+        part<ui::ClusterPicker>("target")->selectCluster(*target);
+        for (int step = 0; step < 4; ++step) QVERIFY(press("next"));
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("status")->text().contains(u"checksums match for 2"_s),
+                                 timeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(recordsIn(*target, "orders") >= 20, timeoutMs);
+    }
+    void cleanupTestCase() {
+        window_.reset();
+        settings_.reset();
+    }
+};
+
+RIPARIUM_TEST(MigrationEndToEndTest)
+#include "migration_end_to_end_test.moc"
