@@ -39,8 +39,8 @@ void addDeleteClusterAction(PaneRegistry& registry, OpenClusters& clusters) {
                                 [&clusters](ClusterContext* cluster, QWidget* window) {
                                     (new DeleteClusterDialog(clusters, *cluster, window))->open();
                                 },
-                            .offeredFor = OfferedFor::local,
-                            .keywords = u"remove cluster, data folder"_s});
+                            .keywords = u"remove cluster, data folder"_s,
+                            .offeredFor = OfferedFor::local});
 }
 
 DeleteClusterDialog::DeleteClusterDialog(OpenClusters& clusters, const ClusterContext& cluster,

@@ -24,7 +24,7 @@ void addConfigurationPanes(PaneRegistry& registry) {
                           .create = makePage<ConfigurationPage>,
                           .section = PaneSection::settings,
                           .keywords = u"broker configs, server.properties, settings"_s,
-                          .needs = &api::Capabilities::consume});
+                          .needs = &api::Capabilities::manage_topics});
     registry.add(ActionSource{[](const ClusterContext& cluster) {
         std::vector<ActionInfo> all;
         for (const auto& [key, row] : cluster.bridge().brokers())

@@ -25,7 +25,7 @@ void addQuotaPanes(PaneRegistry& registry) {
                           .create = makePage<QuotasPage>,
                           .section = PaneSection::settings,
                           .keywords = u"throttle, rate limit, producer_byte_rate, consumer_byte_rate"_s,
-                          .needs = &api::Capabilities::consume,
+                          .needs = &api::Capabilities::manage_topics,
                           .data = {api::DataKind::quotas}});
     registry.add(pageAction(u"quota.add"_s, QuotaPanes::tr("Add quota…"), u"throttle"_s,
                             {u"quotas"_s, {}, u"addQuota"_s}));

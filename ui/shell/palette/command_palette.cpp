@@ -126,9 +126,7 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
     for (const auto& [key, row] : topics) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);
     for (const auto& [key, row] : cluster.bridge().groups())
         add(key.id, tr("Group"), u"group"_s, u"groups"_s);
-    if (!cluster.isRunning() ||
-        !(cluster.isExternal() || cluster.bridge().cluster().capabilities.manage_topics))
-        return;
+    if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
     const auto any = std::ranges::find_if(topics, [](const auto& topic) { return !topic.second.internal; });
