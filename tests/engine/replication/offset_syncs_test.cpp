@@ -48,6 +48,23 @@ private slots:
             QVERIFY(syncs.translate(offset) <= exact.lower_bound(offset)->second);
         QCOMPARE(syncs.translate(source + 1), target);
     }
+    void floor_and_ceiling_stay_exact_after_compacting() {
+        base::Rng rng(3);
+        replication::OffsetSyncs syncs;
+        std::map<std::int64_t, std::int64_t> exact;
+        std::int64_t source = 0;
+        for (std::int64_t target = 0; target < 2000; ++target) {
+            exact[source += 1 + std::int64_t(rng.below(3))] = target;
+            syncs.record_copied({source, target, 1});
+        }
+        for (std::int64_t offset = 0; offset <= source; ++offset) {
+            const auto below = *syncs.floor(offset), above = *syncs.ceiling({offset, 0});
+            QVERIFY(below.source <= offset && above.source >= offset);
+            QCOMPARE(below.target, exact.lower_bound(below.source)->second);
+            QCOMPARE(above.target, exact.at(above.source));
+        }
+        QVERIFY(!syncs.ceiling({0, 2000}));
+    }
 };
 
 RIPARIUM_TEST(OffsetSyncsTest)
