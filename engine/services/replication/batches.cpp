@@ -159,7 +159,7 @@ void BatchConverter::forward(const FetchedBatch& batch) {
         OffsetSyncs::Run{batch.header.base_offset, next_.target, header.record_count});
     next_ = {batch.header.next_offset(), next_.target + header.record_count,
              batch.header.partition_leader_epoch};
-    emit(std::move(bytes), header.record_count);
+    add_output(std::move(bytes), header.record_count);
 }
 
 base::Result<> BatchConverter::rebuild(const FetchedBatch& batch) {
@@ -186,11 +186,11 @@ void BatchConverter::flush_builder() {
     if (!builder_) return;
     const std::int32_t count = builder_->count();
     // The copy releases the builder's spare capacity, which the queue's limit would not count.
-    emit(base::Buffer::copy_of(std::move(*builder_).build().bytes()), count);
+    add_output(base::Buffer::copy_of(std::move(*builder_).build().bytes()), count);
     builder_.reset();
 }
 
-void BatchConverter::emit(base::Buffer bytes, std::int32_t count) {
+void BatchConverter::add_output(base::Buffer bytes, std::int32_t count) {
     next_.leader_epoch = std::max(next_.leader_epoch, -1);
     output_bytes_ += bytes.size();
     checkpoint_.positions.push_back(next_);

@@ -56,7 +56,7 @@ private:
     void forward(const FetchedBatch& batch);
     base::Result<> rebuild(const FetchedBatch& batch);
     void flush_builder();
-    void emit(base::Buffer bytes, std::int32_t count);
+    void add_output(base::Buffer bytes, std::int32_t count);
     std::int32_t next_sequence() const;
 
     Checkpoint& checkpoint_;

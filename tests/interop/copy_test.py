@@ -1,0 +1,204 @@
+#!/usr/bin/env python3
+"""Tests `ripariumctl copy` between two clusters."""
+import contextlib
+import os
+import signal
+import struct
+import time
+import unittest
+
+import clients
+import confluent_kafka
+import copying
+from copying import Consumer, Copy, commit, committed, total_end_offset
+from raw_client import RawConnection, ctl_output, encode_string, until
+from server import Folder, Server
+
+
+class CopyTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        stack = contextlib.ExitStack()
+        cls.addClassCleanup(stack.close)
+        cls.folders = [stack.enter_context(Folder()) for _ in range(2)]
+        cls.source, cls.target = (stack.enter_context(Server('--preset', 'single', '--data-dir', folder)) for folder in cls.folders)
+
+    def copy(self, topic, *arguments, code=0):
+        return copying.run_copy(*self.folders, '--topic', topic, *arguments, code=code)
+
+    def start_copy(self, topic, *arguments):
+        return self.enterContext(Copy(*self.folders, '--topic', topic, *arguments))
+
+    def producer(self, server, **config):
+        return confluent_kafka.Producer({'bootstrap.servers': server.bootstrap, 'log_level': 0, **config})
+
+    def write(self, server, topic, values, config=None, **record):
+        producer = self.producer(server, **(config or {}))
+        for value in values:
+            producer.produce(topic, value, **{'partition': 0, **record})
+        self.assertEqual(producer.flush(60), 0)
+
+    def contents(self, server, topic, partitions=1, isolation='read_uncommitted'):
+        found = [(item.partition(), item.key(), item.value(), item.headers(), item.timestamp()[1])
+                 for item in copying.records(server.bootstrap, topic, partitions, isolation)]
+        return sorted(found, key=lambda record: record[0])
+
+    def assert_copied(self, topic, count, partitions=1):
+        original = self.contents(self.source, topic, partitions, 'read_committed')
+        self.assertEqual(len(original), count)
+        self.assertTrue(self.contents(self.target, topic, partitions) == original)
+
+    def await_records(self, topic, count, partitions=1):
+        with Consumer(self.target.bootstrap) as consumer:
+            until(lambda: total_end_offset(consumer, topic, partitions) >= count, f'{count} records in {topic}')
+
+    def target_config(self, topic, name):
+        admin, resource = clients.admin(self.target), confluent_kafka.admin.ConfigResource('topic', topic)
+        return admin.describe_configs([resource])[resource].result(30)[name].value
+
+    def test_records_and_configs_are_copied_and_a_second_run_adds_only_what_is_new(self):
+        topic = clients.create_topic(self.source, 'plain', 5, retention_ms=-1, max_message_bytes=3_000_000)
+        for partition, codec in enumerate(clients.CODECS):
+            self.write(self.source, topic, [b'', None, *(b'%d' % i for i in range(98))], {'compression.type': codec, 'batch.num.messages': 7},
+                       partition=partition, key=codec, headers=[('a', b'1'), ('a', None)], timestamp=1000 + partition)
+        self.write(self.source, topic, [os.urandom(2_000_000)], {'message.max.bytes': 3_000_000})
+        summary = self.copy('pla.*')
+        self.assertEqual((summary['state'], summary['records'], summary['topics'][0]['verification']), ('finished', 501, 'matches'))
+        self.assertEqual(self.target_config(topic, 'retention.ms'), '-1')
+        self.write(self.source, topic, [b'new'])
+        summary = self.copy(topic)
+        self.assertEqual((summary['resumed'], summary['records']), (True, 1))
+        self.assert_copied(topic, 502, 5)
+
+    def test_group_offsets_are_exact_across_markers_and_aborted_records(self):
+        topic = clients.create_topic(self.source, 'transactions')
+        producer = self.producer(self.source, **{'transactional.id': 'writer', 'linger.ms': 0})
+        producer.init_transactions(60)
+        for number in range(100):  # There are more gaps than offset syncs.
+            producer.begin_transaction()
+            for part in 'ab':
+                producer.produce(topic, f'{number}{part}')
+            producer.flush(60)
+            (producer.abort_transaction if number % 10 == 3 else producer.commit_transaction)(60)
+        offsets = [item.offset() for item in copying.records(self.source.bootstrap, topic, 1, 'read_committed')]
+        groups = {'early': 31, 'aborted': 10, 'late': 295, 'done': 300, 'active': 6}
+        for group, offset in groups.items():
+            commit(self.source.bootstrap, group, topic, {0: offset})
+        self.copy(topic)
+        with Consumer(self.target.bootstrap, 'active') as member:
+            member.subscribe([topic])
+            until(lambda: (member.poll(0.05), member.assignment())[1], 'the member has joined')
+            self.assertRegex(' '.join(self.copy(topic, '--groups')['warnings']), 'Group active has members')
+        self.assert_copied(topic, 180)
+        for group, offset in groups.items():
+            expected = {} if group == 'active' else {0: sum(item < offset for item in offsets)}
+            self.assertEqual(committed(self.target.bootstrap, group, topic, 1), expected, group)
+        self.assertNotIn('__riparium', ctl_output(self.folders[0], 'topic', 'list'))
+
+    def test_timestamps_are_kept_and_the_timestamp_configs_are_restored(self):
+        clients.create_topic(self.source, 'time-append', message_timestamp_type='LogAppendTime')
+        clients.create_topic(self.source, 'time-old')
+        clients.create_topic(self.target, 'time-old', message_timestamp_before_max_ms=1000, max_message_bytes=2000)
+        for topic in 'time-append', 'time-old':
+            self.write(self.source, topic, [os.urandom(500) for _ in range(20)], timestamp=int(time.time() * 1000) - 3_600_000)
+        self.copy('time-.*')
+        for topic in 'time-append', 'time-old':
+            self.assert_copied(topic, 20)
+        self.assertEqual(self.target_config('time-append', 'message.timestamp.type'), 'LogAppendTime')
+        self.assertEqual(self.target_config('time-old', 'message.timestamp.before.max.ms'), '1000')
+
+    def test_a_killed_copy_resumes_and_a_second_copy_replaces_the_first(self):
+        topic = clients.create_topic(self.source, 'killed', 2)
+        for partition in range(2):
+            self.write(self.source, topic, [os.urandom(1000) for _ in range(1500)], partition=partition)
+        killed = self.start_copy(topic, '--throttle', '50KB/s')
+        self.await_records(topic, 1, 2)
+        killed.kill()
+        replaced = self.start_copy(topic, '--throttle', '100KB/s')
+        self.await_records(topic, 100, 2)
+        self.assertLess(self.copy(topic)['records'], 2950)
+        self.assertIn('Another copy', replaced.finish(1)['error'])
+        self.assert_copied(topic, 3000, 2)
+
+    def test_follow_copies_new_topics_partitions_and_offsets_until_interrupted(self):
+        clients.create_topic(self.source, 'live-a')
+        self.write(self.source, 'live-a', [b'1', b'2'])
+        copy = self.start_copy('live-.*', '--follow', '--groups')
+        self.await_records('live-a', 2)
+        clients.create_topic(self.source, 'live-b')
+        admin = clients.admin(self.source)
+        admin.create_partitions([confluent_kafka.admin.NewPartitions('live-a', 2)])['live-a'].result(30)
+        self.write(self.source, 'live-a', [b'3'], partition=1)
+        self.write(self.source, 'live-b', [b'4'])
+        commit(self.source.bootstrap, 'follower', 'live-b', {0: 1})
+        self.await_records('live-a', 3, 2)
+        self.await_records('live-b', 1)
+        until(lambda: committed(self.target.bootstrap, 'follower', 'live-b', 1) == {0: 1}, 'the offset is synchronized')
+        copy.process.send_signal(signal.SIGINT)
+        self.assertEqual(copy.finish()['state'], 'stopped')
+        self.assert_copied('live-a', 3, 2)
+
+    def test_newest_takes_the_end_and_deleted_records_are_reported(self):
+        topic = clients.create_topic(self.source, 'newest')
+        self.write(self.source, topic, [b'%d' % i for i in range(10)])
+        self.copy(topic, '--newest', 2)
+        self.write(self.source, topic, [b'deleted', b'kept'])
+        with RawConnection(self.source.bootstrap) as connection:  # DeleteRecords before offset 11
+            connection.call(21, 0, struct.pack('>i', 1) + encode_string(b'newest') + struct.pack('>iiqi', 1, 0, 11, 30_000))
+        self.assertIn('Offsets 10 to 10 of newest-0 were deleted', self.copy(topic)['warnings'][0])
+        self.assertEqual([record[2] for record in self.contents(self.target, topic)], [b'8', b'9', b'kept'])
+
+    def test_unsafe_copies_are_refused(self):
+        for server in self.source, self.target:
+            self.write(server, clients.create_topic(server, 'foreign'), [b'x'])
+        self.assertIn('did not write', self.copy('foreign', code=1)['error'])
+        self.assertIn('same cluster', copying.run_copy(self.folders[0], self.folders[0], '--topic', 'foreign', code=1)['error'])
+        self.assertIn('No topic', self.copy('missing', code=1)['error'])
+        self.assertIn('regular expression', self.copy('*', code=1)['error'])
+        self.write(self.source, clients.create_topic(self.source, 'recreated'), [b'first'])
+        self.copy('recreated')
+        ctl_output(self.folders[0], 'topic', 'delete', 'recreated')
+        self.write(self.source, clients.create_topic(self.source, 'recreated'), [b'second', b'third'])
+        self.assertIn('deleted and recreated', self.copy('recreated', code=1)['error'])
+        ctl_output(self.folders[1], 'topic', 'delete', 'recreated')
+        self.copy('recreated')
+        self.assert_copied('recreated', 2)
+
+    def test_verification_fails_if_the_target_has_other_records(self):
+        topic = clients.create_topic(self.source, 'forged')
+        self.write(self.source, topic, [os.urandom(5000)])
+        self.write(self.source, topic, [os.urandom(5000)])
+        # At this rate, the second record is announced at once and sent much later. A foreign record takes its place.
+        copy = self.start_copy(topic, '--throttle', '0.1KB/s', '--follow')
+        self.await_records(topic, 1)
+        copy.kill()
+        self.write(self.target, topic, [b'forged'])
+        summary = self.copy(topic, code=1)
+        self.assertEqual(summary['topics'][0]['verification'], 'differs')
+        self.assertIn('partition 0 has 2 records with checksum', summary['error'])
+
+    def test_a_compacted_topic_is_copied_and_verified_after_further_compaction(self):
+        clients.enable_eager_compaction(self.source)
+        topic = clients.create_topic(self.source, 'compacted', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0)
+
+        def write_until_compacted(key):
+            self.write(self.source, topic, [b'old', b'new'], key=key)
+            until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
+                  [record[2] for record in self.contents(self.source, topic) if record[1] == key] == [b'new'], 'compaction')
+
+        write_until_compacted(b'a')
+        self.copy(topic)
+        write_until_compacted(b'a')
+        self.assertIn('latest value of each key', self.copy(topic)['topics'][0]['detail'])
+
+    def test_acls_of_the_copied_topics_are_copied(self):
+        topic = clients.create_topic(self.source, 'guarded')
+        for principal, name in ('writer', topic), ('other', 'elsewhere'):
+            ctl_output(self.folders[0], 'acl', 'allow', '--principal', principal, '--operation', 'write', '--topic', name)
+        self.assertEqual(self.copy(topic, '--acls')['acls'], 1)
+        listed = ctl_output(self.folders[1], 'acl', 'list')
+        self.assertEqual(('User:writer' in listed, 'User:other' in listed), (True, False))
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
