@@ -13,7 +13,7 @@ namespace {
 
 using namespace std::string_view_literals;
 
-constexpr std::array resources{
+constexpr std::array resource_kinds{
     std::pair{ResourceKind::topic, "TOPIC"sv},
     std::pair{ResourceKind::group, "GROUP"sv},
     std::pair{ResourceKind::cluster, "CLUSTER"sv},
@@ -68,7 +68,7 @@ std::optional<ResourcePattern> parse_resource(std::string_view line) {
     const auto name = member(line, ", name=", ", patternType=");
     const auto pattern = member(line, ", patternType=", ")");
     if (!kind || !name || !pattern) return std::nullopt;
-    const auto known_kind = lookup_acl_value(resources, *kind);
+    const auto known_kind = lookup_acl_value(resource_kinds, *kind);
     const auto known_pattern = lookup_acl_value(patterns, *pattern);
     if (!known_kind || !known_pattern || name->empty()) return std::nullopt;
     return ResourcePattern{*known_kind, std::string(*name), *known_pattern};
@@ -99,7 +99,7 @@ bool is_canonical_address(const std::string& host) {
 } // namespace
 
 std::string_view kafka_name(ResourceKind kind) {
-    return lookup_acl_name(resources, kind);
+    return lookup_acl_name(resource_kinds, kind);
 }
 std::string_view kafka_name(Operation operation) {
     return lookup_acl_name(operations, operation);
