@@ -7,6 +7,12 @@ target_link_libraries(ripariumctl PRIVATE riparium_gateway riparium_external rip
 riparium_cold(ripariumctl -Og)
 riparium_batches(ripariumctl 32 asio)
 
+set(schema_file "${CMAKE_SOURCE_DIR}/resources/cluster.schema.json")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${schema_file}")
+file(READ "${schema_file}" schema)
+configure_file(ctl/document_schema.cpp.in document_schema.cpp @ONLY)
+target_sources(ripariumctl PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/document_schema.cpp")
+
 # riparium: the window, with clusters in the same process.
 if(RIPARIUM_UI)
     find_package(Qt6 REQUIRED COMPONENTS Core Gui Widgets Charts Svg DBus)

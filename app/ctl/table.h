@@ -9,6 +9,7 @@ namespace ctl {
 /// The sections of the help.
 namespace section {
 inline constexpr std::string_view clusters = "Clusters";
+inline constexpr std::string_view documents = "Cluster files (any Kafka cluster)";
 inline constexpr std::string_view kafka = "Topics, records, groups and configs (any Kafka cluster)";
 inline constexpr std::string_view nodes = "Nodes and fault injection (local cluster)";
 inline constexpr std::string_view security = "Certificates and encryption at rest (local cluster)";
@@ -32,10 +33,12 @@ Commands aws_serve_commands();
 Commands capture_commands();
 Commands certificate_commands();
 Commands client_config_commands();
+Commands clone_commands();
 Commands cluster_commands();
 Commands completion_commands();
 Commands config_commands();
 Commands consume_commands();
+Commands document_commands();
 Commands export_kafka_commands();
 Commands fault_commands();
 Commands fault_rule_commands();

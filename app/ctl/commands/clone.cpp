@@ -1,0 +1,125 @@
+// ripariumctl clone: creates a local cluster that resembles another one.
+
+#include "api/analysis/resource_diff.h"
+#include "api/commands/lifecycle_commands.h"
+#include "app/ctl/blocking_session.h"
+#include "app/ctl/cluster_reference.h"
+#include "app/ctl/cluster_runner.h"
+#include "app/ctl/output.h"
+#include "app/ctl/progress.h"
+#include "app/ctl/quantities.h"
+#include "app/ctl/table.h"
+#include "base/log.h"
+#include "services/replication/copier.h"
+#include "session/local/cluster_deletion.h"
+#include "session/local/control/cluster_access.h"
+#include "session/local/topology/document.h"
+
+#include <fmt/format.h>
+#include <iostream>
+
+namespace ctl {
+
+namespace {
+
+/// A folder stands for a file of the same name inside it.
+std::filesystem::path clone_file_at(const std::filesystem::path& destination) {
+    if (local::has_document_extension(destination)) return destination;
+    std::error_code error;
+    std::filesystem::path folder = std::filesystem::absolute(destination, error).lexically_normal();
+    if (!folder.has_filename()) folder = folder.parent_path();
+    return destination / (folder.filename().string() + local::document_suffix);
+}
+
+/// Returns the number of records that were copied.
+base::Result<std::int64_t> copy_newest_records(const api::ClusterRef& source, const std::string& data_dir,
+                                               std::int64_t count, ProgressLine& line) {
+    auto from = local::client_options_for(source, local::AccessMode::read);
+    auto to = from ? local::client_options_for({data_dir, {}}, local::AccessMode::write) : from.error();
+    if (!to) return to.error();
+    api::CopyOptions options;
+    options.topic_patterns = {".*"};
+    options.newest_records = count;
+    options.verify = false;
+    const auto records_of = [](const api::CopyProgress& progress) {
+        std::int64_t records = 0;
+        for (const api::TopicCopyProgress& topic : progress.topics) records += topic.records;
+        return records;
+    };
+    const api::CopyProgress end = replication::copy(
+        std::move(*from), std::move(*to), options, {}, [&](const api::CopyProgress& progress) {
+            line.update(fmt::format("Copying records: {}", records_of(progress)));
+        });
+    if (end.phase != api::CopyPhase::finished)
+        return base::Error(kafka::ErrorCode::unknown_server_error, end.failure);
+    for (const std::string& warning : end.warnings) std::cerr << "Warning: " << printable(warning) << '\n';
+    return records_of(end);
+}
+
+/// Starts the clone once, which creates its resources, and stops it again.
+base::Result<std::int64_t> populate_clone(const std::filesystem::path& file, const api::ClusterLayout& layout,
+                                          const api::ClusterRef& source, std::int64_t records) {
+    base::log::start(base::log::Level::error);
+    local::EmbeddedOptions options;
+    options.document = file;
+    options.data_dir = local::default_data_dir(file);
+    ProgressLine line;
+    line.update("Creating the cluster");
+    ClusterRunner runner(layout, options);
+    if (const auto started = runner.execute(api::StartCluster{}); !started) return started.error();
+    if (records == 0) return 0;
+    return copy_newest_records(source, options.data_dir.string(), records, line);
+}
+
+int clone_cluster(const Invocation& call) {
+    const auto from = call.value("--from");
+    if (!from) return usage_error("clone requires --from CLUSTER.");
+    const auto records = integer(call.value("--records").value_or("0"));
+    if (!records || *records < 0) return usage_error("--records must be a number of records per topic.");
+    const auto source = parse_cluster_reference(*from);
+    if (!source) return usage_error(source.error().detail);
+    std::error_code error;
+    const std::filesystem::path file = clone_file_at(call.arguments[0]);
+    const std::filesystem::path data_dir = local::default_data_dir(file);
+    for (const auto& path : {file, data_dir})
+        if (std::filesystem::exists(std::filesystem::symlink_status(path, error)))
+            return report_failure(
+                fmt::format("{} exists. Delete it, or choose another name.", path.string()));
+
+    BlockingSession session(selection_of(*source), BlockingSession::Rows::without, std::chrono::minutes(10));
+    const auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
+    if (!dump) return report_failure(printable(fmt::format("{}: {}", *from, dump.error().detail)));
+    const api::LocalDocument clone = api::clone_of(*dump, file.stem().string());
+    for (const std::string& warning : dump->warnings) std::cerr << "Warning: " << printable(warning) << '\n';
+    for (const std::string& note : clone.notes) std::cerr << "Note: " << printable(note) << '\n';
+    std::filesystem::create_directories(file.parent_path(), error);
+    if (const auto saved = local::save_cluster_document(file, clone.document); !saved)
+        return report_failure(saved.error().detail);
+
+    const auto& topics = *clone.document.resources.topics;
+    const auto copied = populate_clone(file, *clone.document.layout, *source, topics.empty() ? 0 : *records);
+    if (!copied) {
+        const bool removed = local::delete_cluster_files(file, data_dir).has_value();
+        return report_failure(
+            printable(copied.error().detail) +
+            (removed ? " No clone was created." : " Delete the incomplete clone before you try again."));
+    }
+    return report_done(fmt::format("Cloned {} and {}. Start the cluster with: ripariumctl serve {}",
+                                   pluralize(std::ssize(topics), "topic"), pluralize(*copied, "record"),
+                                   file.string()));
+}
+
+} // namespace
+
+// clang-format off
+Commands clone_commands() {
+    return {
+        {section::documents, "clone", "FILE", "Create a local cluster with another cluster's AZs, topics, configs and ACLs", Target::no_cluster, clone_cluster,
+         {{"--from", "CLUSTER", "The cluster to clone: a context, a data folder or the name of a running cluster"},
+          {"--records", "N", "Also copy the newest N records of each topic"}},
+         "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. The source is only read. Users are not cloned, because their passwords cannot be read.\n  ripariumctl clone --from production rehearsal.yaml --records 1000"},
+    };
+}
+// clang-format on
+
+} // namespace ctl

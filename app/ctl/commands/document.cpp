@@ -1,0 +1,228 @@
+// ripariumctl apply, dump, compare and document: the commands for cluster files.
+
+#include "session/local/topology/document.h"
+#include "api/analysis/resource_diff.h"
+#include "app/ctl/blocking_session.h"
+#include "app/ctl/cluster_reference.h"
+#include "app/ctl/document_schema.h"
+#include "app/ctl/output.h"
+#include "app/ctl/table.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <fmt/format.h>
+#include <iostream>
+
+namespace ctl {
+
+namespace {
+
+using ChangeKind = api::ResourceChange::Action;
+using ChangeList = std::vector<api::ResourceChange>;
+
+/// By api::ResourceChange::Action.
+struct ChangeStyle {
+    char sign;
+    std::string_view in_plan, in_comparison;
+};
+constexpr ChangeStyle change_styles[] = {{'+', "create", "only_in_b"},
+                                         {'~', "update", "differs"},
+                                         {'-', "delete", "only_in_a"},
+                                         {'?', "keep", ""},
+                                         {'!', "impossible", ""}};
+
+std::int64_t count_changes(const ChangeList& changes, ChangeKind kind) {
+    return std::ranges::count(changes, kind, &api::ResourceChange::action);
+}
+
+std::string changes_text(const ChangeList& changes) {
+    std::string out;
+    for (const api::ResourceChange& change : changes) {
+        if (change.action == ChangeKind::keep) continue;
+        out += fmt::format("{} {} {}\n", change_styles[static_cast<std::size_t>(change.action)].sign,
+                           api::resource_type_name(change.type), printable(change.name));
+        for (const api::FieldChange& field : change.fields) {
+            const char sign = !field.before ? '+' : !field.after ? '-' : '~';
+            out += printable(fmt::format("    {} {} = {}{}{}", sign, field.field, field.before.value_or(""),
+                                         sign == '~' ? " -> " : "", field.after.value_or(""))) +
+                   '\n';
+        }
+    }
+    return out;
+}
+
+boost::json::array changes_json(const ChangeList& changes, bool is_plan) {
+    const auto or_null = [](const std::optional<std::string>& text) {
+        return text ? boost::json::value(*text) : boost::json::value();
+    };
+    boost::json::array list;
+    for (const api::ResourceChange& change : changes) {
+        const ChangeStyle& style = change_styles[static_cast<std::size_t>(change.action)];
+        boost::json::object fields;
+        for (const api::FieldChange& field : change.fields)
+            fields[field.field] = boost::json::object{{is_plan ? "before" : "a", or_null(field.before)},
+                                                      {is_plan ? "after" : "b", or_null(field.after)}};
+        boost::json::object entry{
+            {is_plan ? "action" : "difference", is_plan ? style.in_plan : style.in_comparison},
+            {"type", api::resource_type_name(change.type)},
+            {"name", change.name},
+            {"fields", std::move(fields)}};
+        if (!change.note.empty()) entry["error"] = change.note;
+        list.push_back(std::move(entry));
+    }
+    return list;
+}
+
+bool has_work(const ChangeList& changes) {
+    return count_changes(changes, ChangeKind::keep) < std::ssize(changes);
+}
+
+std::string plan_text(const ChangeList& changes) {
+    std::string out = "No changes. The cluster matches the file.\n";
+    if (has_work(changes))
+        out = fmt::format("{}\nPlan: {} to create, {} to update, {} to delete.\n", changes_text(changes),
+                          count_changes(changes, ChangeKind::create),
+                          count_changes(changes, ChangeKind::update),
+                          count_changes(changes, ChangeKind::remove));
+    if (const std::int64_t kept = count_changes(changes, ChangeKind::keep); kept > 0)
+        out += fmt::format("Kept: {} that the file does not declare. To list them, add --prune --dry-run.\n",
+                           pluralize(kept, "resource"));
+    return out;
+}
+
+bool confirm_pruning(const Invocation& call, const ChangeList& changes) {
+    const auto count = std::ranges::count_if(changes, api::deletes_something);
+    if (count == 0) return true;
+    // In production, each topic must be named, because its records cannot be restored from a file.
+    std::vector<std::string> topics;
+    for (const api::ResourceChange& change : changes)
+        if (change.action == ChangeKind::remove && change.type == api::ResourceType::topic)
+            topics.push_back(change.name);
+    return confirm(call, fmt::format("Apply this plan, which prunes {}?", pluralize(count, "resource")),
+                   topics);
+}
+
+int apply_document(const Invocation& call) {
+    const auto file = call.value("--file");
+    if (!file) return usage_error("apply requires --file FILE.");
+    const auto document = local::load_cluster_document(*file);
+    if (!document) return report_failure(printable(document.error().detail));
+    BlockingSession session(call);
+    const bool prune = call.has("--prune");
+    auto plan = session.send_request<api::PlanResponse>(api::PlanResources{document->resources, prune});
+    if (!plan) return session.exit_code();
+    if (!call.wants_json() && !write_stdout(plan_text(plan->changes))) return exit_failed;
+    const bool possible = count_changes(plan->changes, ChangeKind::impossible) == 0;
+    const bool applies = possible && has_work(plan->changes) && !call.has("--dry-run");
+    if (applies) {
+        if (!confirm_pruning(call, plan->changes)) return exit_failed;
+        plan = session.send_request<api::PlanResponse>(
+            api::ApplyResources{document->resources, prune, plan->changes});
+        if (!plan) return session.exit_code();
+        report_done(fmt::format("Applied {}.", pluralize(std::ssize(plan->changes), "change")));
+    }
+    if (call.wants_json() && print_json(boost::json::object{
+                                 {"applied", applies}, {"changes", changes_json(plan->changes, true)}}) != 0)
+        return exit_failed;
+    if (possible) return 0;
+    for (const api::ResourceChange& change : plan->changes)
+        if (change.action == ChangeKind::impossible) report_failure(printable(change.note));
+    return report_failure("Nothing was changed.");
+}
+
+void print_dump_warnings(const std::vector<std::string>& warnings, std::string_view label) {
+    for (const std::string& warning : warnings) std::cerr << label << ": " << printable(warning) << '\n';
+}
+
+int dump_document(const Invocation& call) {
+    BlockingSession session(call);
+    const auto dump = session.send_request<api::ResourcesResponse>(api::DumpResources{});
+    if (!dump) return session.exit_code();
+    const auto selection = select_cluster(call);
+    const auto exported =
+        api::document_of(*dump, selection && selection->context ? selection->context->name : "");
+    print_dump_warnings(dump->warnings, "Warning");
+    print_dump_warnings(exported.notes, "Note");
+    return print(local::print_cluster_document(
+        exported.document, call.wants_json() ? local::DocumentFormat::json : local::DocumentFormat::yaml));
+}
+
+/// Reads one side of a comparison. A file stands for what it declares, not for the cluster that it starts.
+base::Result<api::ClusterResources> resources_named(const std::string& name) {
+    std::error_code error;
+    if (std::filesystem::is_regular_file(name, error) ||
+        (local::has_document_extension(name) && !std::filesystem::is_directory(name, error))) {
+        auto document = local::load_cluster_document(name);
+        if (!document) return document.error();
+        return std::move(document->resources);
+    }
+    const auto cluster = parse_cluster_reference(name);
+    if (!cluster) return cluster.error();
+    BlockingSession session(selection_of(*cluster), BlockingSession::Rows::without, std::chrono::minutes(10));
+    auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
+    if (!dump) return base::Error(dump.error().code, fmt::format("{}: {}", name, dump.error().detail));
+    print_dump_warnings(dump->warnings, "Warning: " + printable(name));
+    return std::move(dump->resources);
+}
+
+int compare_clusters(const Invocation& call) {
+    constexpr int exit_different = 1, exit_trouble = 2; // As in diff(1).
+    const auto a = resources_named(call.arguments[0]);
+    const auto b = a ? resources_named(call.arguments[1]) : a.error();
+    if (!b) return report_failure(printable(b.error().detail)), exit_trouble;
+    const auto warn_if_one_sided = [](const char* section, const auto& left, const auto& right) {
+        if (left.has_value() != right.has_value() && !(left ? left : right)->empty())
+            std::cerr << "Warning: Only one side lists " << section << ", so they were not compared.\n";
+    };
+    warn_if_one_sided("topics", a->topics, b->topics);
+    warn_if_one_sided("users", a->users, b->users);
+    warn_if_one_sided("ACLs", a->acls, b->acls);
+    warn_if_one_sided("quotas", a->quotas, b->quotas);
+    const ChangeList changes = api::compare_resources(*a, *b);
+    if (changes.empty() && !call.wants_json()) return report_done("No differences.");
+    const int printed = call.wants_json()
+                            ? print_json(changes_json(changes, false))
+                            : print(fmt::format("--- {}\n+++ {}\n{}", printable(call.arguments[0]),
+                                                printable(call.arguments[1]), changes_text(changes)));
+    return printed != 0 ? exit_trouble : changes.empty() ? 0 : exit_different;
+}
+
+int validate_document(const Invocation& call) {
+    const auto document = local::load_cluster_document(call.arguments[0]);
+    if (!document) return report_failure(printable(document.error().detail));
+    if (document->layout)
+        if (const auto fits = local::check_local_resources(document->resources, *document->layout); !fits)
+            return report_failure(printable(fits.error().detail));
+    return report_done(fmt::format("{} is valid.", printable(call.arguments[0])));
+}
+
+int print_document_schema(const Invocation&) {
+    return print(document_schema());
+}
+
+} // namespace
+
+// clang-format off
+Commands document_commands() {
+    return {
+        {section::documents, "apply", "", "Make a cluster's topics, users, ACLs and quotas match a file", Target::brokers, apply_document,
+         {{"--file", "FILE", "The cluster file, in JSON or YAML"},
+          {"--dry-run", "", "Show the plan, and change nothing"},
+          {"--prune", "", "Also delete what the file's sections do not declare, including config overrides"},
+          output_option, yes_option},
+         "The plan is checked against the cluster first, and nothing is changed unless every step is possible. A second apply changes nothing. The file's layout is ignored. A section that the file omits is never pruned, nor are internal topics.\n  ripariumctl apply -f shop.yaml --dry-run\n  ripariumctl apply -f shop.yaml --context staging --prune"},
+        {section::documents, "dump", "", "Print a cluster's layout, topics, users, ACLs and quotas as a cluster file", Target::brokers, dump_document,
+         {{"--output", "yaml|json", "Output format (default: yaml)"}},
+         "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning.\n  ripariumctl dump > shop.yaml"},
+        {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
+         {output_option},
+         "Each CLUSTER is a context, a data folder, the name of a running cluster, `local`, or a cluster file. Topics, users, ACLs and quotas are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
+        {section::documents, "document validate", "FILE", "Check a cluster file and its seeds without a cluster", Target::no_cluster, validate_document, {},
+         "If the file has a layout, its topics are also checked against that local cluster.\n  ripariumctl document validate shop.yaml"},
+        {section::documents, "document schema", "", "Print the JSON Schema of cluster files", Target::no_cluster, print_document_schema, {},
+         "  ripariumctl document schema > cluster.schema.json"},
+    };
+}
+// clang-format on
+
+} // namespace ctl
