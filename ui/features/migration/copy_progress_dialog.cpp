@@ -72,6 +72,7 @@ CopyProgressDialog::CopyProgressDialog(MigrationPort port, CopyRequest request, 
     buttons->addButton(stopButton_, QDialogButtonBox::ActionRole);
     resumeButton_ = addPrimaryButton(buttons, tr("Resume"), "resumeCopy", [this] { start(); });
     resizeInCharacters(this, 124, 30);
+    topics_->table().setFocus();
     start();
 }
 

@@ -116,8 +116,14 @@ void openCreateReplicatorDialog(AccountPage& page, const QJsonArray& clusters, A
     QLineEdit* name = dialog->addLine(ReplicatorDialog::tr("Name"), {}, u"orders-to-standby"_s);
     Choice* source = addReplicatorChoice(*dialog, u"source"_s, ReplicatorDialog::tr("Source"), items);
     Choice* target = addReplicatorChoice(*dialog, u"target"_s, ReplicatorDialog::tr("Target"), items);
+    const auto keepApart = [](const Choice* chosen, Choice* other) {
+        if (other->currentIndex() == chosen->currentIndex())
+            other->setCurrentIndex(chosen->currentIndex() == 0 ? 1 : 0);
+    };
     source->choose(page.arn());
-    target->setCurrentIndex(source->currentIndex() == 0 ? 1 : 0);
+    keepApart(source, target);
+    QObject::connect(source, &Choice::changed, dialog, [=] { keepApart(source, target); });
+    QObject::connect(target, &Choice::changed, dialog, [=] { keepApart(target, source); });
     QLineEdit* role =
         dialog->addLine(ReplicatorDialog::tr("Execution role"),
                         u"arn:aws:iam::%1:role/msk-replicator"_s.arg(page.arn().section(u':', 4, 4)), {});
