@@ -18,3 +18,8 @@ target_link_libraries(riparium_compaction_bench PRIVATE riparium_storage)
 # The CPU cost of TLS handshakes and bulk encryption.
 add_executable(riparium_tls_bench EXCLUDE_FROM_ALL tls.cpp)
 target_link_libraries(riparium_tls_bench PRIVATE riparium_net)
+
+# The time to the first rows of an external session, and its steady traffic.
+add_executable(riparium_polling_bench EXCLUDE_FROM_ALL polling.cpp)
+target_include_directories(riparium_polling_bench PRIVATE "${CMAKE_SOURCE_DIR}/tests")
+target_link_libraries(riparium_polling_bench PRIVATE riparium_external riparium_local)
