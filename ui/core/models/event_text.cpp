@@ -59,6 +59,8 @@ struct EventFormatter {
         return {};
     }
     QString operator()(const api::ControllerElected& event) const {
+        // A ZooKeeper cluster has no quorum, and does not report its controller's epoch.
+        if (event.epoch < 0) return EventText::tr("Broker %1 is now the controller").arg(event.controller);
         return EventText::tr("Controller %1 leads the metadata quorum, epoch %2")
             .arg(event.controller)
             .arg(event.epoch);
