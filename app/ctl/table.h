@@ -43,6 +43,7 @@ Commands config_commands();
 Commands consume_commands();
 Commands context_commands();
 Commands context_edit_commands();
+Commands copy_commands();
 Commands export_kafka_commands();
 Commands fault_commands();
 Commands fault_rule_commands();
