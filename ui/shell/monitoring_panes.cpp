@@ -40,8 +40,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
         .shortcut = QKeySequence(u"Ctrl+7"_s),
         .create = makePage<DashboardsPage>,
         .section = PaneSection::monitor,
-        .keywords = u"metrics, charts, throughput, CloudWatch, Prometheus, Grafana, open monitoring"_s,
-        .needs = &api::Capabilities::local_cluster});
+        .keywords = u"metrics, charts, throughput, CloudWatch, Prometheus, Grafana, open monitoring"_s});
     registry.add(PaneInfo{.id = u"alarms"_s,
                           .title = WatchPanes::tr("Alarms"),
                           .order = 72,
@@ -49,8 +48,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .create = makePage<AlarmsPage>,
                           .count = activeAlarmBadge,
                           .section = PaneSection::monitor,
-                          .keywords = u"alerts, CloudWatch, threshold"_s,
-                          .needs = &api::Capabilities::local_cluster});
+                          .keywords = u"alerts, CloudWatch, threshold"_s});
     registry.add(PaneInfo{.id = u"clients"_s,
                           .title = WatchPanes::tr("Clients"),
                           .order = 74,
@@ -82,8 +80,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .icon = u"log"_s,
                           .create = makePage<LogsPage>,
                           .section = PaneSection::monitor,
-                          .keywords = u"broker logs, server.log"_s,
-                          .needs = &api::Capabilities::local_cluster});
+                          .keywords = u"broker logs, server.log"_s});
     registry.add(ActionInfo{
         .id = u"alarm.add"_s,
         .title = WatchPanes::tr("Add an alarm…"),

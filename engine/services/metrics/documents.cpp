@@ -3,6 +3,7 @@
 #include "base/enum_names.h"
 #include "base/json_reader.h"
 #include "services/metrics/alarms.h"
+#include "services/metrics/broker_dimension.h"
 #include "services/metrics/catalogue.h"
 
 #include <boost/json/serialize.hpp>
@@ -45,7 +46,9 @@ struct JsonObjectReader {
         api::Selection what{reader.text(object, "metric", path + "metric")};
         if (const Metric* metric = find_metric(what.metric)) what.by = metric->default_dimension();
         read("by", what.by, dimension_words);
-        read("broker", what.broker);
+        if (object.contains("broker"))
+            what.broker = broker_dimension(
+                static_cast<std::int32_t>(reader.number(object, "broker", path + "broker", 0, INT32_MAX)));
         read("topic", what.topic);
         read("group", what.group);
         if (const std::string problem = problem_of(what); !problem.empty())
@@ -57,7 +60,7 @@ struct JsonObjectReader {
 void put_selection(json::object& into, const api::Selection& what, api::Statistic statistic) {
     into["metric"] = what.metric;
     into["by"] = name_of_enum(dimension_words, what.by);
-    if (what.broker != 0) into["broker"] = what.broker;
+    if (const auto id = broker_id_of(what.broker)) into["broker"] = *id;
     if (!what.topic.empty()) into["topic"] = what.topic;
     if (!what.group.empty()) into["group"] = what.group;
     into["statistic"] = name_of_enum(statistic_words, statistic);
@@ -191,7 +194,7 @@ std::string print_settings(const api::MonitoringSettings& settings) {
 
 std::vector<std::pair<std::string_view, std::string>> dimensions_of(const api::Series& series) {
     std::vector<std::pair<std::string_view, std::string>> all;
-    if (series.broker != 0) all.emplace_back("Broker ID", std::to_string(series.broker));
+    if (const auto id = broker_id_of(series.broker)) all.emplace_back("Broker ID", std::to_string(*id));
     if (!series.group.empty()) all.emplace_back("Consumer Group", series.group);
     if (!series.topic.empty()) all.emplace_back("Topic", series.topic);
     if (series.partition >= 0) all.emplace_back("Partition", std::to_string(series.partition));

@@ -2,6 +2,7 @@
 
 #include "base/enum_names.h"
 #include "kafka/wire/api_table.h"
+#include "services/metrics/broker_dimension.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 
@@ -54,7 +55,7 @@ QString metricText(const std::string& metric, double value) {
 
 QString seriesName(const api::Series& series) {
     QStringList parts;
-    if (series.broker != 0) parts << nodeName({api::NodeKind::broker, series.broker});
+    if (const auto id = metrics::broker_id_of(series.broker)) parts << nodeName({api::NodeKind::broker, *id});
     if (!series.group.empty()) parts << qt(series.group).simplified();
     if (!series.topic.empty())
         parts << qt(series.partition < 0 ? series.topic

@@ -7,9 +7,11 @@
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/features/dashboards/alarm_dialog.h"
+#include "ui/features/dashboards/missing_metric.h"
 
 #include <QDateTime>
 #include <QDialog>
+#include <QLabel>
 #include <QShortcut>
 
 namespace ui {
@@ -24,7 +26,11 @@ QString alarmValueText(const api::Alarm& alarm, double value, const api::Series&
 }
 
 /// The latest sample. The tooltip has the statistic that the alarm compares with its threshold.
-LineCell latestSampleCell(const api::Alarm& alarm, const api::AlarmStatus& status) {
+LineCell latestSampleCell(const api::ClusterRow& cluster, const api::Alarm& alarm,
+                          const api::AlarmStatus& status) {
+    if (!status.latest && !status.value)
+        if (const QString reason = missingMetricReason(cluster, alarm.what); !reason.isEmpty())
+            return {AlarmsPage::tr("not available"), -1.0, reason};
     const QString evaluated = status.value
                                   ? AlarmsPage::tr("Evaluated value (%1 over %2): %3")
                                         .arg(statisticLabels().value(static_cast<int>(alarm.statistic)),
@@ -56,6 +62,13 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
     style::setKind(add, "primary"_L1);
     QVBoxLayout* column =
         beginPage(this, tr("Alarms"), {}, {recommendedButton_, editButton_, removeButton_, add});
+    if (cluster.isExternal()) {
+        auto* note = new QLabel(
+            tr("Alarms of an external cluster are evaluated only while it is open in Riparium."), this);
+        note->setWordWrap(true);
+        style::setTone(note, style::Tone::muted);
+        column->addWidget(note);
+    }
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(
         list_ = new TableCard(
@@ -103,7 +116,7 @@ void AlarmsPage::refresh() {
                inAlarm},
               {qt(alarm.name), {}, qt(alarm.name), inAlarm},
               {conditionText(alarm), {}, conditionText(alarm)},
-              latestSampleCell(alarm, it),
+              latestSampleCell(cluster_.bridge().cluster(), alarm, it),
               since,
               {fails ? qt(it.action_failure) : actions.join(u", "_s), {}, qt(it.action_failure), fails}}});
     }

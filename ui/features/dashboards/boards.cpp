@@ -1,5 +1,6 @@
 #include "ui/features/dashboards/boards.h"
 
+#include "services/metrics/broker_dimension.h"
 #include "services/metrics/catalogue.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
@@ -48,7 +49,7 @@ metrics::Dashboard standardDashboard(const QString& kind, const QString& subject
     using enum api::Dimension;
     metrics::Dashboard board;
     api::Selection only;
-    if (kind == "broker"_L1) only.broker = subject.toInt();
+    if (kind == "broker"_L1) only.broker = metrics::broker_dimension(subject.toInt());
     if (kind == "topic"_L1) only.topic = subject.toStdString();
     if (kind == "group"_L1) only.group = subject.toStdString();
     // An average would hide short spikes.

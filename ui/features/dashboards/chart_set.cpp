@@ -1,10 +1,13 @@
 #include "ui/features/dashboards/chart_set.h"
 
 #include "base/enum_names.h"
+#include "services/metrics/broker_dimension.h"
+#include "services/metrics/external_metrics.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/style/format.h"
+#include "ui/features/dashboards/missing_metric.h"
 
 #include <QEvent>
 
@@ -62,7 +65,8 @@ TimeChart* ChartSet::add(const metrics::Chart& chart, QWidget* parent) {
         {[unit](double value) { return metricText(unit, value); }, least, unit == bytes}, parent);
 
     widget->setToolTip(u"%1, %2\n%3"_s.arg(
-        qt(metric.name), statisticLabels().value(static_cast<int>(chart.statistic)), qt(metric.about)));
+        qt(metric.name), statisticLabels().value(static_cast<int>(chart.statistic)),
+        qt(cluster_.isExternal() ? metrics::external_description(metric.name) : std::string(metric.about))));
     connect(widget, &TimeChart::spanChosen, this, &ChartSet::spanChosen);
     connect(widget, &TimeChart::crosshairMoved, this, [this](std::optional<qint64> time) {
         for (const Entry& entry : entries_) entry.widget->setCrosshair(time);
@@ -155,17 +159,22 @@ void ChartSet::showNext() {
 TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::ResponseBody& response) const {
     if (const auto* failed = response.get_if<api::Failed>()) return {.emptyReason = qt(failed->detail)};
     const auto* result = response.get_if<api::SeriesResponse>();
-    if (!result || result->timeseries.empty()) return {.emptyReason = tr("No data in this time range.")};
+    if (!result || result->timeseries.empty()) {
+        const QString reason = missingMetricReason(cluster_.bridge().cluster(), what);
+        return {.emptyReason = reason.isEmpty() ? tr("No data in this time range.") : reason};
+    }
+    const std::size_t azs =
+        cluster_.isExternal() ? cluster_.bridge().azs().size() : cluster_.layout().azs.size();
     TimeChart::Content content{.from = result->from_s, .step = result->step_s, .more = result->more};
     for (const auto& [series, values] : result->timeseries) {
         int colour = -1;
         const auto& brokers = cluster_.bridge().brokers();
         // With several AZs, a broker uses its AZ's colour.
-        if (const auto own = brokers.find({series.broker}); own != brokers.end()) {
+        if (const auto own = brokers.find({metrics::broker_id_of(series.broker).value_or(-1)});
+            own != brokers.end()) {
             const auto place = static_cast<int>(std::count_if(
                 brokers.begin(), own, [&](const auto& it) { return it.second.az == own->second.az; }));
-            colour =
-                cluster_.layout().azs.size() > 1 ? style::azIndex(own->second.az) % 4 + 4 * place : place;
+            colour = azs > 1 ? style::azIndex(own->second.az) % 4 + 4 * place : place;
         }
         const QString name = seriesName(series);
         content.timeseries.push_back({name.isEmpty() ? tr("All") : name, colour, values});

@@ -2,6 +2,7 @@
 
 #include "base/enum_names.h"
 #include "services/metrics/exposition.h"
+#include "services/metrics/external_metrics.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
@@ -162,6 +163,9 @@ void DashboardsPage::showDashboard() {
     metrics::Dashboard board;
     if (kind() == "cluster"_L1 || resourceCombo_->count() > 0)
         board = standardDashboard(kind(), qt(resourceCombo_->text()));
+    if (cluster_.isExternal()) // The charts that need a Prometheus port may stay empty.
+        std::ranges::stable_partition(
+            board.charts, [](const metrics::Chart& it) { return metrics::is_polled(it.what.metric); });
     for (const metrics::Dashboard& own : customDashboards())
         if (kind() == customDashboardPrefix + qt(own.name)) board = own;
     scroll_->setVisible(!board.charts.empty());
@@ -340,11 +344,16 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
     QAction* ports = menu.addAction(tr("Open monitoring for Prometheus"), this, [=] { setOpen(!isOpen); });
     ports->setCheckable(true);
     ports->setChecked(isOpen);
+    if (cluster_.isExternal()) {
+        ports->setEnabled(false);
+        ports->setToolTip(
+            tr("Enable open monitoring on the cluster itself. Then edit the connection to add its ports."));
+    }
     menu.addAction(tr("Prometheus scrape file…"), this, [=, this] {
         std::vector<api::BrokerRow> brokers;
         for (const auto& [key, row] : cluster_.bridge().brokers()) brokers.push_back(row);
         saveAs(this, u"prometheus.yml"_s, QByteArray::fromStdString(metrics::scrape_config(brokers)));
-        if (!isOpen)
+        if (!isOpen && !cluster_.isExternal())
             banner_->showMessage(Banner::Kind::info,
                                  tr("Prometheus cannot scrape while open monitoring is disabled."),
                                  tr("Enable"), [setOpen] { setOpen(true); });

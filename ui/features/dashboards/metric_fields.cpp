@@ -1,11 +1,14 @@
 #include "ui/features/dashboards/metric_fields.h"
 
 #include "base/enum_names.h"
+#include "services/metrics/broker_dimension.h"
+#include "services/metrics/external_metrics.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/dashboards/missing_metric.h"
 
 #include <QCompleter>
 #include <QFormLayout>
@@ -17,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 MetricFields::MetricFields(const SessionBridge& bridge, QFormLayout& form, const api::Selection& what,
                            api::Statistic statistic)
-    : QObject(form.parentWidget()) {
+    : QObject(form.parentWidget()), cluster_(bridge.cluster()) {
     QWidget* parent = form.parentWidget();
     Choice::Items names;
     for (const bool local : {true, false})
@@ -41,7 +44,10 @@ MetricFields::MetricFields(const SessionBridge& bridge, QFormLayout& form, const
     descriptionLabel_->setAlignment(Qt::AlignTop);
     style::styleLabel(descriptionLabel_, style::Text::caption, style::Tone::muted);
     descriptionLabel_->setMinimumHeight(3 * descriptionLabel_->fontMetrics().lineSpacing());
-    broker_ = choice(tr("Broker"), brokerItems(bridge, tr("All brokers")), what.broker);
+    Choice::Items brokers = brokerItems(bridge);
+    for (auto& [name, value] : brokers) value = metrics::broker_dimension(value.toInt());
+    brokers.prepend({tr("All brokers"), 0});
+    broker_ = choice(tr("Broker"), brokers, what.broker);
     topic_ = choice(tr("Topic"), topicItems(bridge, tr("All topics")), qt(what.topic));
     group_ = choice(tr("Group"), groupItems(bridge, tr("All groups")), qt(what.group));
     statistic_ = choice(tr("Statistic"), Choice::numbered(statisticLabels()), static_cast<int>(statistic));
@@ -62,10 +68,15 @@ void MetricFields::onMetricChanged() {
     const QString level = metric->level == api::MetricLevel::riparium
                               ? tr("not on MSK")
                               : qt(base::name_of_enum(metrics::log_level_names, metric->level));
+    QString about = qt(metric->about);
+    if (cluster_.external) {
+        about = metrics::is_polled(metric->name) ? QString() : missingMetricReason(cluster_, selection());
+        if (about.isEmpty()) about = qt(metrics::external_description(metric->name));
+    }
     descriptionLabel_->setText(
-        metric->is_local ? u"%1 · %2\n%3"_s.arg(qt(base::name_of_enum(metrics::unit_words, metric->unit)),
-                                                level, qt(metric->about))
-                         : tr("Not applicable to a local cluster.") + u'\n' + qt(metric->about));
+        metric->is_local || cluster_.external
+            ? u"%1 · %2\n%3"_s.arg(qt(base::name_of_enum(metrics::unit_words, metric->unit)), level, about)
+            : tr("Not applicable to a local cluster.") + u'\n' + about);
     Choice::Items splits = Choice::numbered(
         {tr("total"), tr("per broker"), tr("per topic"), tr("per group"), tr("per partition")});
     splits.removeIf([metric](const auto& item) {

@@ -22,6 +22,7 @@ public:
 private:
     void onMetricChanged();
 
+    const api::ClusterRow cluster_; ///< As it was when the form opened.
     Choice *metric_, *groupBy_, *broker_, *topic_, *group_, *statistic_;
     QLabel* descriptionLabel_;
 };

@@ -33,8 +33,7 @@ void addLoadGeneratorPanes(PaneRegistry& registry) {
                           .create = makePage<LoadGeneratorsPage>,
                           .count = runningCount,
                           .section = PaneSection::pipelines,
-                          .keywords = u"producer, consumer, workload, perf test, benchmark, traffic"_s,
-                          .needs = &api::Capabilities::local_cluster});
+                          .keywords = u"producer, consumer, workload, perf test, benchmark, traffic"_s});
     addLoadGeneratorActions(registry);
 }
 

@@ -172,7 +172,9 @@ void LoadGeneratorsPage::refresh() {
         tr("%1 written · %2 read").arg(format::recordRate(written), format::recordRate(read));
     summary_->setText(all == 0 ? QString() : rates);
     enableUnless(produceButton_, produceDisabledReason(cluster_));
-    enableUnless(consumeButton_, consumeDisabledReason(cluster_));
+    // These consumers join a group and commit offsets, which a read-only cluster does not allow.
+    enableUnless(consumeButton_,
+                 cluster_.isReadOnly() ? produceDisabledReason(cluster_) : consumeDisabledReason(cluster_));
     stack_->setCurrentWidget(all > 0 ? static_cast<QWidget*>(table_) : empty_);
     if (all == 0) showEmptyState();
     if (all > 0 && !table_->currentIndex().isValid()) table_->setCurrentIndex(sorted_.index(0, 0));

@@ -7,10 +7,12 @@
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
 #include "ui/core/widgets/filter_bar.h"
 
 #include <QCheckBox>
 #include <QDateTime>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QScrollBar>
@@ -34,10 +36,18 @@ LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
     });
     levels_ = makeButton(tr("Levels…"), "logLevels", this, [this] { withSettings(&LogsPage::showLevels); });
     levels_->setToolTip(tr("Set the log level of each category"));
-    QVBoxLayout* column = beginPage(this, tr("Logs"), {follow_},
-                                    {jump, levels_, makeButton(tr("Delivery…"), "logDelivery", this, [this] {
-                                         withSettings(&LogsPage::promptLogFolder);
-                                     })});
+    QPushButton* delivery = makeButton(tr("Delivery…"), "logDelivery", this,
+                                       [this] { withSettings(&LogsPage::promptLogFolder); });
+    QVBoxLayout* column = beginPage(this, tr("Logs"), {follow_}, {jump, levels_, delivery});
+    if (cluster.isExternal()) {
+        enableUnless(delivery, tr("Configure log delivery on the cluster itself."));
+        auto* note = new QLabel(tr("Kafka's protocol gives no access to broker logs. This log has the "
+                                   "changes that Riparium has observed."),
+                                this);
+        note->setWordWrap(true);
+        style::setTone(note, style::Tone::muted);
+        column->addWidget(note);
+    }
     Choice::Items categories{{tr("All categories"), QString()}};
     for (const std::string_view category : base::log::categories)
         categories.emplaceBack(qt(category), qt(category));
@@ -55,7 +65,9 @@ LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
         1);
     list_->table().growWithCells(0, 30);
     list_->empty().set(u"log"_s, tr("No matching lines"),
-                       tr("Healthy brokers log little. Use Levels… for more detail."), {});
+                       cluster.isExternal() ? QString()
+                                            : tr("Healthy brokers log little. Use Levels… for more detail."),
+                       {});
 
     for (Choice* filter : {node_, category_, level_})
         connect(filter, &Choice::changed, poller_, &Poller::restart);

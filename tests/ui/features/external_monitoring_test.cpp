@@ -1,0 +1,56 @@
+// The Dashboards and Logs pages of an external cluster, over a scripted session.
+#include "support/scenes.h"
+#include "support/test_program.h"
+#include "support/window_fixture.h"
+#include "ui/features/dashboards/dashboards_page.h"
+
+#include <QAbstractButton>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The scripted session has no topics, so every series is empty.
+struct ExternalMonitoringFixture : support::WindowFixture {
+    explicit ExternalMonitoringFixture(const QString& page) {
+        api::ClusterRow row = cluster.bridge().cluster();
+        row.capabilities.local_cluster = false;
+        auto& data = row.external.emplace().data;
+        data[api::DataKind::prometheus].availability = api::Availability::unsupported;
+        data[api::DataKind::groups] = {api::Availability::not_authorized, "GROUP_AUTHORIZATION_FAILED", 0, 0};
+        session().feed().put(row);
+        support::settle(*this);
+        cluster.go(page);
+        support::settle(*this);
+    }
+    QString emptyReasonOf(const QString& title) {
+        for (const ui::TimeChart* chart :
+             window().findChild<ui::DashboardsPage*>()->findChild<ui::ChartSet*>()->charts())
+            if (chart->title() == title) return chart->content().emptyReason;
+        return {};
+    }
+
+    ui::ClusterContext& cluster = openRunning();
+};
+
+} // namespace
+
+class ExternalMonitoringTest : public QObject {
+    Q_OBJECT
+private slots:
+    void an_empty_chart_says_why_its_metric_is_missing() {
+        ExternalMonitoringFixture f(u"dashboards"_s);
+        QTRY_VERIFY(f.emptyReasonOf(u"Bytes out"_s).startsWith(u"Needs the brokers' Prometheus port"_s));
+        QTRY_VERIFY(f.emptyReasonOf(u"Consumer lag"_s).contains(u"GROUP_AUTHORIZATION_FAILED"_s));
+        QTRY_COMPARE(f.emptyReasonOf(u"Leaders"_s), u"No data in this time range."_s);
+    }
+    void log_delivery_is_disabled_with_the_reason() {
+        ExternalMonitoringFixture f(u"logs"_s);
+        const auto* delivery = f.find<QAbstractButton>("logDelivery");
+        QVERIFY(delivery && !delivery->isEnabled());
+        QVERIFY(delivery->toolTip().contains(u"on the cluster itself"_s));
+    }
+};
+
+RIPARIUM_TEST(ExternalMonitoringTest)
+#include "external_monitoring_test.moc"

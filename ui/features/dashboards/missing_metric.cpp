@@ -1,0 +1,35 @@
+#include "ui/features/dashboards/missing_metric.h"
+
+#include "services/metrics/external_metrics.h"
+#include "ui/core/style/format.h"
+
+#include <QCoreApplication>
+
+namespace ui {
+
+namespace {
+
+struct MissingMetricText {
+    Q_DECLARE_TR_FUNCTIONS(ui::MissingMetricText)
+};
+
+} // namespace
+
+QString missingMetricReason(const api::ClusterRow& cluster, const api::Selection& what) {
+    using enum metrics::MissingMetric::Cause;
+    const auto missing = cluster.external ? metrics::explain_missing(what, *cluster.external) : std::nullopt;
+    if (!missing) return {};
+    switch (missing->cause) {
+    case not_measured:
+        return MissingMetricText::tr("This metric is not available for an external cluster.");
+    case needs_prometheus:
+        return MissingMetricText::tr("Needs the brokers' Prometheus port. Edit the connection to add it.");
+    case not_exported:
+        return MissingMetricText::tr("The brokers' Prometheus ports report no values for this metric.");
+    case source_failed:
+        break;
+    }
+    return qt(missing->message);
+}
+
+} // namespace ui
