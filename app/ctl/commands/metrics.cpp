@@ -10,14 +10,17 @@
 #include "base/json_reader.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "services/metrics/broker_dimension.h"
 #include "services/metrics/catalogue.h"
 #include "services/metrics/documents.h"
 #include "services/metrics/exposition.h"
+#include "services/metrics/external_metrics.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/topology/node_list.h"
 
 #include <boost/json/serialize.hpp>
 #include <cmath>
+#include <set>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
@@ -54,26 +57,79 @@ std::string point_line(std::int64_t time_s, const api::Point& point) {
            '\n';
 }
 
-/// Polls until there is a sample for a second other than `time_s`, then updates `time_s`.
+/// Opens the session of a command that shows live metrics.
+BlockingSession live_session(const Invocation& call, BlockingSession::Rows rows) {
+    return BlockingSession(call, rows, BlockingSession::Monitoring::live);
+}
+
+/// Opens the session of a command that needs only the stored history and settings.
+BlockingSession stored_session(const Invocation& call) {
+    return BlockingSession(call, BlockingSession::Rows::without, BlockingSession::Monitoring::stored);
+}
+
+/// Polls until there is a sample for a second other than `time_s`, then updates `time_s`. The sample of an
+/// external cluster is empty while the cluster is unreachable.
 std::optional<api::LatestResponse> wait_for_next_sample(BlockingSession& cluster, api::MetricLevel level,
                                                         std::int64_t& time_s) {
     for (;; cluster.pause()) {
         auto latest = cluster.send_request<api::LatestResponse>(api::ReadLatest{level});
-        if (!latest || (!latest->points.empty() && std::exchange(time_s, latest->time_s) != latest->time_s))
+        if (!latest || (latest->time_s != 0 && std::exchange(time_s, latest->time_s) != latest->time_s))
             return latest;
     }
 }
 
+/// The rates of an external cluster exist only after two polls or scrapes. This waits for those that it can
+/// provide. It returns false after printing an error.
+bool wait_for_rates(BlockingSession& cluster) {
+    constexpr int max_samples = 15;
+    std::int64_t time_s = 0;
+    for (int samples = 1; cluster.rows().cluster.external; ++samples) {
+        const auto latest = wait_for_next_sample(cluster, api::MetricLevel::riparium, time_s);
+        if (!latest) return false;
+        const auto is_settled = [&](const char* metric) {
+            const auto missing = metrics::explain_missing({metric}, *cluster.rows().cluster.external);
+            return (missing && missing->cause != metrics::MissingMetric::Cause::not_exported) ||
+                   std::ranges::any_of(latest->points,
+                                       [&](const api::Point& it) { return it.series.metric == metric; });
+        };
+        if (samples == max_samples ||
+            (is_settled("MessagesInPerSec") && is_settled("BytesInPerSec") && is_settled("BytesOutPerSec")))
+            break;
+    }
+    return true;
+}
+
+/// Returns why an external cluster has no values for the selection, or an empty string.
+std::string missing_reason(const BlockingSession& cluster, const api::Selection& what) {
+    const auto& external = cluster.rows().cluster.external;
+    const auto missing = external ? metrics::explain_missing(what, *external) : std::nullopt;
+    return missing ? printable(missing->message) : "";
+}
+
+/// Replaces the table of clients, which Kafka's protocol does not list.
+std::string external_footer(const api::ExternalRow& external) {
+    const auto found = external.data.find(api::DataKind::prometheus);
+    if (found == external.data.end() || found->second.availability == api::Availability::available) return {};
+    if (found->second.availability == api::Availability::failing)
+        return printable(found->second.detail) + '\n';
+    return "Rates are estimated from offsets and log sizes. OUT, REQUESTS, P99 and IDLE need the brokers' "
+           "Prometheus ports.\n";
+}
+
 /// Prints a usage error and returns nullopt if the selection is invalid.
 std::optional<api::Selection> selection_of(const Invocation& call, const std::string& name) {
-    const auto broker = positive_int_option(call, "--broker", 0);
-    if (!broker) return {};
+    std::int32_t broker = 0;
+    if (const auto text = call.value("--broker")) {
+        const std::int64_t id = integer(*text).value_or(-1);
+        if (id < 0 || id > INT32_MAX)
+            return usage_error("--broker must be the ID of a broker."), std::nullopt;
+        broker = metrics::broker_dimension(static_cast<std::int32_t>(id));
+    }
     const metrics::Metric* metric = metrics::find_metric(name);
     const auto by =
         base::parse_enum<api::Dimension>(metrics::dimension_words, call.value("--by").value_or(""));
     const api::Selection what{name, by.value_or(metric ? metric->default_dimension() : api::Dimension::none),
-                              *broker, call.value("--topic").value_or(""),
-                              call.value("--group").value_or("")};
+                              broker, call.value("--topic").value_or(""), call.value("--group").value_or("")};
     const std::string problem = metrics::problem_of(what);
     if (problem.empty()) return what;
     usage_error(problem + " 'ripariumctl metrics list' lists the metrics.");
@@ -176,8 +232,16 @@ int metrics_now(const Invocation& call) {
         if (!selection_of(call, name)) return exit_usage;
     const auto level = *base::parse_enum<api::MetricLevel>(
         metrics::log_level_names, call.value("--level").value_or(call.arguments.empty() ? "DEFAULT" : "ALL"));
-    BlockingSession cluster(call);
+    BlockingSession cluster = live_session(call, BlockingSession::Rows::without);
+    if (!wait_for_rates(cluster)) return cluster.exit_code();
+    std::set<std::string> explained;
     for (std::int64_t time_s = 0; auto latest = wait_for_next_sample(cluster, level, time_s);) {
+        for (const std::string& name : call.arguments)
+            if (std::ranges::none_of(latest->points,
+                                     [&](const api::Point& it) { return it.series.metric == name; }))
+                if (const std::string why = missing_reason(cluster, {name});
+                    !why.empty() && explained.insert(why).second)
+                    report_failure(why);
         std::ranges::sort(latest->points, {}, &api::Point::series);
         Table table{"METRIC", "DIMENSIONS", "VALUE", "UNIT"};
         std::string lines;
@@ -192,7 +256,7 @@ int metrics_now(const Invocation& call) {
                           : call.has("--follow") ? time_text(time_s * 1000) + '\n' + table.text() + '\n'
                                                  : table.text()))
             return exit_failed;
-        if (!call.has("--follow")) return 0;
+        if (!call.has("--follow")) return explained.empty() ? 0 : exit_failed;
     }
     return cluster.exit_code();
 }
@@ -214,7 +278,7 @@ int metrics_history(const Invocation& call) {
     const auto span = parse_seconds_option(call, "--last", "1min"),
                step = parse_seconds_option(call, "--period", "1s");
     if (!what || !span || !step) return exit_usage;
-    BlockingSession cluster(call);
+    BlockingSession cluster = stored_session(call);
     const auto response = cluster.send_request<api::SeriesResponse>(
         api::ReadSeries{*what, 0, *span, *step, statistic_of(call)});
     if (!response) return cluster.exit_code();
@@ -259,10 +323,13 @@ int metrics_export(const Invocation& call) {
 int top(const Invocation& call) {
     using enum api::Dimension;
     const bool live = ::isatty(STDOUT_FILENO) && !call.has("--once");
-    BlockingSession cluster(call, BlockingSession::Rows::with);
+    BlockingSession cluster = live_session(call, BlockingSession::Rows::with);
+    if (!live && !wait_for_rates(cluster)) return cluster.exit_code();
     for (std::int64_t time_s = 0;
          const auto latest = wait_for_next_sample(cluster, api::MetricLevel::riparium, time_s);) {
-        auto response = cluster.send_request<api::ClientsResponse>(api::DescribeClients{});
+        const auto& external = cluster.rows().cluster.external;
+        auto response = external ? api::ClientsResponse()
+                                 : cluster.send_request<api::ClientsResponse>(api::DescribeClients{});
         if (!response) break;
         std::erase_if(response->clients,
                       [](const api::Client& it) { return it.connections == 0 && it.request_rate == 0; });
@@ -284,7 +351,7 @@ int top(const Invocation& call) {
                       {"BytesInPerSec", "MessagesInPerSec", "BytesOutPerSec", "LogSizeBytes"}, max_rows);
         page += pivot({"GROUP", "LAG", "WORST PARTITION", "SECONDS TO CATCH UP"}, latest->points, group,
                       {"SumOffsetLag", "MaxOffsetLag", "EstimatedMaxTimeLag"}, max_rows);
-        page += clients_table(response->clients, max_rows);
+        page += external ? external_footer(*external) : clients_table(response->clients, max_rows);
         if (!live) return print(page);
         std::string lines = "\33[H\33[J"; // Clear the screen.
         for (const std::string& line : base::split(page, '\n')) {
@@ -333,16 +400,19 @@ int clients(const Invocation& call) {
 }
 
 int alarm_list(const Invocation& call) {
-    BlockingSession cluster(call);
+    BlockingSession cluster = stored_session(call);
     const auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
     if (!response) return cluster.exit_code();
-    const auto layout = local::load_stored_layout(*data_dir_of(call));
+    const ClusterSelection selection = *select_cluster(call);
+    std::string name = selection.context ? selection.context->name : "";
+    if (!selection.context)
+        if (const auto layout = local::load_stored_layout(selection.data_dir)) name = layout->name;
     Table table{"ALARM", "STATE", "WHEN", "VALUE", "OF"};
     std::string lines, failures;
     for (std::size_t i = 0; i < response->alarms.size(); ++i) {
         const api::Alarm& alarm = response->settings.alarms[i];
         const api::AlarmStatus& it = response->alarms[i];
-        lines += metrics::print_alarm_state(layout ? layout->name : "", alarm, it) + '\n';
+        lines += metrics::print_alarm_state(name, alarm, it) + '\n';
         const std::string only = dimensions_text({{}, alarm.what.broker, alarm.what.topic, alarm.what.group});
         table.row({alarm.name, std::string(base::name_of_enum(metrics::state_words, it.state)),
                    fmt::format("{} {}{} {} {} for {} x {}s",
@@ -353,6 +423,11 @@ int alarm_list(const Invocation& call) {
                    it.value ? format_metric_value(*it.value) : "-", dimensions_text(it.series)});
         if (!it.action_failure.empty()) failures += fmt::format("{}: {}.\n", alarm.name, it.action_failure);
     }
+    if (selection.context && std::ranges::none_of(response->alarms, [](const api::AlarmStatus& it) {
+            return it.value.has_value();
+        }))
+        failures +=
+            "The alarms of a context are evaluated while the window or 'ripariumctl top' has it open.\n";
     return print(call.wants_json() ? lines
                  : lines.empty()   ? "There are no alarms: 'ripariumctl alarm recommended' adds MSK's.\n"
                                    : table.text() + failures);
@@ -381,21 +456,21 @@ int alarm_add(const Invocation& call) {
                            !call.has("--no-notify"),
                            call.value("--command").value_or(""),
                            call.value("--webhook").value_or("")};
-    return BlockingSession(call).execute(api::SetAlarm{alarm, call.has("--replace") ? alarm.name : ""},
-                                         fmt::format("Saved alarm {}.", alarm.name));
+    return stored_session(call).execute(api::SetAlarm{alarm, call.has("--replace") ? alarm.name : ""},
+                                        fmt::format("Saved alarm {}.", alarm.name));
 }
 
 int alarm_remove(const Invocation& call) {
     const std::string& name = call.arguments[0];
-    BlockingSession cluster(call);
+    BlockingSession cluster = stored_session(call);
     if (!cluster) return cluster.exit_code();
     if (!confirm(call, fmt::format("Delete alarm {}?", name))) return exit_failed;
     return cluster.execute(api::RemoveAlarm{name}, fmt::format("Deleted alarm {}.", name));
 }
 
 int alarm_recommended(const Invocation& call) {
-    return BlockingSession(call).execute(api::AddRecommendedAlarms{},
-                                         "Restored the alarms that MSK recommends.");
+    return stored_session(call).execute(api::AddRecommendedAlarms{},
+                                        "Restored the alarms that MSK recommends.");
 }
 
 } // namespace
@@ -406,15 +481,15 @@ Commands metrics_commands() {
     const Option by{"--by", "none|broker|topic|group|partition", "Group by this dimension (default: the metric's own dimension)"};
     const Option statistic{"--statistic", "Average|Sum|Minimum|Maximum", "Statistic over the per-second values of a period (default: Average). Beyond the last hour, a sum of several series is an estimate"};
     return {
-        {section::monitoring, "top", "", "Show a live view of brokers, topics, groups and clients", Target::local_cluster, top, {{"--once", "", "Print one snapshot and exit (default without a terminal)"}},
-         "  ripariumctl top --once"},
-        {section::monitoring, "metrics", "[METRIC...]", "Show MSK metrics for the last second", Target::local_cluster, metrics_now,
+        {section::monitoring, "top", "", "Show a live view of brokers, topics, groups and clients", Target::any_cluster, top, {{"--once", "", "Print one snapshot and exit (default without a terminal)"}},
+         "On an external cluster, rates appear after two polls. Clients are not listed, and some columns need the Prometheus ports of a context.\n  ripariumctl top --once\n  ripariumctl top --context staging"},
+        {section::monitoring, "metrics", "[METRIC...]", "Show MSK metrics for the last second", Target::any_cluster, metrics_now,
          {{"--level", "DEFAULT|PER_BROKER|PER_TOPIC_PER_BROKER|PER_TOPIC_PER_PARTITION|ALL", "MSK monitoring level; ALL adds Riparium's own metrics (default: DEFAULT)"},
           {"--follow", "", "Keep printing every second"}, line_output_option},
-         "Request time metrics have a value only in seconds that had such a request. A broker that is down or frozen reports no metrics.\n  ripariumctl metrics BytesInPerSec UnderReplicatedPartitions -f"},
+         "Request time metrics have a value only in seconds that had such a request. A broker that is down or frozen reports no metrics. On an external cluster, the command fails with the reason if a named metric cannot be known.\n  ripariumctl metrics BytesInPerSec UnderReplicatedPartitions -f"},
         {section::monitoring, "metrics list", "", "List all metrics with their descriptions", Target::local_cluster, metrics_list, {},
          "  ripariumctl metrics ls"},
-        {section::monitoring, "metrics history", "METRIC", "Show a metric's stored history", Target::local_cluster, metrics_history,
+        {section::monitoring, "metrics history", "METRIC", "Show a metric's stored history", Target::any_cluster, metrics_history,
          {{"--last", "TIME", "Time range, e.g. 2h (default: 1min)"}, {"--period", "TIME", "Period of each data point (default: 1s)"}, statistic, by, broker_filter_option, topic, group, line_output_option},
          "Retention is one hour at 1 s resolution, one day at 10 s, and 30 days at 1 min. Beyond the last hour, Minimum and Maximum over several series are bounds, not exact values.\n  ripariumctl metrics history BytesInPerSec --by topic --last 1h --period 1min"},
         {section::monitoring, "metrics open|close", "", "Open or close Prometheus ports 11001 and 11002", Target::local_cluster, metrics_switch, {},
@@ -423,10 +498,10 @@ Commands metrics_commands() {
          "  ripariumctl metrics export prometheus > prometheus.yml"},
         {section::monitoring, "clients", "", "List connected clients with configuration advice", Target::local_cluster, clients, {output_option},
          "  ripariumctl clients -o json"},
-        {{}, "alarm", "", "List alarms and their states", Target::local_cluster, alarm_list, {line_output_option}, {}},
-        {section::monitoring, "alarm list", "", "List alarms and their states", Target::local_cluster, alarm_list, {line_output_option},
+        {{}, "alarm", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option}, {}},
+        {section::monitoring, "alarm list", "", "List alarms and their states", Target::any_cluster, alarm_list, {line_output_option},
          "  ripariumctl alarm ls"},
-        {section::monitoring, "alarm add", "NAME", "Create an alarm on a metric", Target::local_cluster, alarm_add,
+        {section::monitoring, "alarm add", "NAME", "Create an alarm on a metric", Target::any_cluster, alarm_add,
          {{"--metric", "METRIC", "Metric to evaluate"}, {"--above", "N", "Alarm if the value is > N, in the metric's unit"}, {"--at-least", "N", "Alarm if the value is >= N"},
           {"--below", "N", "Alarm if the value is < N"}, {"--at-most", "N", "Alarm if the value is <= N"}, statistic, {"--period", "TIME", "Evaluation period, at least 1s (default: 10s)"},
           {"--periods", "N", "Consecutive breaching periods required for ALARM (default: 1)"}, by, broker_filter_option, topic, group,
@@ -434,9 +509,9 @@ Commands metrics_commands() {
           {"--webhook", "URL", "POST the same JSON to this URL, retrying the latest state until it is accepted"}, {"--no-notify", "", "Do not show desktop notifications"},
           {"--replace", "", "Replace an existing alarm with this name"}},
          "  ripariumctl alarm add late --metric SumOffsetLag --group billing --above 1000"},
-        {section::monitoring, "alarm remove", "NAME", "Delete an alarm", Target::local_cluster, alarm_remove, {yes_option},
+        {section::monitoring, "alarm remove", "NAME", "Delete an alarm", Target::any_cluster, alarm_remove, {yes_option},
          "  ripariumctl alarm rm late"},
-        {section::monitoring, "alarm recommended", "", "Restore the alarms that MSK recommends", Target::local_cluster, alarm_recommended, {},
+        {section::monitoring, "alarm recommended", "", "Restore the alarms that MSK recommends", Target::any_cluster, alarm_recommended, {},
          "  ripariumctl alarm recommended"},
     };
 }

@@ -1,0 +1,85 @@
+#!/usr/bin/env python3
+"""Tests top, metrics and alarms on an external cluster, which is a Riparium cluster with its Prometheus ports open."""
+import json
+import os
+import pathlib
+import socket
+import subprocess
+import tempfile
+import unittest
+
+from raw_client import TIMEOUT, ctl_output, until
+from server import CTL, die_with_parent, serve
+
+RATE = 200
+
+
+class ExternalMonitoring(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        serve(cls, '--preset', 'ha')
+        cls.home = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.environment = os.environ | {'XDG_CONFIG_HOME': str(cls.home / 'config'), 'XDG_STATE_HOME': str(cls.home / 'state')}
+        ctl_output(cls.data_dir, 'metrics', 'open')
+        ctl_output(cls.data_dir, 'topic', 'create', 'orders', '--partitions', 3)
+        cls.start(cls.addClassCleanup, 'workload', 'orders', '--rate', str(RATE), '--data-dir', cls.data_dir)
+
+    @classmethod
+    def start(cls, add_cleanup, *args):
+        """Starts a command, and returns once it has printed a line."""
+        process = subprocess.Popen([CTL, *args], env=cls.environment, stdout=subprocess.PIPE, preexec_fn=die_with_parent)
+        add_cleanup(process.communicate)
+        add_cleanup(process.kill)
+        assert process.stdout.readline(), args
+        return process
+
+    def ctl(self, *args, code=0):
+        done = subprocess.run([CTL, *args], env=self.environment, capture_output=True, text=True, timeout=2 * TIMEOUT)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stderr if code else done.stdout
+
+    def json_lines(self, *args):
+        return [json.loads(line) for line in self.ctl(*args, '-o', 'json').splitlines()]
+
+    def test_top_estimates_rates_and_leaves_out_what_is_unknown(self):
+        page = self.ctl('top', '-b', self.server.bootstrap)
+        bytes_in, records_in, bytes_out = next(line.split()[1:4] for line in page.splitlines() if line.startswith('orders '))
+        self.assertGreater(float(bytes_in), 0, page)
+        self.assertTrue(RATE / 4 < float(records_in) < RATE * 4, page)
+        self.assertEqual(bytes_out, '-')
+        self.assertIn('riparium-readers', page)
+        self.assertIn("need the brokers' Prometheus ports", page)
+        self.assertIn('context add', self.ctl('alarm', 'list', '-b', self.server.bootstrap, code=1))
+
+    def test_prometheus_ports_add_metrics_although_another_port_never_responds(self):
+        silent = self.enterContext(socket.create_server(('', 0))).getsockname()[1]
+        self.ctl('context', 'add', 'scraped', '-b', self.server.bootstrap,
+                 *(word for port in (silent, 11001, 11002) for word in ('--prometheus-port', str(port))))
+        points = self.json_lines('metrics', '--context', 'scraped', 'BytesOutPerSec', 'CpuIdle', 'ConnectionCount')
+        for metric in 'BytesOutPerSec', 'CpuIdle', 'ConnectionCount':
+            values = [it['value'] for it in points if it['metric'] == metric and 'Topic' not in it['dimensions']]
+            self.assertEqual(len(values), 3, points)
+            self.assertGreater(sum(values), 0, metric)
+
+    def test_one_of_two_processes_runs_an_alarms_command_and_the_other_takes_over(self):
+        context = '--context', 'shared'
+        self.ctl('context', 'add', 'shared', '-b', self.server.bootstrap)
+        calls = self.home / 'calls'
+        calls.touch()
+
+        def add_alarm(name):
+            self.ctl('alarm', 'add', name, *context, '--metric', 'GlobalTopicCount', '--above', '0', '--period', '1s',
+                     '--command', f'echo {name} $PPID >> {calls}')
+            until(lambda: name in calls.read_text(), f'the command of {name} runs')
+
+        owner, other = (self.start(self.addCleanup, 'metrics', *context, 'GlobalTopicCount', '--follow') for _ in range(2))
+        add_alarm('first')
+        states = {it['AlarmName']: it['NewStateValue'] for it in self.json_lines('alarm', 'list', *context)}
+        self.assertEqual([states[name] for name in ('first', 'offline-partitions', 'cpu-busy')], ['ALARM', 'OK', 'INSUFFICIENT_DATA'])
+        owner.kill()
+        add_alarm('second')
+        self.assertEqual(calls.read_text().splitlines(), [f'first {owner.pid}', f'second {other.pid}'])
+
+
+if __name__ == '__main__':
+    unittest.main()
