@@ -5,7 +5,6 @@
 #include "services/metrics/scraped_metrics.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 namespace metrics {
@@ -212,8 +211,8 @@ bool ExternalMetrics::has_rates(const api::ExternalRow& external, DataKind kind,
     return observed_ms > first_observed_ms_.try_emplace(kind, now_ms).first->second;
 }
 
-std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, std::vector<api::Point> scraped,
-                                              std::int64_t now_ms) {
+std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const RowFreshness& freshness,
+                                              std::vector<api::Point> scraped, std::int64_t now_ms) {
     std::vector<api::Point> points, of_partitions;
     ScrapedSeries scraped_series;
     TopicPoints topics(rows);
@@ -225,21 +224,20 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, std::ve
             points.push_back({series, value});
         }
     }
-    const auto& external = rows.cluster.external;
+    const api::ExternalRow& external = freshness.external;
     is_complete_ = false;
-    if (external && is_current(*external, DataKind::metadata, now_ms)) {
-        const KnownValues known{.min_isr = data_status(*external, DataKind::topic_configs).observed_ms > 0,
-                                .sizes = is_current(*external, DataKind::log_sizes, now_ms),
-                                .byte_rates = has_rates(*external, DataKind::log_sizes, now_ms),
-                                .record_rates = has_rates(*external, DataKind::offsets, now_ms)};
-        add_cluster_points(rows, is_current(*external, DataKind::quorum, now_ms), points);
+    if (is_current(external, DataKind::metadata, now_ms)) {
+        const KnownValues known{.min_isr = data_status(external, DataKind::topic_configs).observed_ms > 0,
+                                .sizes = is_current(external, DataKind::log_sizes, now_ms),
+                                .byte_rates = has_rates(external, DataKind::log_sizes, now_ms),
+                                .record_rates = has_rates(external, DataKind::offsets, now_ms)};
+        add_cluster_points(rows, is_current(external, DataKind::quorum, now_ms), points);
         add_broker_points(rows, known, scraped_series, points);
-        if (is_current(*external, DataKind::groups, now_ms) &&
-            is_current(*external, DataKind::offsets, now_ms))
-            add_lags(rows, now_ms, points, of_partitions);
+        if (is_current(external, DataKind::groups, now_ms) && is_current(external, DataKind::offsets, now_ms))
+            add_lags(rows, freshness.stale_groups, now_ms, points, of_partitions);
         topics.add_estimates(rows, known, scraped_series);
         is_complete_ = known.record_rates && std::ranges::all_of(polled_metrics, [&](const PolledMetric& it) {
-                           return data_status(*external, it.source) != api::DataStatus();
+                           return data_status(external, it.source) != api::DataStatus();
                        });
     }
     topics.append_to(points);
@@ -247,8 +245,9 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, std::ve
     return points;
 }
 
-void ExternalMetrics::add_lags(const api::RowStore& rows, std::int64_t now_ms,
-                               std::vector<api::Point>& of_groups, std::vector<api::Point>& of_partitions) {
+void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::string>& stale_groups,
+                               std::int64_t now_ms, std::vector<api::Point>& of_groups,
+                               std::vector<api::Point>& of_partitions) {
     struct PartitionLag {
         double lag;
         const api::GroupRow* group;
@@ -257,7 +256,8 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, std::int64_t now_ms,
     std::vector<PartitionLag> lags;
     const HighWatermarks ends = high_watermarks_of(rows);
     auto before = std::exchange(paces_, {});
-    for (const auto& [key, group] : rows.groups)
+    for (const auto& [key, group] : rows.groups) {
+        if (stale_groups.contains(group.id)) continue;
         for (auto at = group.offsets.begin(); at != group.offsets.end();) {
             const std::string& topic = at->topic;
             const auto of_topic = ends.find(topic);
@@ -286,6 +286,7 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, std::int64_t now_ms,
             if (const auto seconds = pace.seconds_to_consume(sum, now_ms))
                 of_groups.push_back({{"EstimatedMaxTimeLag", 0, topic, group.id}, *seconds});
         }
+    }
     if (lags.size() > max_partition_series) {
         std::ranges::nth_element(lags, lags.begin() + max_partition_series, std::greater(),
                                  &PartitionLag::lag);

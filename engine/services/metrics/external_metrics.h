@@ -6,7 +6,16 @@
 #include "api/commands/metric_commands.h"
 #include "api/rows/row_store.h"
 
+#include <set>
+
 namespace metrics {
+
+/// How current the rows of an external cluster are. A broker that is down does not affect the others.
+struct RowFreshness {
+    /// Only the statuses of the brokers that are up. It has none until everything has been polled once.
+    api::ExternalRow external;
+    std::set<std::string> stale_groups; ///< Their coordinator is down.
+};
 
 class ExternalMetrics {
 public:
@@ -17,8 +26,8 @@ public:
 
     /// Call once per second. A scraped point replaces the estimate of the same broker. The result lists the
     /// cluster, the brokers, the groups, the topics and then the partitions.
-    std::vector<api::Point> tick(const api::RowStore& rows, std::vector<api::Point> scraped,
-                                 std::int64_t now_ms);
+    std::vector<api::Point> tick(const api::RowStore& rows, const RowFreshness& freshness,
+                                 std::vector<api::Point> scraped, std::int64_t now_ms);
     /// Whether the last tick had everything that polling can provide, including the rates from offsets.
     bool is_complete() const { return is_complete_; }
 
@@ -36,8 +45,8 @@ private:
     };
     /// Whether every value of this kind is current and has been read at least twice, so that it has a rate.
     bool has_rates(const api::ExternalRow& external, api::DataKind kind, std::int64_t now_ms);
-    void add_lags(const api::RowStore& rows, std::int64_t now_ms, std::vector<api::Point>& of_groups,
-                  std::vector<api::Point>& of_partitions);
+    void add_lags(const api::RowStore& rows, const std::set<std::string>& stale_groups, std::int64_t now_ms,
+                  std::vector<api::Point>& of_groups, std::vector<api::Point>& of_partitions);
 
     bool is_complete_ = false;
     std::map<api::DataKind, std::int64_t> first_observed_ms_;

@@ -74,6 +74,10 @@ LoadGenerators::~LoadGenerators() {
     kill_all(); // Signal all of them before joining any.
 }
 
+void LoadGenerators::stop_all() {
+    for (const auto& [id, generator] : generators_) generator->control.set_desired_state(DesiredState::stop);
+}
+
 void LoadGenerators::kill_all() {
     for (const auto& [id, generator] : generators_) generator->control.set_desired_state(DesiredState::kill);
 }

@@ -32,7 +32,8 @@ public:
     /// `bootstrap` has the form "host:port,host:port".
     base::Result<> start(const api::StartLoadGenerators& command, const std::string& bootstrap);
     base::Result<> apply_control(const api::ControlLoadGenerator& command, const std::string& bootstrap);
-    /// Does not wait for them to exit.
+    /// Neither waits for them to exit.
+    void stop_all();
     void kill_all();
 
 private:

@@ -155,7 +155,11 @@ private slots:
     }
 
     void rows_give_counts_and_lag_for_the_brokers_that_are_up() {
-        const auto points = metrics::ExternalMetrics().tick(polled_rows(), {}, polled_at_ms);
+        api::RowStore rows = polled_rows();
+        rows.groups[{"orphan"}] = {"orphan", "Stable", 1, {{"orders", 0, 90}}};
+        const auto points =
+            metrics::ExternalMetrics().tick(rows, {*rows.cluster.external, {"orphan"}}, {}, polled_at_ms);
+        QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "orphan"}), absent);
         QCOMPARE(point_value(points, {"ActiveControllerCount"}), 1);
         QCOMPARE(point_value(points, {"OfflinePartitionsCount"}), 1);
         QCOMPARE(point_value(points, {"UnderReplicatedPartitions", metrics::broker_dimension(0)}), 1);
@@ -170,16 +174,19 @@ private slots:
     void a_rate_needs_two_polls_and_a_scraped_one_replaces_it() {
         api::RowStore rows = polled_rows();
         metrics::ExternalMetrics source;
-        QCOMPARE(point_value(source.tick(rows, {}, polled_at_ms), {"MessagesInPerSec", 1}), absent);
+        QCOMPARE(point_value(source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms),
+                             {"MessagesInPerSec", 1}),
+                 absent);
         QVERIFY(!source.is_complete());
         mark_polled(rows, polled_at_ms + 1000);
         rows.groups[{"billing"}].offsets[1].offset += 20;
-        const auto points = source.tick(rows, {}, polled_at_ms + 1000);
+        const auto points = source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 1000);
         QVERIFY(source.is_complete());
         QCOMPARE(point_value(points, {"MessagesInPerSec", 1}), 7);
         QCOMPARE(point_value(points, {"MessagesInPerSec", 0, "orders"}), 14);
         QCOMPARE(point_value(points, {"EstimatedMaxTimeLag", 0, "orders", "billing"}), 1);
-        const auto scraped = source.tick(rows, {{{"MessagesInPerSec", 1}, 8}}, polled_at_ms + 1000);
+        const auto scraped =
+            source.tick(rows, {*rows.cluster.external}, {{{"MessagesInPerSec", 1}, 8}}, polled_at_ms + 1000);
         QCOMPARE(std::ranges::count(scraped, api::Series{"MessagesInPerSec", 1}, &api::Point::series), 1);
         QCOMPARE(point_value(scraped, {"MessagesInPerSec", 1}), 8);
     }
@@ -187,12 +194,14 @@ private slots:
     void stale_and_forbidden_data_has_no_points_but_a_reason() {
         using enum metrics::MissingMetric::Cause;
         api::RowStore rows = polled_rows();
-        QVERIFY(metrics::ExternalMetrics().tick(rows, {}, polled_at_ms + 10'000).empty());
+        QVERIFY(metrics::ExternalMetrics()
+                    .tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 10'000)
+                    .empty());
         api::ExternalRow& external = *rows.cluster.external;
         external.data[api::DataKind::groups] = {api::Availability::not_authorized,
                                                 "GROUP_AUTHORIZATION_FAILED", 0, 0};
         external.data[api::DataKind::prometheus].availability = api::Availability::unsupported;
-        const auto points = metrics::ExternalMetrics().tick(rows, {}, polled_at_ms);
+        const auto points = metrics::ExternalMetrics().tick(rows, {*rows.cluster.external}, {}, polled_at_ms);
         QCOMPARE(point_value(points, {"GlobalTopicCount"}), 1);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "billing"}), absent);
         QVERIFY(metrics::explain_missing({"SumOffsetLag"}, external)
@@ -216,9 +225,9 @@ private slots:
             }
         }
         metrics::ExternalMetrics source;
-        (void)source.tick(rows, {}, polled_at_ms);
+        (void)source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms);
         mark_polled(rows, polled_at_ms + 1000);
-        const auto points = source.tick(rows, {}, polled_at_ms + 1000);
+        const auto points = source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 1000);
         QVERIFY(points.size() < 7000);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "topic-1", "topic-1"}), 10);
         QCOMPARE(point_value(points, {"OffsetLag", 0, "topic-999", "topic-999", 9}), 999);
