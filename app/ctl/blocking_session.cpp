@@ -40,12 +40,6 @@ BlockingSession::BlockingSession(const ClusterSelection& selection, Rows rows,
     open(selection, rows, Monitoring::off);
 }
 
-BlockingSession::~BlockingSession() {
-    session_.reset();
-    std::error_code ignored;
-    if (!temporary_folder_.empty()) std::filesystem::remove_all(temporary_folder_, ignored);
-}
-
 void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitoring monitoring) {
     context_ = selection.context;
     if (context_) {
@@ -53,7 +47,8 @@ void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitor
         options.context = *context_;
         options.load_secrets = !context_->secret_keys.empty();
         options.polls = rows == Rows::with || monitoring == Monitoring::live;
-        if (monitoring != Monitoring::off) options.state_folder = state_folder_for(*context_);
+        if (monitoring != Monitoring::off && !context_->name.empty())
+            options.state_folder = contexts::ContextStore().state_folder(context_->name);
         options.client_id = "ripariumctl";
         session_ = external::open_session(std::move(options));
     } else {
@@ -64,14 +59,6 @@ void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitor
         has_updates_ = true;
         update_signal_.notify_one();
     });
-}
-
-std::filesystem::path BlockingSession::state_folder_for(const api::Context& context) {
-    if (!context.name.empty()) return contexts::ContextStore().state_folder(context.name);
-    std::error_code ignored;
-    std::string path = (std::filesystem::temp_directory_path(ignored) / "ripariumctl-XXXXXX").string();
-    if (::mkdtemp(path.data())) temporary_folder_ = path;
-    return temporary_folder_;
 }
 
 int BlockingSession::execute(api::Command command, const std::string& confirmation,

@@ -7,7 +7,6 @@
 #include "app/ctl/cluster_selection.h"
 
 #include <condition_variable>
-#include <filesystem>
 #include <mutex>
 
 namespace ctl {
@@ -17,8 +16,8 @@ public:
     /// Whether a local cluster sends its rows and events, or an external one is polled for them. Both are
     /// costly for a large cluster.
     enum class Rows { without, with };
-    /// Whether an external session has metrics and alarms. They are stored in the context's state folder, or
-    /// in a temporary one for bootstrap servers. A local cluster always has them.
+    /// Whether an external session has metrics and alarms. They are stored in the context's state folder. A
+    /// local cluster always has them.
     enum class Monitoring {
         off,
         stored, ///< Only the saved history and alarms, so the cluster need not be reachable.
@@ -32,7 +31,6 @@ public:
                              Monitoring monitoring = Monitoring::off);
     /// Connects without printing anything. A request fails after `timeout`.
     BlockingSession(const ClusterSelection& selection, Rows rows, std::chrono::milliseconds timeout);
-    ~BlockingSession();
 
     /// False if the constructor has reported an error.
     explicit operator bool() const { return session_ != nullptr; }
@@ -71,7 +69,6 @@ public:
 
 private:
     void open(const ClusterSelection& selection, Rows rows, Monitoring monitoring);
-    std::filesystem::path state_folder_for(const api::Context& context);
     base::Result<api::ResponseBody> wait_for(api::Command command,
                                              const std::function<void()>& on_update = {});
     /// Applies the next batch to the rows and events, and returns its responses.
@@ -81,7 +78,6 @@ private:
 
     const Invocation* call_ = nullptr; ///< Null if the session prints nothing.
     std::optional<api::Context> context_;
-    std::filesystem::path temporary_folder_;
     std::mutex mutex_;
     std::condition_variable update_signal_;
     bool has_updates_ = false;
