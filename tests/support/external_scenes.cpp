@@ -1,6 +1,7 @@
 // The scenes of external clusters and their dialogs.
 
 #include "support/scenes.h"
+#include "ui/shell/external/msk_list_dialog.h"
 
 #include <QAbstractButton>
 #include <QComboBox>
@@ -97,8 +98,7 @@ void mskListScene(WindowFixture& f) {
     f.contexts.msk_clusters = {
         {"payments", "arn:1", "eu-west-1", "ACTIVE", "3.9.x", false, {sample_context("")}},
         {"clicks", "arn:2", "eu-west-1", "CREATING", "", true, {}}};
-    f.find<QAbstractButton>("welcomeAddExternal")->click();
-    f.find<QAbstractButton>("chooseMskCluster")->click();
+    (new ui::MskListDialog(f.window().openClusters().contexts().port(), &f.window()))->open();
 }
 
 void productionDeletionScene(WindowFixture& f) {

@@ -105,6 +105,8 @@ void StatusLine::updateHealth() {
     QStringList parts;
     if (!problems.empty()) parts << tr("%n problem(s)", nullptr, static_cast<int>(problems.size()));
     if (!watch.alarms.empty()) parts << tr("%1 in ALARM").arg(watch.alarms.size());
+    if (isMetadataStale(cluster_->bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
+        parts << tr("Stale");
     if (!watch.warnings.empty()) parts << tr("monitoring is degraded");
     if (parts.isEmpty() && !cluster_->bridge().faults().empty()) parts << tr("A fault is active");
     const bool fine = parts.isEmpty(),

@@ -122,6 +122,11 @@ DataAge dataAge(const api::ExternalRow& external, const std::vector<api::DataKin
     return age;
 }
 
+bool isMetadataStale(const api::ClusterRow& cluster, qint64 nowMs) {
+    return cluster.external && cluster.state == api::ClusterState::running &&
+           dataAge(*cluster.external, {api::DataKind::metadata}, nowMs).isStale;
+}
+
 QString protocolText(const api::ExternalRow& external) {
     const QString protocol = qt(external.security_protocol);
     return external.sasl_mechanism.empty() ? protocol

@@ -27,6 +27,9 @@ struct DataAge {
 };
 DataAge dataAge(const api::ExternalRow& external, const std::vector<api::DataKind>& kinds, qint64 nowMs);
 
+/// Whether this is an external cluster whose brokers have stopped responding, so that its health is unknown.
+bool isMetadataStale(const api::ClusterRow& cluster, qint64 nowMs);
+
 /// "SASL_SSL (SCRAM-SHA-512)"
 QString protocolText(const api::ExternalRow& external);
 

@@ -41,7 +41,8 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     setFocusProxy(&list_->table());
     if (cluster_.isExternal()) {
         addButton_->hide();
-        list_->table().fitTexts(); // Rack names and broker IDs can be long.
+        // Broker IDs, combined roles and rack names can be long.
+        for (const int index : {0, 1, 2}) list_->table().growWithCells(index, 22);
     }
 
     connect(filter_, &QLineEdit::textChanged, list_, &TableCard::filter);

@@ -45,7 +45,10 @@ AzColumn::AzColumn(int index, QWidget* parent) : QFrame(parent), index_(index) {
 }
 
 void AzColumn::setTitle(const QString& name, const QString& subnet) {
-    name_->setText(name.isEmpty() ? tr("No rack") : tr("AZ %1").arg(name));
+    constexpr qsizetype max_prefixed_length = 12; // A longer rack name needs the space.
+    name_->setText(name.isEmpty()                      ? tr("No rack")
+                   : name.size() > max_prefixed_length ? name
+                                                       : tr("AZ %1").arg(name));
     subnet_->setText(subnet);
     subnet_->setToolTip(subnet);
     setAccessibleName(tr("Availability zone %1").arg(name));

@@ -145,6 +145,8 @@ void showUnknownTotals(StatStrip& strip, const api::ClusterRow& cluster, const T
     const auto unknown = [&](StatIndex index, const QString& why) {
         strip.set(index, none, {}, style::Tone::muted, why);
     };
+    if (isMetadataStale(cluster, QDateTime::currentMSecsSinceEpoch()))
+        strip.set(health, HomePage::tr("Stale"), {}, style::Tone::warning);
     if (!t.known)
         for (const StatIndex index : {brokers, underReplicated}) unknown(index, {});
     if (!isKnown(cluster, api::DataKind::offsets))

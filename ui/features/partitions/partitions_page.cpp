@@ -159,6 +159,8 @@ QWidget* PartitionsPage::buildTable() {
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
     table_->setItemDelegateForColumn(PartitionsModel::state, new StateDelegate(table_));
+    if (cluster_.isExternal())
+        table_->growWithCells(PartitionsModel::replicas, 44); // Broker IDs can be long.
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &PartitionsPage::onCurrentChanged);
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {

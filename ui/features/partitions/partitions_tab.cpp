@@ -45,6 +45,8 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
     table_->setUp(&filter_, {84, 262, 232, 66, 128, 104, 96, 84}, true);
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
     table_->setItemDelegateForColumn(PartitionsModel::state, new StateDelegate(table_));
+    if (cluster_.isExternal())
+        table_->growWithCells(PartitionsModel::replicas, 44); // Broker IDs can be long.
     table_->horizontalHeader()->setStretchLastSection(true);
     detail_ = new PartitionDetail(cluster_, this);
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {

@@ -117,7 +117,9 @@ void ReplicaSync::paintBar(QPainter& painter, const QRectF& line, const Scale& s
     const auto kind = chip.kind();
     painter.setFont(style::font(style::Text::body));
     painter.setPen(c.text);
-    const QString name = (chip.preferred ? u"★ "_s : QString()) + tr("Broker %1").arg(chip.broker);
+    const QString star = chip.preferred ? u"★ "_s : QString();
+    const QString name =
+        star + (chip.broker < 100 ? tr("Broker %1").arg(chip.broker) : format::id(chip.broker));
     painter.drawText(QRectF(line.left(), line.top(), role_left, line.height()),
                      Qt::AlignLeft | Qt::AlignVCenter, name);
     painter.setPen(roleColor(kind));

@@ -1,12 +1,14 @@
 #include "ui/shell/sidebar/cluster_switcher.h"
 
 #include "ui/core/bridge/health.h"
+#include "ui/core/models/data_status.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
 
+#include <QDateTime>
 #include <QMenu>
 #include <QPainter>
 
@@ -18,6 +20,8 @@ namespace {
 
 /// A running cluster is described by its health, and any other by its lifecycle state.
 QString switcherState(ClusterContext& cluster) {
+    if (isMetadataStale(cluster.bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
+        return ClusterSwitcher::tr("Stale");
     return cluster.isRunning() ? displayName(Health::of(cluster.bridge()).summary().verdict)
                                : displayName(cluster.bridge().cluster());
 }
@@ -34,6 +38,8 @@ QString switcherPlace(const ClusterContext& cluster) {
 }
 
 QColor switcherColor(ClusterContext& cluster) {
+    if (isMetadataStale(cluster.bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
+        return style::colors().warning.shape;
     return cluster.isRunning() ? stateColors(Health::of(cluster.bridge()).summary().verdict).shape
                                : stateColors(cluster.state()).shape;
 }
