@@ -38,6 +38,7 @@ std::unique_ptr<api::Session> makeSession(const api::ClusterLayout& layout, cons
     if (isServed(dataDir)) return local::attach_to(pathOf(dataDir), true);
     local::EmbeddedOptions options;
     options.load_generator_niceness = 5;
+    options.default_port = local::DefaultPortPolicy::if_unowned;
     if (!dataDir.isEmpty()) options.data_dir = pathOf(dataDir);
     if (document != dataDir) options.document = pathOf(document);
     return std::make_unique<local::EmbeddedCluster>(layout, std::move(options));

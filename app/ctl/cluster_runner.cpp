@@ -1,5 +1,6 @@
 #include "app/ctl/cluster_runner.h"
 #include "api/commands/lifecycle_commands.h"
+#include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
 #include "session/local/topology/reconcile.h"
 
@@ -64,6 +65,7 @@ std::string ClusterRunner::ready_line() const {
                              {"data_dir", row_.data_dir},
                              {"brokers", std::move(brokers)}};
     if (row_.security.plan != api::ListenerPlan()) local::add_listeners_json(line, row_.security);
+    if (row_.default_port.listening) line["default_port"] = local::default_kafka_address;
     if (!row_.findings.empty()) {
         boost::json::array& found = line["found"].emplace_array();
         for (const api::Finding& finding : row_.findings) found.emplace_back(local::finding_message(finding));

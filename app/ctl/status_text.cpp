@@ -256,6 +256,9 @@ std::string status_text(const json::object& status) {
                     if (one.value() != row.at("bootstrap") || open->as_object().size() > 1)
                         out += fmt::format("  {}{}  {}\n", lead, one.key_c_str(),
                                            one.value().as_string().c_str());
+        if (row.contains("default_port")) out += fmt::format("  also at {}\n", text(row, "default_port"));
+        if (row.contains("default_port_problem"))
+            out += fmt::format("  {}\n", text(row, "default_port_problem"));
         for (const json::object* rule : list(row, "network_rules"))
             out += fmt::format("  firewall allows {}\n", text(*rule, "rule"));
         if (text(row, "network_rules") == "[]") out += "  firewall allows no clients\n";

@@ -33,6 +33,7 @@ Commands capture_commands();
 Commands certificate_commands();
 Commands client_config_commands();
 Commands cluster_commands();
+Commands default_port_commands();
 Commands completion_commands();
 Commands config_commands();
 Commands consume_commands();

@@ -28,6 +28,8 @@ ARTIFACTS = {  # Maps a folder to its Maven artifacts. Their dependencies are do
     NEWEST_CLIENT: [f'org.apache.kafka:kafka-clients:{NEWEST_CLIENT}'],
     AWS: ['software.amazon.msk:aws-msk-iam-auth:2.4.0', 'software.amazon.awssdk:kafka:2.50.2'],
     JUNIT: ['org.junit.platform:junit-platform-console-standalone:1.10.2']}
+# Like ARTIFACTS, but downloaded only when a slow test or a benchmark calls missing().
+OPTIONAL_ARTIFACTS = {}
 
 START_SECONDS = 180
 HOSTS = []
@@ -35,7 +37,7 @@ HOSTS = []
 
 def pom(folder):
     parts = ''.join('<dependency><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version></dependency>\n'.format(*part.split(':'))
-                    for part in ARTIFACTS[folder])
+                    for part in {**ARTIFACTS, **OPTIONAL_ARTIFACTS}[folder])
     return f'''<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion><groupId>riparium</groupId><artifactId>kafka</artifactId><version>1</version>
   <dependencies>{parts}</dependencies>

@@ -6,6 +6,7 @@
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "session/local/control/cluster_registry.h"
+#include "session/local/control/default_port.h"
 #include "session/local/control/rows_json.h"
 
 #include <boost/json.hpp>
@@ -17,20 +18,25 @@ namespace {
 int cluster_list(const Invocation& call) {
     boost::json::array all;
     Table table{"NAME", "STATE", "BOOTSTRAP SERVERS", "DATA DIR"};
+    std::string footer;
     for (const local::RegisteredCluster& cluster : local::ClusterRegistry().list()) {
         const char* const state = cluster.running ? "running" : "stopped";
+        const bool has_default_port = local::DefaultPortFile().is_owned_by(cluster.data_dir);
+        if (has_default_port)
+            footer = "\n" + printable("localhost:9092 is assigned to " + cluster.data_dir.string()) + "\n";
         table.row({cluster.name, state, cluster.running ? cluster.bootstrap : "", cluster.data_dir.string()});
         all.push_back(
             {{"name", cluster.name},
              {"state", state},
              {"bootstrap", cluster.running ? boost::json::value(cluster.bootstrap) : boost::json::value()},
+             {"default_port", has_default_port},
              {"data_dir", cluster.data_dir.string()}});
     }
     if (call.wants_json()) return print_json(all);
     return print(
         all.empty()
             ? "There are no clusters. Start one with 'ripariumctl serve --preset ha' or in the window.\n"
-            : table.text());
+            : table.text() + footer);
 }
 
 int cluster_status(const Invocation& call) {

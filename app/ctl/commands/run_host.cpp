@@ -67,6 +67,7 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         base::log::start(plan.serve_options.level);
         local::EmbeddedOptions options;
         options.data_dir = plan.folder;
+        options.default_port = local::DefaultPortPolicy::never;
         options.loops = plan.serve_options.loops;
         if (const auto reach = plan.serve_options.layout.listeners.reach;
             reach != api::ListenerReach::machine)

@@ -61,6 +61,7 @@ boost::system::result<Arguments, int> parse_serve(const Invocation& call) {
     if (!serve_options) return usage_error(serve_options.error().detail);
     arguments.serve_options = std::move(*serve_options);
     arguments.options.loops = arguments.serve_options.loops;
+    arguments.options.default_port = local::DefaultPortPolicy::if_unowned;
     arguments.options.open_monitoring = call.has("--metrics");
     arguments.options.document = file;
     arguments.options.override_layout = [&call](api::ClusterLayout& kept_layout) {

@@ -1,6 +1,7 @@
 #include "session/local/embedded_cluster.h"
 
 #include "session/local/lifecycle.h"
+#include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
 #include "session/local/services/local_admin_service.h"
 #include "session/local/services/monitoring_service.h"
@@ -21,8 +22,9 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption, &account,  &security,      &local_admin, &monitoring, &faults,
-                            &topology,   &restarts, &static_config, &workload,    &history,    &ipc};
+        cluster.services = {&encryption,   &account,  &security, &local_admin,   &monitoring,
+                            &faults,       &topology, &restarts, &static_config, &workload,
+                            &default_port, &history,  &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -49,6 +51,7 @@ struct EmbeddedCluster::Services {
     RollingRestartService restarts{cluster, {approvals, encryption, account, security, faults}};
     StaticConfigService static_config{cluster, restarts};
     WorkloadService workload{cluster, security};
+    DefaultPortService default_port{cluster};
     Lifecycle lifecycle{cluster, approvals, encryption, [this] { on_stopped(); }};
 
     bool shutting_down = false;

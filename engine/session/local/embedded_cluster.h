@@ -12,6 +12,13 @@
 
 namespace local {
 
+/// When a cluster answers on localhost:9092 (decision 0074).
+enum class DefaultPortPolicy {
+    never,
+    if_chosen,
+    if_unowned, ///< Also if no other cluster has the port when this one starts.
+};
+
 struct EmbeddedOptions {
     /// Holds one folder per node. Empty: a fresh temporary folder, removed after a clean stop.
     std::filesystem::path data_dir;
@@ -32,6 +39,7 @@ struct EmbeddedOptions {
     std::function<void(api::ClusterLayout&)> override_layout;
     /// The registry of the address ranges of the user's clusters. If empty, other clusters are ignored.
     std::filesystem::path address_registry = AddressRegistry::default_path();
+    DefaultPortPolicy default_port = DefaultPortPolicy::if_chosen;
 };
 
 class EmbeddedCluster final : public api::Session {

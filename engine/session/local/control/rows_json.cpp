@@ -6,6 +6,7 @@
 #include "services/capture/rules.h"
 #include "services/metrics/catalogue.h"
 #include "services/metrics/documents.h"
+#include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
 #include "session/local/topology/reconcile.h"
 
@@ -148,6 +149,8 @@ json::object row_json(const api::ClusterRow& row) {
                         {"data_dir", row.data_dir},
                         {"default_replication_factor", row.default_replication_factor}};
     if (!row.address_note.empty()) object["address_note"] = row.address_note;
+    if (row.default_port.listening) object["default_port"] = default_kafka_address;
+    if (!row.default_port.problem.empty()) object["default_port_problem"] = row.default_port.problem;
     add_listeners_json(object, row.security);
     if (const auto& names = row.watch.alarms; !names.empty())
         object["alarms"] = json::array(names.begin(), names.end());

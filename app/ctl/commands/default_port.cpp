@@ -1,0 +1,48 @@
+// ripariumctl cluster use-default-port: chooses the local cluster that answers on localhost:9092.
+
+#include "session/local/control/default_port.h"
+
+#include "api/commands/lifecycle_commands.h"
+#include "app/ctl/blocking_session.h"
+#include "app/ctl/table.h"
+#include "session/local/control/control_socket.h"
+#include "session/local/topology/node_list.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+namespace ctl {
+
+namespace {
+
+int use_default_port(const Invocation& call) {
+    const auto data_dir = data_dir_of(call);
+    if (!data_dir) return usage_error(data_dir.error().detail);
+    const bool chosen = !call.has("--release");
+    const char* const released = "This cluster does not answer on localhost:9092.";
+    if (const auto socket = local::connect_control_socket(*data_dir)) {
+        ::close(*socket);
+        return BlockingSession(call).execute(
+            api::SetDefaultPort{chosen}, chosen ? "This cluster now answers on localhost:9092." : released);
+    }
+    if (const auto layout = local::load_stored_layout(*data_dir); !layout)
+        return report_failure(layout.error().detail);
+    const local::DefaultPortFile file;
+    if (const auto saved = chosen ? file.assign(*data_dir, false) : file.release(*data_dir); !saved)
+        return report_failure(saved.error().detail);
+    return report_done(chosen ? "This cluster will answer on localhost:9092 when it runs." : released);
+}
+
+} // namespace
+
+// clang-format off
+Commands default_port_commands() {
+    return {
+        {section::clusters, "cluster use-default-port", "", "Make this cluster answer on localhost:9092", Target::local_cluster, use_default_port,
+         {{"--release", "", "Give the port up instead, so that no cluster answers there"}},
+         "One cluster also answers on localhost:9092, the default address of most Kafka clients. It is your first cluster until you choose another. `cluster list` shows which. Clusters of `run` never take the port.\n  ripariumctl cluster use-default-port -d shop.data"},
+    };
+}
+// clang-format on
+
+} // namespace ctl

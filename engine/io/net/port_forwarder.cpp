@@ -1,0 +1,168 @@
+#include "io/net/port_forwarder.h"
+
+#include "io/net/descriptor.h"
+
+#include <array>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/write.hpp>
+#include <fmt/format.h>
+#include <list>
+
+namespace net {
+namespace {
+
+using boost::asio::ip::tcp;
+using boost::system::error_code;
+
+constexpr std::size_t max_relays = 1000;
+constexpr auto relay_connect_timeout = std::chrono::seconds(1);
+constexpr auto forwarder_accept_retry_delay = std::chrono::milliseconds(200);
+
+/// One client connection and its connection to a target. Its pending operations keep it alive.
+class Relay : public std::enable_shared_from_this<Relay> {
+public:
+    Relay(tcp::socket client, std::vector<Endpoint> targets)
+        : client_(std::move(client)), target_(client_.get_executor()), timeout_(client_.get_executor()),
+          targets_(std::move(targets)) {}
+
+    void connect(std::size_t index) {
+        if (index == targets_.size() || !client_.is_open()) return close();
+        error_code error;
+        const tcp::endpoint to(boost::asio::ip::make_address(targets_[index].host, error),
+                               targets_[index].port);
+        if (error || !open_target_socket()) return close();
+        timeout_.expires_after(relay_connect_timeout);
+        timeout_.async_wait([self = shared_from_this()](error_code cancelled) {
+            if (!cancelled && !self->connected_) self->target_.cancel(cancelled);
+        });
+        target_.async_connect(to, [self = shared_from_this(), index](const error_code& failed) {
+            self->timeout_.cancel();
+            if (failed) return self->connect(index + 1);
+            self->connected_ = true;
+            self->pump(self->client_, self->target_, self->requests_);
+            self->pump(self->target_, self->client_, self->responses_);
+        });
+    }
+
+    void close() {
+        error_code ignored;
+        client_.close(ignored);
+        target_.close(ignored);
+    }
+
+private:
+    using Chunk = std::array<char, 16384>;
+
+    bool open_target_socket() {
+        error_code error;
+        target_.close(error);
+        const auto source = client_.remote_endpoint(error).address();
+        if (!error) target_.open(tcp::v4(), error);
+        if (error) return false;
+        close_on_exec(target_.native_handle());
+        target_.set_option(tcp::no_delay(true), error);
+        client_.set_option(tcp::no_delay(true), error);
+        if (source.is_v4()) target_.bind({source, 0}, error);
+        return !error;
+    }
+
+    void pump(tcp::socket& from, tcp::socket& to, Chunk& chunk) {
+        auto on_written = [self = shared_from_this(), &from, &to, &chunk](const error_code& error,
+                                                                          std::size_t) {
+            if (error) return self->close();
+            self->pump(from, to, chunk);
+        };
+        from.async_read_some(boost::asio::buffer(chunk), [this, on_written, &from, &to,
+                                                          &chunk](error_code error, std::size_t size) {
+            if (!error) return boost::asio::async_write(to, boost::asio::buffer(chunk, size), on_written);
+            // A client that has finished sending may still wait for responses.
+            if (error != boost::asio::error::eof || &from == &target_) return close();
+            to.shutdown(tcp::socket::shutdown_send, error);
+        });
+    }
+
+    tcp::socket client_, target_;
+    boost::asio::steady_timer timeout_;
+    const std::vector<Endpoint> targets_;
+    bool connected_ = false;
+    Chunk requests_{}, responses_{};
+};
+
+} // namespace
+
+struct PortForwarder::State : std::enable_shared_from_this<State> {
+    struct Port {
+        explicit Port(boost::asio::io_context& context) : acceptor(context), retry(context) {}
+        tcp::acceptor acceptor;
+        boost::asio::steady_timer retry;
+    };
+
+    error_code listen(boost::asio::io_context& context, const tcp::endpoint& endpoint) {
+        tcp::acceptor& acceptor = ports.emplace_back(context).acceptor;
+        error_code error;
+        acceptor.open(endpoint.protocol(), error);
+        if (!error) close_on_exec(acceptor.native_handle());
+        if (!error) acceptor.set_option(boost::asio::socket_base::reuse_address(true), error);
+        if (!error) acceptor.bind(endpoint, error);
+        if (!error) acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
+        if (error) ports.pop_back();
+        return error;
+    }
+
+    void accept(Port& port) {
+        if (!port.acceptor.is_open()) return;
+        port.acceptor.async_accept(
+            [self = shared_from_this(), &port](const error_code& error, tcp::socket client) {
+                if (!port.acceptor.is_open()) return;
+                if (!error) {
+                    self->relay(std::move(client));
+                    return self->accept(port);
+                }
+                port.retry.expires_after(
+                    forwarder_accept_retry_delay); // Such as EMFILE, which would repeat at once.
+                port.retry.async_wait([self, &port](const error_code&) { self->accept(port); });
+            });
+    }
+
+    void relay(tcp::socket client) {
+        close_on_exec(client.native_handle());
+        std::erase_if(relays, [](const std::weak_ptr<Relay>& relay) { return relay.expired(); });
+        if (relays.size() >= max_relays) return;
+        const auto started = std::make_shared<Relay>(std::move(client), targets());
+        relays.push_back(started);
+        started->connect(0);
+    }
+
+    Targets targets;
+    std::list<Port> ports;
+    std::vector<std::weak_ptr<Relay>> relays;
+};
+
+base::Result<std::unique_ptr<PortForwarder>> PortForwarder::open(Loop& loop, std::uint16_t port,
+                                                                 Targets targets) {
+    auto state = std::make_shared<State>();
+    state->targets = std::move(targets);
+    error_code error = state->listen(loop.context(), {boost::asio::ip::address_v4::loopback(), port});
+    if (!error) {
+        error = state->listen(loop.context(), {boost::asio::ip::address_v6::loopback(), port});
+        if (error != boost::asio::error::address_in_use) error = {}; // The machine may have no IPv6.
+    }
+    if (error)
+        return base::Error(error == boost::asio::error::address_in_use
+                               ? kafka::ErrorCode::network_exception
+                               : kafka::ErrorCode::unknown_server_error,
+                           fmt::format("Cannot listen on localhost:{} ({}).", port, error.message()));
+    for (State::Port& each : state->ports) state->accept(each);
+    return std::unique_ptr<PortForwarder>(new PortForwarder(std::move(state)));
+}
+
+PortForwarder::~PortForwarder() {
+    error_code ignored;
+    for (State::Port& port : state_->ports) port.acceptor.close(ignored);
+    for (const std::weak_ptr<Relay>& relay : state_->relays)
+        if (const auto open = relay.lock()) open->close();
+}
+
+} // namespace net

@@ -1,0 +1,116 @@
+#include "api/commands/fault_commands.h"
+#include "api/commands/lifecycle_commands.h"
+#include "engine/local/watcher.h"
+#include "io/net/port_forwarder.h"
+#include "kafka/client/waiting_client.h"
+#include "session/local/control/default_port.h"
+#include "session/local/embedded_cluster.h"
+#include "support/test_program.h"
+
+#include <QTemporaryDir>
+
+using namespace cluster_test;
+
+class DefaultPortTest : public QObject {
+    Q_OBJECT
+
+    std::optional<QTemporaryDir> dir_;
+
+    struct Cluster {
+        Cluster(const char* preset, local::EmbeddedOptions options)
+            : session(*api::preset(preset), std::move(options)) {}
+        bool start() { return watch.ask(api::StartCluster{}).is<api::Done>(); }
+        const api::DefaultPortRow& port() const { return watch.cluster.default_port; }
+
+        local::EmbeddedCluster session;
+        Watcher watch{session};
+    };
+
+    local::EmbeddedOptions
+    options(const char* name, local::DefaultPortPolicy policy = local::DefaultPortPolicy::if_unowned) const {
+        const std::filesystem::path root = dir_->path().toStdString();
+        local::EmbeddedOptions options;
+        options.data_dir = root / name;
+        options.address_registry = root / "state/addresses.json";
+        options.loops = 1;
+        options.default_port = policy;
+        return options;
+    }
+    static std::string cluster_id_at_localhost() {
+        client::ClusterOptions options;
+        options.bootstrap = {{"localhost", local::default_kafka_port}};
+        options.operation_timeout = std::chrono::seconds(10);
+        client::WaitingClient client(std::move(options));
+        const auto metadata = client.wait(client->metadata());
+        return metadata ? metadata->cluster_id : metadata.error().detail;
+    }
+    static bool is_port_free() { return net::can_bind({"127.0.0.1", local::default_kafka_port}); }
+
+private slots:
+    void init() {
+        if (!is_port_free()) QSKIP("Another program uses localhost:9092.");
+        dir_.emplace();
+    }
+
+    void only_a_new_cluster_replaces_a_deleted_owner() {
+        const local::DefaultPortOwner owner{"/first", false}, temporary{"/first", true};
+        const local::DefaultPortCandidate existing{false, false, false}, created{true, false, false};
+        QVERIFY(local::takes_default_port(std::nullopt, existing));
+        QVERIFY(!local::takes_default_port(owner, existing));
+        QVERIFY(local::takes_default_port(owner, created));
+        QVERIFY(!local::takes_default_port(owner, {true, true, false}));
+        QVERIFY(!local::takes_default_port(local::DefaultPortOwner(), created));
+        QVERIFY(local::takes_default_port(temporary, {false, true, false}));
+        QVERIFY(!local::takes_default_port(temporary, {true, true, true}));
+    }
+
+    void the_first_cluster_keeps_the_port_until_another_is_chosen() {
+        Cluster first("single", options("first")), second("single", options("second"));
+        QVERIFY(first.start() && first.port().listening);
+        QCOMPARE(cluster_id_at_localhost(), first.watch.cluster.cluster_id);
+
+        QVERIFY(first.watch.ask(api::StopCluster{}).is<api::Done>());
+        QVERIFY(first.port().chosen && !first.port().listening);
+        QVERIFY(second.start() && !second.port().chosen && is_port_free());
+
+        QVERIFY(first.start() && first.port().listening);
+        QVERIFY(second.watch.ask(api::SetDefaultPort{true}).is<api::Done>());
+        QCOMPARE(cluster_id_at_localhost(), second.watch.cluster.cluster_id);
+        QVERIFY(first.watch.wait_for([&] { return !first.port().chosen; }));
+
+        QVERIFY(second.watch.ask(api::SetDefaultPort{false}).is<api::Done>());
+        Cluster third("single", options("third"));
+        QVERIFY(third.start() && !third.port().chosen && is_port_free());
+    }
+
+    void the_port_answers_while_any_broker_is_up() {
+        Cluster cluster("ha", options("ha"));
+        QVERIFY(cluster.start());
+        for (const std::int32_t broker : {1, 2})
+            QVERIFY(cluster.watch.ask(api::KillNode{{api::NodeKind::broker, broker}}).is<api::Done>());
+        QCOMPARE(cluster_id_at_localhost(), cluster.watch.cluster.cluster_id);
+    }
+
+    void a_test_cluster_never_takes_the_port() {
+        Cluster cluster("single", options("run", local::DefaultPortPolicy::never));
+        QVERIFY(cluster.start());
+        QVERIFY(cluster.watch.ask(api::SetDefaultPort{true}).is<api::Failed>());
+        QVERIFY(is_port_free());
+    }
+
+    void a_port_of_another_program_is_reported_and_taken_only_on_request() {
+        net::Loop loop("other");
+        auto other = net::PortForwarder::open(loop, local::default_kafka_port, {});
+        Cluster cluster("single", options("first"));
+        QVERIFY(other && cluster.start());
+        QVERIFY(cluster.port().chosen && !cluster.port().listening);
+        QVERIFY(cluster.port().problem.find("in use") != std::string::npos);
+
+        other->reset();
+        QVERIFY(cluster.watch.ask(api::SetDefaultPort{true}).is<api::Done>());
+        QVERIFY(cluster.port().listening && cluster.port().problem.empty());
+    }
+};
+
+RIPARIUM_TEST(DefaultPortTest)
+#include "default_port_test.moc"
