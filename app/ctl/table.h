@@ -40,6 +40,7 @@ Commands certificate_commands();
 Commands client_config_commands();
 Commands clone_commands();
 Commands cluster_commands();
+Commands default_port_commands();
 Commands completion_commands();
 Commands config_commands();
 Commands consume_commands();
