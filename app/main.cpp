@@ -1,10 +1,12 @@
 // Entry point of the desktop program. Connects the UI to the engine's documents and embedded clusters.
 
 #include "app/account.h"
+#include "app/contexts.h"
 #include "app/crash_handler.h"
 #include "app/event_loop_gap.h"
 #include "app/hidden_window.h"
 #include "app/keychain.h"
+#include "app/migration.h"
 #include "app/quit_on_signal.h"
 #include "app/sessions.h"
 #include "app/shell.h"
@@ -99,7 +101,9 @@ int main(int argc, char** argv) {
     ui::style::Theme::instance().start(app);
 
     ui::SessionFactory sessions = app::engineSessions();
+    sessions.migration = app::engineMigration();
     sessions.keyring = app::keychain();
+    sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(arguments.account);
     app::Shell shell(std::move(sessions));
     app::quitOnSignal(&shell);

@@ -26,6 +26,7 @@ constexpr std::array kinds{
     ValueKind{"TOPIC", "the name of a topic", Completion::topics},
     ValueKind{"TOPIC[:PARTITIONS]", "the name of a topic", Completion::topics},
     ValueKind{"NAME", "a name", Completion::nothing},
+    ValueKind{"CLUSTER", "a context, a cluster or a cluster file", Completion::contexts},
     ValueKind{"CONTEXT", "the name of a context", Completion::contexts},
     ValueKind{"PROFILE", "the name of an AWS profile", Completion::aws_profiles},
     ValueKind{"GROUP", "the name of a group", Completion::groups},

@@ -61,6 +61,7 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
     if (cluster) addPanes(registry, *cluster, window);
     if (cluster) addResources(*cluster, window);
     for (const ActionInfo& action : registry.actions()) {
+        if (!action.appliesTo(cluster)) continue;
         const PaneInfo* page = registry.pane(action.page);
         if (cluster ? !page || page->appliesTo(*cluster) : !action.needsCluster)
             addActionEntry(action, cluster, window);
@@ -74,6 +75,13 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
                                 .kind = tr("Cluster"),
                                 .run = [c = other.get()] { c->go(u"home"_s); },
                                 .icon = u"cluster"_s});
+    for (const api::Context& context : openClusters.contexts().all())
+        if (const QString key = OpenClusters::contextKey(QString::fromStdString(context.name));
+            !openClusters.find(key))
+            entries_.push_back({.title = QString::fromStdString(context.name),
+                                .kind = tr("External cluster"),
+                                .run = [&openClusters, key] { openClusters.show(key); },
+                                .icon = u"plug"_s});
 
     queryEdit_->installEventFilter(this);
     connect(queryEdit_, &QLineEdit::textChanged, this, &CommandPalette::filter);
