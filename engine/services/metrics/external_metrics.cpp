@@ -74,12 +74,21 @@ struct KnownValues {
 /// The broker dimensions and metrics that have a scraped point.
 using ScrapedSeries = std::set<std::pair<std::int32_t, std::string>>;
 
-void add_cluster_points(const api::RowStore& rows, bool knows_controller, std::vector<api::Point>& points) {
-    if (knows_controller && !rows.controllers.empty()) {
-        const bool active =
-            std::ranges::any_of(rows.controllers, [](const auto& it) { return it.second.active; });
+void add_controller_point(const api::RowStore& rows, const RowFreshness& freshness, std::int64_t now_ms,
+                          std::vector<api::Point>& points) {
+    if (!freshness.external.uses_zookeeper && rows.controllers.empty()) return;
+    const bool active =
+        freshness.external.uses_zookeeper
+            ? freshness.controller_broker >= 0
+            : std::ranges::any_of(rows.controllers, [](const auto& it) { return it.second.active; });
+    // A quorum without a leader cannot be described, so failing polls confirm that there is none.
+    const bool is_lost = !active && data_status(freshness.external, DataKind::quorum).availability ==
+                                        api::Availability::failing;
+    if (is_lost || is_current(freshness.external, DataKind::quorum, now_ms))
         points.push_back({{"ActiveControllerCount"}, active ? 1.0 : 0.0});
-    }
+}
+
+void add_cluster_points(const api::RowStore& rows, std::vector<api::Point>& points) {
     const auto offline =
         std::ranges::count_if(rows.partitions, [](const auto& it) { return it.second.leader < 0; });
     points.push_back({{"GlobalTopicCount"}, static_cast<double>(rows.topics.size())});
@@ -231,7 +240,8 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const R
                                 .sizes = is_current(external, DataKind::log_sizes, now_ms),
                                 .byte_rates = has_rates(external, DataKind::log_sizes, now_ms),
                                 .record_rates = has_rates(external, DataKind::offsets, now_ms)};
-        add_cluster_points(rows, is_current(external, DataKind::quorum, now_ms), points);
+        add_controller_point(rows, freshness, now_ms, points);
+        add_cluster_points(rows, points);
         add_broker_points(rows, known, scraped_series, points);
         if (is_current(external, DataKind::groups, now_ms) && is_current(external, DataKind::offsets, now_ms))
             add_lags(rows, freshness.stale_groups, now_ms, points, of_partitions);

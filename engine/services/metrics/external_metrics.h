@@ -15,6 +15,8 @@ struct RowFreshness {
     /// Only the statuses of the brokers that are up. It has none until everything has been polled once.
     api::ExternalRow external;
     std::set<std::string> stale_groups; ///< Their coordinator is down.
+    /// With ZooKeeper there are no controller rows. The metadata names a broker instead, or -1.
+    std::int32_t controller_broker = -1;
 };
 
 class ExternalMetrics {

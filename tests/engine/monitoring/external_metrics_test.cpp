@@ -171,6 +171,30 @@ private slots:
         QCOMPARE(point_value(points, {"MaxOffsetLag", 0, "orders", "billing"}), 30);
     }
 
+    void with_zookeeper_the_metadata_names_the_controller() {
+        api::RowStore rows = polled_rows();
+        rows.controllers.clear();
+        rows.cluster.external->uses_zookeeper = true;
+        rows.cluster.external->data.erase(api::DataKind::quorum);
+        for (const std::int32_t controller : {-1, 0}) {
+            const auto points = metrics::ExternalMetrics().tick(
+                rows, {*rows.cluster.external, {}, controller}, {}, polled_at_ms);
+            QCOMPARE(point_value(points, {"ActiveControllerCount"}), controller + 1);
+        }
+    }
+
+    void a_quorum_that_stays_unreadable_counts_only_as_lost() {
+        api::RowStore rows = polled_rows();
+        rows.cluster.external->data[api::DataKind::quorum] = {
+            api::Availability::failing, {}, polled_at_ms - 60'000, 1000};
+        for (const bool was_active : {true, false}) {
+            rows.controllers[{9}].active = was_active;
+            const auto points =
+                metrics::ExternalMetrics().tick(rows, {*rows.cluster.external}, {}, polled_at_ms);
+            QCOMPARE(point_value(points, {"ActiveControllerCount"}), was_active ? absent : 0);
+        }
+    }
+
     void a_rate_needs_two_polls_and_a_scraped_one_replaces_it() {
         api::RowStore rows = polled_rows();
         metrics::ExternalMetrics source;
