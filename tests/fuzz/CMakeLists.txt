@@ -13,7 +13,12 @@ target_include_directories(riparium_aws_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_aws_fuzz PUBLIC riparium_iam riparium_msk riparium_groups)
 riparium_cold(riparium_aws_fuzz -Og)
 
-riparium_tests(LABEL unit LINKS riparium_fuzz riparium_aws_fuzz riparium_test_support)
+add_library(riparium_client_fuzz STATIC client_fuzz.cpp client_fuzz.h)
+target_include_directories(riparium_client_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
+target_link_libraries(riparium_client_fuzz PUBLIC riparium_client)
+riparium_cold(riparium_client_fuzz -Og)
+
+riparium_tests(LABEL unit LINKS riparium_fuzz riparium_aws_fuzz riparium_client_fuzz riparium_test_support)
 
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
     function(riparium_fuzzer name entry)
@@ -30,6 +35,7 @@ if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
     riparium_fuzzer(request_fuzz read_aws_request riparium_aws_fuzz)
     riparium_fuzzer(policy_fuzz read_policy riparium_aws_fuzz)
     riparium_fuzzer(import_fuzz import_template riparium_aws_fuzz)
+    riparium_fuzzer(client_fuzz talk_to_any_broker riparium_client_fuzz)
 endif()
 
 # A short run of libFuzzer under sanitizers, built on its own with clang.

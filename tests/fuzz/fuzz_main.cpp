@@ -2,6 +2,7 @@
 // `decoder_fuzz [CORPUS] [-max_total_time=60]`.
 
 #include "fuzz/aws_fuzz.h"
+#include "fuzz/client_fuzz.h"
 #include "fuzz/decoder_fuzz.h"
 #include "fuzz/formats_fuzz.h"
 #include "fuzz/login_fuzz.h"

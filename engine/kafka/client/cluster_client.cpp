@@ -11,23 +11,44 @@
 namespace client {
 namespace {
 
+constexpr std::size_t max_brokers = 2000, max_topic_name_length = 249;
+/// No log is this long, and sums and differences of smaller offsets do not overflow.
+constexpr std::int64_t max_plausible_offset = std::int64_t{1} << 53;
+
+/// Omits brokers whose ID or port is impossible, and repeated IDs.
+std::vector<Node> nodes_of(const wire::MetadataResponse& response) {
+    std::vector<Node> nodes;
+    std::set<std::int32_t> ids;
+    for (const auto& broker : response.brokers) {
+        const bool valid_port = broker.port > 0 && broker.port <= std::numeric_limits<std::uint16_t>::max();
+        if (broker.node_id < 0 || !valid_port || !ids.insert(broker.node_id).second) continue;
+        Node& node = nodes.emplace_back();
+        node.id = broker.node_id;
+        node.endpoint = net::Endpoint(printable(broker.host), static_cast<std::uint16_t>(broker.port));
+        if (broker.rack) node.rack = printable(*broker.rack);
+    }
+    return nodes;
+}
+
+/// Partition i is always at position i. An entry with an impossible index leaves a partition without a
+/// leader.
 Topic topic_of(const wire::MetadataResponse::MetadataResponseTopic& from) {
     Topic topic;
     topic.name = from.name.value_or("");
     topic.id = from.topic_id;
     topic.internal = from.is_internal;
+    topic.partitions.resize(from.partitions.size());
+    for (std::size_t i = 0; i < topic.partitions.size(); ++i)
+        topic.partitions[i].index = static_cast<std::int32_t>(i);
     for (const auto& p : from.partitions) {
-        Partition partition;
-        partition.index = p.partition_index;
+        if (static_cast<std::size_t>(p.partition_index) >= topic.partitions.size()) continue;
+        Partition& partition = topic.partitions[static_cast<std::size_t>(p.partition_index)];
         partition.leader = p.leader_id;
         partition.leader_epoch = p.leader_epoch;
         partition.replicas = p.replica_nodes;
         partition.isr = p.isr_nodes;
         partition.offline = p.offline_replicas;
-        topic.partitions.push_back(std::move(partition));
     }
-    std::sort(topic.partitions.begin(), topic.partitions.end(),
-              [](const Partition& a, const Partition& b) { return a.index < b.index; });
     return topic;
 }
 
@@ -138,22 +159,25 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
     const auto done = co_await send_to_any_broker(request, response);
     if (!done) co_return done.error();
     if (response.error_code != 0) co_return broker_error(response.error_code);
+    if (response.brokers.size() > max_brokers)
+        co_return base::Error(kafka::ErrorCode::unknown_server_error,
+                              fmt::format("the cluster lists more than {} brokers", max_brokers));
     Metadata found;
-    found.cluster_id = response.cluster_id.value_or("");
+    found.cluster_id = printable(response.cluster_id.value_or(""));
     found.controller = response.controller_id;
+    found.nodes = nodes_of(response);
     nodes.clear();
-    for (const auto& broker : response.brokers) {
-        Node node;
-        node.id = broker.node_id;
-        node.endpoint = net::Endpoint(broker.host, static_cast<std::uint16_t>(broker.port));
-        node.rack = broker.rack;
-        nodes[node.id] = node;
-        found.nodes.push_back(std::move(node));
-    }
+    for (const Node& node : found.nodes) nodes[node.id] = node;
+    std::set<std::string> requested, seen;
+    if (names) requested.insert(names->begin(), names->end());
     if (!names) topics.clear();
     std::optional<base::Error> bad;
     for (const auto& entry : response.topics) {
         const std::string name = entry.name.value_or("");
+        const bool plausible =
+            names ? requested.contains(name)
+                  : !name.empty() && name.size() <= max_topic_name_length && name == printable(name);
+        if (!plausible || !seen.insert(name).second) continue;
         const auto code = static_cast<kafka::ErrorCode>(entry.error_code);
         // A topic without a leader is still cached. The missing leader is reported when it is needed.
         if (code == kafka::ErrorCode::none || code == kafka::ErrorCode::leader_not_available) {
@@ -192,24 +216,30 @@ base::Result<net::Endpoint> ClusterClient::State::endpoint_of(std::int32_t node)
 Awaitable<base::Result<Leader>> ClusterClient::State::find_leader(std::string topic_name,
                                                                   std::int32_t partition) {
     const auto self = shared_from_this();
-    const auto known = co_await topic(topic_name);
-    if (!known) co_return known.error();
-    const auto at = std::find_if(known->partitions.begin(), known->partitions.end(),
-                                 [&](const Partition& p) { return p.index == partition; });
-    if (at == known->partitions.end()) {
-        invalidate_topic(topic_name);
-        co_return base::Error(kafka::ErrorCode::unknown_topic_or_partition,
-                              fmt::format("topic {} has no partition {}", topic_name, partition));
+    if (!topics.contains(
+            topic_name)) { // topic() returns a copy, which is too slow to make for each partition.
+        const auto fetched = co_await topic(topic_name);
+        if (!fetched) co_return fetched.error();
+        topics[topic_name] = *fetched;
     }
-    const auto endpoint = endpoint_of(at->leader);
+    auto found = leader_in(topics[topic_name], partition);
+    if (!found) invalidate_topic(topic_name);
+    co_return found;
+}
+
+base::Result<Leader> ClusterClient::State::leader_in(const Topic& known, std::int32_t partition) const {
+    if (static_cast<std::size_t>(partition) >= known.partitions.size()) {
+        return base::Error(kafka::ErrorCode::unknown_topic_or_partition,
+                           fmt::format("topic {} has no partition {}", known.name, partition));
+    }
+    const auto endpoint = endpoint_of(known.partitions[static_cast<std::size_t>(partition)].leader);
     if (!endpoint) {
-        invalidate_topic(topic_name);
-        co_return base::Error(kafka::ErrorCode::leader_not_available,
-                              fmt::format("partition {}-{} has no leader now", topic_name, partition));
+        return base::Error(kafka::ErrorCode::leader_not_available,
+                           fmt::format("partition {}-{} has no leader now", known.name, partition));
     }
     Leader found;
     found.endpoint = *endpoint;
-    co_return found;
+    return found;
 }
 
 Awaitable<base::Result<Leader>>
@@ -272,10 +302,11 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
                 outcome = broker_error(entry.error_code);
                 continue;
             }
+            if (entry.offset < -1 || entry.offset > max_plausible_offset) continue;
             PartitionOffset& offset = found[entry.partition_index];
             offset.partition = entry.partition_index;
             offset.offset = entry.offset;
-            offset.timestamp = entry.timestamp;
+            offset.timestamp = std::max(base::no_timestamp, entry.timestamp);
             offset.leader_epoch = entry.leader_epoch;
         }
     co_return outcome;
@@ -300,16 +331,20 @@ ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int3
     for (;;) {
         base::Error error = missing_in_response("every partition of " + topic_name);
         std::map<net::Endpoint, std::vector<std::int32_t>> by_leader;
+        const auto current = co_await topic(topic_name);
+        if (!current) co_return current.error();
         for (const std::int32_t partition : partitions) {
             if (found.contains(partition)) continue;
-            const auto leader = co_await find_leader(topic_name, partition);
+            const auto leader = leader_in(*current, partition);
             if (leader) by_leader[leader->endpoint].push_back(partition);
             if (!leader) error = leader.error();
         }
         for (const auto& [endpoint, requested] : by_leader) {
             const wire::ListOffsetsRequest request =
                 offsets_request(topic_name, requested, timestamp, read_committed);
-            const auto done = co_await request_offsets(self, endpoint, request, found);
+            Offsets answered;
+            const auto done = co_await request_offsets(self, endpoint, request, answered);
+            for (const std::int32_t partition : requested) found.insert(answered.extract(partition));
             if (!done) error = done.error();
         }
         const auto known = [&](std::int32_t partition) { return found.contains(partition); };

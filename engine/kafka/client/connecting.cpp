@@ -128,8 +128,12 @@ ClusterClient::State::dedicated_connection(net::Endpoint endpoint) {
         co_return connection;
     }
     base::Error error = ready.error();
+    const ConnectionSetup& setup = connection->setup();
+    if (!reached_broker && !options.connection.tls && setup.stage == SetupStage::api_versions &&
+        setup.problem == SetupProblem::closed)
+        error.detail += "; is this a Kafka listener without TLS?";
     // The cluster's own admin client has the right settings, and certificates change while it runs.
-    if (!options.connection.observed_links && is_settings_error(connection->setup(), reached_broker))
+    if (!options.connection.observed_links && is_settings_error(setup, reached_broker))
         error.code = kafka::ErrorCode::invalid_config;
     co_return error;
 }

@@ -5,6 +5,7 @@
 #include "io/net/liveness_clock.h"
 #include "kafka/client/connection_state.h"
 #include "kafka/wire/codec.h"
+#include "kafka/wire/limits.h"
 #include "kafka/wire/messages/api_versions.h"
 
 #include <boost/asio/io_context.hpp>
@@ -19,7 +20,20 @@ namespace {
 
 constexpr std::size_t scratch_size = 64 << 10;
 constexpr std::size_t max_delayed_bytes = 4 << 20; // Imitates a TCP window.
+/// Callers copy a topic's name for each of its partitions, so a small response could otherwise fill the
+/// memory.
+constexpr wire::DecodeLimits response_limits{std::numeric_limits<std::size_t>::max(),
+                                             std::size_t{512} << 20U};
 constexpr auto min_stall_duration = std::chrono::milliseconds(20);
+
+/// Recognises other protocols by the bytes that were taken for a frame's length.
+std::pair<SetupProblem, std::string_view> explain_invalid_length(std::string_view start) {
+    if (start.starts_with("HTTP") || start.starts_with("<"))
+        return {SetupProblem::speaks_http, "it is an HTTP server, not a Kafka broker; check the port"};
+    if (start.starts_with("\x15\x03") || start.starts_with("\x16\x03"))
+        return {SetupProblem::speaks_tls, "it uses TLS; set security.protocol to SSL or SASL_SSL"};
+    return {SetupProblem::foreign_protocol, "the response length is invalid; is this a Kafka listener?"};
+}
 
 } // namespace
 
@@ -171,20 +185,8 @@ void Connection::State::dispatch_responses() {
         call->second->timer.cancel();
         pending.erase(call);
     }
-    if (received.refused()) fail_invalid_length();
-}
-
-void Connection::State::fail_invalid_length() {
-    const std::string_view start = base::as_text(received.waiting());
-    SetupProblem problem = SetupProblem::foreign_protocol;
-    std::string_view why = "the response length is invalid; is this a Kafka listener?";
-    if (start.starts_with("HTTP") || start.starts_with("<")) {
-        problem = SetupProblem::speaks_http;
-        why = "it is an HTTP server, not a Kafka broker; check the port";
-    } else if (start.starts_with("\x15\x03") || start.starts_with("\x16\x03")) {
-        problem = SetupProblem::speaks_tls;
-        why = "it uses TLS; set security.protocol to SSL or SASL_SSL";
-    }
+    if (!received.refused()) return;
+    const auto [problem, why] = explain_invalid_length(base::as_text(received.waiting()));
     fail({kafka::ErrorCode::corrupt_message, setup_error(problem, why).detail});
 }
 
@@ -310,7 +312,7 @@ Awaitable<base::Result<>> Connection::State::exchange(const wire::Message& reque
     if (!frame) co_return frame.error();
     auto parsed = wire::parse_response(std::move(*frame), request.info(), version);
     if (parsed) {
-        const auto decoded = wire::decode(std::move(parsed->body), version, response);
+        const auto decoded = wire::decode_prefix(std::move(parsed->body), version, response, response_limits);
         if (decoded) co_return decoded;
         parsed = decoded.error();
     }

@@ -66,7 +66,6 @@ struct Connection::State : std::enable_shared_from_this<Connection::State> {
     void enter_stage(SetupStage stage);
     /// Records the problem, unless the connection is closed or ready, and returns NETWORK_EXCEPTION.
     base::Error setup_error(SetupProblem problem, std::string_view why);
-    void fail_invalid_length();
 
     // connection_dial.cpp
     Awaitable<base::Result<std::vector<tcp::endpoint>>> resolve(base::Instant deadline);

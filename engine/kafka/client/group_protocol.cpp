@@ -1,6 +1,7 @@
 #include "kafka/client/group_protocol.h"
 
 #include "kafka/wire/codec.h"
+#include "kafka/wire/limits.h"
 #include "kafka/wire/messages/control_records.h"
 
 #include <algorithm>
@@ -18,8 +19,10 @@ std::optional<Message> read(const std::vector<base::Byte>& bytes) {
     if (bytes.size() < version_size) return std::nullopt;
     const std::int16_t version =
         std::clamp<std::int16_t>(base::load_be<std::int16_t>(bytes.data()), 0, Message::api.versions.max);
+    // Any member can write these bytes. A partition takes four, and its topic's name has at most 249.
+    const wire::DecodeLimits limits{wire::client_limits.max_elements, 128 * bytes.size()};
     Message message;
-    if (!wire::decode_prefix(base::Buffer::copy_of(bytes).slice(version_size), version, message))
+    if (!wire::decode_prefix(base::Buffer::copy_of(bytes).slice(version_size), version, message, limits))
         return std::nullopt;
     return message;
 }

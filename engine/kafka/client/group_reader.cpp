@@ -5,6 +5,7 @@
 
 #include <boost/asio/co_spawn.hpp>
 
+#include <set>
 #include <utility>
 
 namespace client {
@@ -60,7 +61,9 @@ ScanQuery GroupReader::State::query_for(const TopicPartitions& assignment,
     ScanQuery query = what.query;
     query.start = what.follow ? ScanQuery::Start::live : ScanQuery::Start::oldest;
     query.partitions.clear();
+    std::set<std::int32_t> seen; // The group's leader may have assigned a partition twice.
     for (const auto& [topic, partition] : assignment) {
+        if (!seen.insert(partition).second) continue;
         query.partitions.push_back(partition);
         ScanCursor& place = query.after.emplace_back();
         place.partition = partition;

@@ -99,7 +99,10 @@ wire::JoinGroupRequest GroupSession::join_request() const {
 
 Awaitable<base::Result<TopicPartitions>> GroupSession::join() {
     const auto self = shared_from_this();
-    for (;;) {
+    constexpr int attempts_without_pause = 5;
+    Retry backoff = state_->retry();
+    for (int attempt = 0;; attempt = std::min(attempt + 1, attempts_without_pause)) {
+        if (attempt == attempts_without_pause) co_await backoff.pause();
         auto joined = co_await send_request<wire::JoinGroupResponse>(join_request(), join_call_timeout);
         if (!joined) co_return joined.error();
         const ErrorCode code = code_of(joined->error_code);

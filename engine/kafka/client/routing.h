@@ -71,6 +71,7 @@ struct ClusterClient::State : std::enable_shared_from_this<ClusterClient::State>
     Awaitable<base::Result<Topic>> topic(std::string name);
     /// Looks up a partition's leader. Errors: LEADER_NOT_AVAILABLE, UNKNOWN_TOPIC_OR_PARTITION.
     Awaitable<base::Result<Leader>> find_leader(std::string topic_name, std::int32_t partition);
+    base::Result<Leader> leader_in(const Topic& known, std::int32_t partition) const;
     /// Like find_leader(), and also connects to the leader.
     Awaitable<base::Result<Leader>> leader(std::string topic_name, std::int32_t partition) {
         return connect_to_leader(connections, std::move(topic_name), partition);

@@ -25,7 +25,8 @@ std::string convert_synonym_unit(const std::string& key,
     if (unit == 1 || !key.ends_with(".ms")) return value;
     std::int64_t n = 0;
     const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), n);
-    if (error != std::errc() || end != value.data() + value.size() || n < 0)
+    if (error != std::errc() || end != value.data() + value.size() || n < 0 ||
+        n > std::numeric_limits<std::int64_t>::max() / unit)
         return value; // Negative means unlimited.
     return std::to_string(n * unit);
 }

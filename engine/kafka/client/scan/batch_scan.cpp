@@ -15,6 +15,8 @@ using records::BatchHeader;
 using records::RecordView;
 using Aborted = wire::FetchResponse::AbortedTransaction;
 
+constexpr std::int64_t max_batch_offset = std::int64_t{1} << 62; // Adding a delta cannot overflow.
+
 bool contains_text(base::Bytes bytes, std::string_view text) {
     return bytes.size() >= text.size() &&
            memmem(bytes.data(), bytes.size(), text.data(), text.size()) != nullptr;
@@ -163,6 +165,7 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
         ++result.matched;
         if (view.timestamp < filter.from_ms || view.timestamp > filter.to_ms) return;
         ScanRecord& record = result.found.emplace_back(record_of(view, header, position.partition, rank));
+        result.expanded_bytes += sizeof record + size_of(view) + view.headers.size() * sizeof(RecordHeader);
         if (position.beyond_stable) record.transaction_status = ScanRecord::TransactionStatus::pending;
         if (aborted) record.transaction_status = ScanRecord::TransactionStatus::aborted;
         if (!header.control()) return;
@@ -172,6 +175,10 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
     for (const base::Buffer& part : data.records.parts) {
         records::BatchWalker walk(part.bytes());
         while (const auto at = walk.next()) {
+            if (result.expanded_bytes > max_expanded_fetch_bytes) return result;
+            if (at->header.base_offset < 0 || at->header.base_offset > max_batch_offset)
+                return corrupt_batch_error(position,
+                                           {kafka::ErrorCode::invalid_record, "its offset is impossible"});
             const bool control = at->header.control();
             const bool aborted = follows && transactions.hides(at->header);
             const bool wanted = control ? follows || filter.control : !(aborted && filter.read_committed);
@@ -187,7 +194,11 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
             while (reader->next(view)) {
                 if (!control || filter.control) look_at(at->header, aborted && !control);
                 if (control) transactions.ends(at->header, view);
+                if (result.expanded_bytes <= max_expanded_fetch_bytes) continue;
+                position.next = result.found.back().offset + 1;
+                return result;
             }
+            result.expanded_bytes += reader->payload().size();
             if (reader->error()) return corrupt_batch_error(position, *reader->error());
             position.next = std::max(position.next, at->header.next_offset());
         }

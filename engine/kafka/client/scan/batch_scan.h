@@ -45,15 +45,20 @@ struct ScanFilter {
     ScanFilter() = default;
 };
 
+/// The bytes that one fetch response may be expanded to. The rest of it is fetched again.
+inline constexpr std::size_t max_expanded_fetch_bytes = std::size_t{128} << 20U;
+
 struct BatchScan {
-    std::vector<ScanRecord> found; ///< in offset order
+    std::size_t expanded_bytes = 0; ///< The decompressed batches, and the memory of `found`.
+    std::vector<ScanRecord> found;  ///< in offset order
     std::int64_t scanned = 0;
     std::int64_t matched = 0; ///< Matches before the timestamp filter.
 
     BatchScan() = default;
 };
 
-/// Scans one partition of a fetch response and advances `position`. Fails on a corrupt batch.
+/// Scans one partition of a fetch response and advances `position`. Stops at max_expanded_fetch_bytes. Fails
+/// on a corrupt batch.
 base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& data, const ScanFilter& filter,
                                      ScanPosition& position);
 

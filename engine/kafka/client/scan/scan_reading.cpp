@@ -17,6 +17,16 @@ constexpr std::int16_t last_named_fetch_version = 12; // later versions name top
 constexpr std::int32_t response_bytes = 8 << 20;      // Per fetch response.
 constexpr std::int32_t min_partition_bytes = 64 << 10, max_partition_bytes = 1 << 20; // Per partition.
 constexpr std::int32_t live_wait_ms = 500, wait_ms = 100;
+constexpr int max_fruitless_fetches = 10;
+constexpr auto fruitless_fetch_interval = std::chrono::milliseconds(50);
+
+/// Changes whenever a position advances. It may wrap.
+std::uint64_t offsets_left(const std::vector<ScanPosition>& positions) {
+    std::uint64_t sum = 0;
+    for (const ScanPosition& position : positions)
+        sum += static_cast<std::uint64_t>(position.end) - static_cast<std::uint64_t>(position.next);
+    return sum;
+}
 
 } // namespace
 
@@ -164,12 +174,8 @@ std::size_t Scan::State::group_by_leader(Reader& reader, const Connection& conne
         if (topic == cluster->topics.end() || !needs_records(position) ||
             uses_read_committed(position) != is_stable)
             return false;
-        for (const Partition& partition : topic->second.partitions) {
-            if (partition.index != position.partition) continue;
-            const auto endpoint = cluster->endpoint_of(partition.leader);
-            return endpoint && *endpoint == connection.remote();
-        }
-        return false;
+        const auto leader = cluster->leader_in(topic->second, position.partition);
+        return leader && leader->endpoint == connection.remote();
     };
     const auto behind = std::stable_partition(reader.positions.begin(), reader.positions.end(), here);
     return static_cast<std::size_t>(behind - reader.positions.begin());
@@ -212,6 +218,8 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     if (!agreed) co_return agreed.error();
     const std::int16_t version = std::min(*agreed, last_named_fetch_version);
     wire::FetchResponse response;
+    const base::Instant sent_at = std::chrono::steady_clock::now();
+    const std::uint64_t left_before = offsets_left(positions);
     reader->fetching = true;
     const auto done = co_await (*made)->call(request, response, version);
     reader->fetching = false;
@@ -223,6 +231,15 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     // The final records are delivered with the last page, which follows immediately.
     const bool last = reading == 1 && std::ranges::all_of(positions, &ScanPosition::done);
     if (!last && !stopping) emit_page_if_due();
+    if (offsets_left(positions) != left_before) reader->fruitless_fetches = 0;
+    reader->fruitless_fetches = std::min(reader->fruitless_fetches + 1, max_fruitless_fetches);
+    if (!taken || reader->fruitless_fetches < max_fruitless_fetches) co_return taken;
+    if (query.start != Start::live && response.throttle_time_ms <= 0)
+        co_return base::Error(kafka::ErrorCode::offset_not_available,
+                              (*made)->remote().text() + " does not return the records that it reports");
+    // A broker that ignores max_wait_ms must not keep this thread busy.
+    boost::asio::steady_timer pause(cluster->context, sent_at + fruitless_fetch_interval);
+    co_await pause.async_wait(net::awaiting);
     co_return taken;
 }
 
@@ -231,12 +248,14 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
     if (response.error_code != 0) co_return broker_error(response.error_code);
     std::vector<ScanRecord> live;
     std::optional<base::Error> bad;
+    std::map<std::int32_t, ScanPosition*> unanswered;
+    for (ScanPosition& position : reader->positions) unanswered.emplace(position.partition, &position);
+    std::size_t expanded_bytes = 0;
     for (const auto& topic : response.responses)
         for (const auto& data : topic.partitions) {
-            const auto at =
-                std::find_if(reader->positions.begin(), reader->positions.end(),
-                             [&](const ScanPosition& p) { return p.partition == data.partition_index; });
-            if (at == reader->positions.end() || stopping) continue;
+            const auto entry = unanswered.extract(data.partition_index);
+            if (!entry || stopping || expanded_bytes > max_expanded_fetch_bytes) continue;
+            ScanPosition* const at = entry.mapped();
             if (data.error_code == static_cast<std::int16_t>(kafka::ErrorCode::offset_out_of_range)) {
                 const auto skipped = co_await skip_to_start(*at);
                 if (!skipped) co_return skipped.error();
@@ -244,6 +263,7 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
                 continue;
             }
             auto scan = scan_partition(*at, data);
+            if (scan) expanded_bytes += scan->expanded_bytes;
             if (scan)
                 collect_records(*at, std::move(*scan), live);
             else

@@ -18,6 +18,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
         std::map<net::Endpoint, std::shared_ptr<Connection>> connections;
         std::optional<Retry> retry; // Reset after each successful fetch.
         bool fetching = false;
+        int fruitless_fetches = 0; // In a row.
     };
     using ReaderPtr = std::shared_ptr<Reader>;
     /// A partition's offset range. A backward scan has read [read_from, end).
