@@ -6,11 +6,11 @@ set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_NAME riparium)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_DEPENDS "qt6-qpa-plugins, libqt6svg6 (<< 6.7) | qt6-svg-plugins")
-set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ripariumctl, ca-certificates, fonts-dejavu-core | fonts-inter")
+set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ripariumctl, ca-certificates, libsecret-tools, fonts-dejavu-core | fonts-inter")
 set(CPACK_DEBIAN_RIPARIUM_DESCRIPTION
     "Riparium runs Kafka-compatible brokers in several availability zones in one\nprocess. Any Kafka client on the machine can connect. This package contains\nthe desktop program, which creates and monitors clusters, browses records and\ninjects faults.")
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_NAME ripariumctl)
 # libcurl checks the certificates of webhooks and JWKS endpoints against the system's CAs.
-set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_RECOMMENDS "ca-certificates")
+set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_RECOMMENDS "ca-certificates, libsecret-tools")
 set(CPACK_DEBIAN_RIPARIUMCTL_DESCRIPTION
     "This package contains Riparium's command-line tool. It runs clusters without a\nwindow, in the foreground or as a systemd user unit. It also manages the\ntopics and records of other Kafka clusters.")

@@ -33,6 +33,7 @@ def temporary_state_dir():
 
 
 os.environ['XDG_STATE_HOME'] = temporary_state_dir()
+os.environ['RIPARIUM_SECRET_STORE'] = 'file'  # Not the user's keyring.
 
 
 def die_with_parent():

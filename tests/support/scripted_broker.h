@@ -17,7 +17,7 @@
 
 namespace test_support {
 
-class ScriptedBroker final : public net::FrameHandler {
+class ScriptedBroker : public net::FrameHandler {
 public:
     /// Called on the broker's loop with the request `body`. It must respond or otherwise end the exchange.
     struct Call {

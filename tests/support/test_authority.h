@@ -34,6 +34,11 @@ public:
         constexpr base::TimestampMs day = 24 * 3600 * 1000;
         return signed_files(subject, {}, security::Usage::client, {now() - 3 * day, now() - 2 * day});
     }
+    net::TlsFiles expired_node() {
+        constexpr base::TimestampMs day = 24 * 3600 * 1000;
+        return signed_files("CN=broker-1", {"127.0.0.1"}, security::Usage::node,
+                            {now() - 3 * day, now() - 2 * day});
+    }
     /// The files of a client without a certificate.
     net::TlsFiles anonymous_client() const {
         net::TlsFiles files;

@@ -26,7 +26,7 @@ using Attempt = client::Probe::Attempt;
 using StepCallback = std::function<void(const api::ConnectionStepResult&)>;
 
 constexpr auto whole_test_timeout = std::chrono::seconds(9);
-constexpr auto bootstrap_step_timeout = std::chrono::seconds(5);
+constexpr auto connect_step_timeout = std::chrono::seconds(5);
 constexpr auto later_step_timeout = std::chrono::seconds(3);
 constexpr auto other_protocol_timeout = std::chrono::seconds(1);
 constexpr std::size_t max_tested_brokers = 200, max_named_brokers = 5;
@@ -119,7 +119,7 @@ public:
 
     void run() {
         const auto attempts =
-            probe_.connect(settings_.bootstrap, options_, bootstrap_step_timeout, Probe::Until::first_success,
+            probe_.connect(settings_.bootstrap, options_, connect_step_timeout, Probe::Until::first_success,
                            std::bind_front(&ConnectionCheck::report_network, this));
         const Attempt& best = *std::ranges::max_element(attempts, {}, [](const Attempt& attempt) {
             return std::pair(attempt.setup.stage, attempt.setup.problem != SetupProblem::timed_out);
@@ -288,12 +288,16 @@ private:
         anonymous.login = nullptr;
         anonymous.login_provider = nullptr;
         const auto attempts =
-            probe_.connect(addresses, anonymous, later_step_timeout, Probe::Until::all_ended);
+            probe_.connect(addresses, anonymous, connect_step_timeout, Probe::Until::all_ended);
         std::vector<std::string> problems;
         const Attempt* failed = nullptr;
         for (std::size_t i = 0; i < attempts.size(); ++i) {
             attempts[i].connection->close();
-            if (!attempts[i].error) continue;
+            // A broker that has just answered as a bootstrap server is only slow.
+            const auto has_answered = [&](const Attempt& each) {
+                return !each.error && each.endpoint == addresses[i];
+            };
+            if (!attempts[i].error || std::ranges::any_of(bootstrap, has_answered)) continue;
             if (!failed) failed = &attempts[i];
             problems.push_back(
                 fmt::format("Broker {} at {}", metadata.brokers[i].node_id, sentence_of(*attempts[i].error)));

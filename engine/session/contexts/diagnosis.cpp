@@ -81,7 +81,11 @@ std::string tls_fix(net::TlsProblem problem, const ClientSettings& settings) {
 }
 
 api::ConnectionStepResult diagnose_tls(const Attempt& attempt, const ClientSettings& settings) {
-    if (attempt.setup.tls == net::TlsProblem::own_cert_rejected && !has_client_certificate(settings))
+    // Some Java versions encrypt their rejection with the wrong keys, so that it arrives as a damaged record.
+    const bool rejected =
+        attempt.setup.tls == net::TlsProblem::own_cert_rejected ||
+        (attempt.setup.tls == net::TlsProblem::other && attempt.setup.stage == SetupStage::api_versions);
+    if (rejected && !has_client_certificate(settings))
         return failure_at(
             ConnectionStep::tls, attempt.endpoint.text() + " requires a client certificate (mutual TLS).",
             fmt::format("Get a certificate that the brokers trust, and {}", client_certificate_fix));

@@ -1,0 +1,165 @@
+#include "session/contexts/context_store.h"
+
+#include "engine/contexts/fixtures.h"
+#include "support/test_authority.h"
+
+using namespace contexts_test;
+using contexts::ContextStore;
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Keeps its items in its own folder, and records its arguments. Like the real one, it truncates at 8 KiB.
+constexpr const char* fake_secret_tool = R"sh(#!/bin/sh
+cd "$(dirname "$0")" && echo "$@" >> arguments
+[ -e absent ] && exit 1
+[ "$1" = search ] && exit 0
+[ -e locked ] && { echo "Cannot create an item in a locked collection" >&2; exit 1; }
+case $1 in
+store) head -c 8192 > "item-$6-$8" ;;
+lookup) cat "item-$5-$7" ;;
+clear) rm "item-$5"-* ;;
+esac
+)sh";
+
+std::string all_text_in(const fs::path& folder) {
+    std::string text;
+    for (const auto& entry : fs::recursive_directory_iterator(folder))
+        if (entry.is_regular_file())
+            text += entry.path().string() + test_support::TestAuthority::read(entry.path());
+    return text;
+}
+
+} // namespace
+
+class ContextStoreTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> temporary_;
+    fs::path folder_, tool_;
+    api::Context prod_;
+    const QByteArray path_ = qgetenv("PATH");
+
+private slots:
+    void init() {
+        temporary_ = std::make_unique<QTemporaryDir>();
+        folder_ = temporary_->filePath("config/contexts").toStdString();
+        tool_ = temporary_->filePath("bin").toStdString();
+        fs::create_directory(tool_);
+        std::ofstream(tool_ / "secret-tool") << fake_secret_tool;
+        fs::permissions(tool_ / "secret-tool", fs::perms::owner_all);
+        qputenv("PATH", QByteArray(tool_.c_str()) + ':' + path_);
+        qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent");
+        qunsetenv("RIPARIUM_SECRET_STORE");
+        prod_ = context_of("a:9096", {{"sasl.username", "alice"}, {"sasl.password", "hunter2"}});
+        prod_.name = "prod";
+        prod_.socks_proxy = "localhost:1080";
+        prod_.prometheus_ports = {11001};
+        prod_.production = true;
+    }
+
+    void secrets_go_to_the_keyring_through_standard_input() {
+        const ContextStore store(folder_);
+        prod_.properties["ssl.key.pem"] = std::string(20'000, 'k');
+        QCOMPARE(error_of(store.save(prod_)), std::string("no error"));
+        QVERIFY(store.load("prod").value() == prod_);
+        QVERIFY(store.secret_location("prod").value() == ContextStore::SecretLocation::keyring);
+        QVERIFY(all_text_in(temporary_->path().toStdString()).find("hunter2") == std::string::npos);
+        QVERIFY(store.remove("prod"));
+        QVERIFY(all_text_in(tool_).find("/item-") == std::string::npos);
+    }
+
+    void without_a_keyring_secrets_go_to_a_private_file() {
+        std::ofstream(tool_ / "absent") << "";
+        const ContextStore store(folder_);
+        QVERIFY(store.save(prod_));
+        QVERIFY(store.load("prod").value() == prod_);
+        QVERIFY(store.secret_location("prod").value() == ContextStore::SecretLocation::file);
+        for (const auto& entry : fs::recursive_directory_iterator(folder_))
+            QVERIFY((entry.status().permissions() & (fs::perms::group_all | fs::perms::others_all)) ==
+                    fs::perms::none);
+        prod_.properties["sasl.password"] = "changed";
+        QVERIFY(store.save(prod_));
+        QVERIFY(all_text_in(folder_).find("hunter2") == std::string::npos);
+    }
+
+    void a_locked_keyring_fails_the_save_and_keeps_the_old_context() {
+        const ContextStore store(folder_);
+        QVERIFY(store.save(prod_));
+        std::ofstream(tool_ / "locked") << "";
+        api::Context changed = prod_;
+        changed.bootstrap_servers = "b:9096";
+        VERIFY_CONTAINS(error_of(store.save(changed)), "locked");
+        VERIFY_CONTAINS(error_of(store.load("prod")), "Unlock");
+        fs::remove(tool_ / "locked");
+        QVERIFY(store.load("prod").value() == prod_);
+    }
+
+    void a_listed_context_has_no_secrets_and_saving_it_keeps_them() {
+        const ContextStore store(folder_);
+        prod_.properties["ssl.key.password"] = "second";
+        QVERIFY(store.save(prod_));
+        fs::remove(tool_ / "arguments");
+        api::Context listed = store.list().value().at(0);
+        QCOMPARE(listed.properties, (api::ClientProperties{{"sasl.username", "alice"}}));
+        listed.read_only = prod_.read_only = false;
+        QVERIFY(store.save(listed));
+        QVERIFY(!fs::exists(tool_ / "arguments"));
+        QVERIFY(store.with_secrets(listed).value() == prod_);
+
+        listed.properties["sasl.password"] = prod_.properties["sasl.password"] = "changed";
+        QVERIFY(store.save(listed));
+        QVERIFY(store.load("prod").value() == prod_);
+        listed.secret_keys.clear();
+        QVERIFY(store.save(listed));
+        QVERIFY(!store.load("prod").value().properties.contains("ssl.key.password"));
+    }
+
+    void names_cannot_leave_the_folder() {
+        const ContextStore store(folder_);
+        QVERIFY(store.save(prod_));
+        for (const char* name : {"", ".", "..", "../contexts/prod", "a/b", "-x", "a b"}) {
+            prod_.name = name;
+            QVERIFY2(!store.save(prod_) && !store.remove(name) && store.state_folder(name).empty(), name);
+            VERIFY_CONTAINS(error_of(store.load(name)), "The contexts are: prod.");
+        }
+    }
+
+    void removing_a_context_forgets_its_state_and_that_it_was_current() {
+        const ContextStore store(folder_);
+        QVERIFY(store.list().value().empty());
+        QVERIFY(!store.set_current("prod"));
+        QVERIFY(store.save(prod_) && store.set_current("prod"));
+        QCOMPARE(store.current().value(), std::string("prod"));
+        fs::create_directories(store.state_folder("prod") / "metrics");
+        QVERIFY(store.remove("prod"));
+        QVERIFY(store.current().value().empty() && !fs::exists(store.state_folder("prod")));
+    }
+
+    void a_damaged_file_hides_no_other_context_and_can_be_removed() {
+        const ContextStore store(folder_);
+        QVERIFY(store.save(prod_));
+        std::ofstream(folder_ / "broken.json") << "{\"read_only\": 3}";
+        QCOMPARE(store.list().value().size(), 1U);
+        VERIFY_CONTAINS(error_of(store.load("broken")), "read_only");
+        QVERIFY(store.remove("broken"));
+    }
+
+    void concurrent_saves_leave_one_consistent_version() {
+        qputenv("RIPARIUM_SECRET_STORE", "file");
+        const ContextStore store(folder_);
+        std::vector<std::jthread> writers;
+        for (int i = 0; i < 6; ++i) {
+            prod_.properties["sasl.username"] = prod_.properties["sasl.password"] = std::to_string(i);
+            writers.emplace_back([&store, context = prod_] { (void)store.save(context); });
+        }
+        writers.clear();
+        const api::Context saved = store.load("prod").value();
+        QCOMPARE(saved.properties.at("sasl.password"), saved.properties.at("sasl.username"));
+        QCOMPARE(std::distance(fs::directory_iterator(folder_ / "secrets"), {}), 1);
+    }
+};
+
+RIPARIUM_TEST(ContextStoreTest)
+#include "context_store_test.moc"

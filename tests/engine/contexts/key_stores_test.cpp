@@ -1,0 +1,83 @@
+#include "kafka/security/key_stores.h"
+
+#include "engine/contexts/fixtures.h"
+#include "session/contexts/client_options.h"
+#include "session/contexts/tls_material.h"
+#include "support/test_authority.h"
+
+using namespace contexts_test;
+using test_support::TestAuthority;
+
+class KeyStoresTest : public QObject {
+    Q_OBJECT
+
+    static std::string store(const char* name) { return std::string(RIPARIUM_KEY_STORES) + name; }
+    static base::Result<net::TlsPem> load(api::ClientProperties properties) {
+        const api::Context context = context_of("SSL://broker:9094", std::move(properties));
+        auto pem = contexts::load_tls_material(contexts::client_settings(context).value().tls.value());
+        if (const auto options = contexts::client_options(context); !options) return options.error();
+        return pem;
+    }
+
+private slots:
+    void trust_stores_of_keytool_are_read() {
+        for (const char* name : {"truststore.jks", "truststore.p12", "keystore.jks"}) {
+            const auto pem =
+                load({{"ssl.truststore.location", store(name)}, {"ssl.truststore.password", "changeit"}});
+            QVERIFY2(pem, error_of(pem).c_str());
+            QCOMPARE(security::describe(pem->authorities).value().subject, std::string("CN=fixture"));
+        }
+    }
+
+    void encrypted_key_stores_are_read() {
+        for (const char* name : {"keystore.p12", "java8-keystore.p12", "encrypted.pem"}) {
+            const auto pem =
+                load({{"ssl.keystore.location", store(name)}, {"ssl.keystore.password", "changeit"}});
+            QVERIFY2(pem, error_of(pem).c_str());
+            QVERIFY(!security::extract_private_key(pem->key).empty());
+            VERIFY_CONTAINS(
+                error_of(load({{"ssl.keystore.location", store(name)}, {"ssl.keystore.password", "x"}})),
+                "the password is wrong");
+            VERIFY_CONTAINS(error_of(load({{"ssl.keystore.location", store(name)}})), "needs a password");
+        }
+    }
+
+    void inline_pem_may_have_lost_its_line_breaks() {
+        std::string text = TestAuthority::read(store("encrypted.pem"));
+        std::ranges::replace(text, '\n', ' ');
+        const auto pem = load({{"ssl.keystore.key", text},
+                               {"ssl.keystore.certificate.chain", text},
+                               {"ssl.key.password", "changeit"}});
+        QVERIFY2(pem, error_of(pem).c_str());
+        QCOMPARE(security::describe(pem->certificates).value().subject, std::string("CN=fixture"));
+    }
+
+    void a_jks_key_store_gets_the_command_that_converts_it() {
+        VERIFY_CONTAINS(error_of(load({{"ssl.keystore.location", store("keystore.jks")}})),
+                        "keytool -importkeystore -srckeystore '" + store("keystore.jks") +
+                            "' -srcstoretype JKS -destkeystore '" + store("keystore.p12") +
+                            "' -deststoretype PKCS12");
+    }
+
+    void mistakes_in_the_files_are_named() {
+        TestAuthority authority;
+        const net::TlsFiles one = authority.client("CN=one"), two = authority.client("CN=two");
+        VERIFY_CONTAINS(
+            error_of(load({{"ssl.certificate.location", one.certificates}, {"ssl.key.location", two.key}})),
+            "with its key");
+        VERIFY_CONTAINS(error_of(load({{"ssl.certificate.location", one.certificates}})), "no private key");
+        VERIFY_CONTAINS(error_of(load({{"ssl.key.location", one.key}})), "no certificate");
+        VERIFY_CONTAINS(error_of(load({{"ssl.ca.location", one.key}})), "no certificate");
+        VERIFY_CONTAINS(error_of(load({{"ssl.ca.location", "/missing.pem"}})), "no such file");
+    }
+
+    void a_truncated_jks_file_is_an_error() {
+        constexpr std::size_t digest_size = 20;
+        const std::string whole = TestAuthority::read(store("truststore.jks"));
+        for (std::size_t size = 0; size < whole.size() - digest_size; size += 7)
+            QVERIFY(!security::read_store(whole.substr(0, size), ""));
+    }
+};
+
+RIPARIUM_TEST(KeyStoresTest)
+#include "key_stores_test.moc"
