@@ -5,7 +5,9 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_account.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_admin.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_applications.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_contexts.cpp" "${CMAKE_SOURCE_DIR}/tests/support/external_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_faults.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_migration.cpp" "${CMAKE_SOURCE_DIR}/tests/support/migration_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_security.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_monitoring.cpp"
@@ -38,7 +40,8 @@ target_link_libraries(riparium_look PRIVATE riparium_ui riparium_ui_test_support
 
 # The window over the real engine.
 target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/account.cpp" "${CMAKE_SOURCE_DIR}/app/sessions.cpp"
-               "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h")
+               "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h"
+               "${CMAKE_SOURCE_DIR}/app/migration.cpp" "${CMAKE_SOURCE_DIR}/app/background_task.cpp")
 target_include_directories(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}")
 target_link_libraries(ui_tests PRIVATE riparium_gateway)
 

@@ -39,6 +39,11 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     column->addLayout(lineOf({filter_}, {copyButton_, actionsButton_}));
     column->addWidget(list_, 1);
     setFocusProxy(&list_->table());
+    if (cluster_.isExternal()) {
+        addButton_->hide();
+        // Broker IDs, combined roles and rack names can be long.
+        for (const int index : {0, 1, 2}) list_->table().growWithCells(index, 22);
+    }
 
     connect(filter_, &QLineEdit::textChanged, list_, &TableCard::filter);
     connect(&list_->empty(), &EmptyState::triggered, filter_, &QLineEdit::clear);
@@ -96,9 +101,12 @@ void BrokersPage::refresh() {
 void BrokersPage::refreshButtons() {
     const QString noNode = selectedNode() ? QString() : tr("Select a broker or a controller first.");
     enableUnless(addButton_, faultsDisabledReason(cluster_), tr("Add a broker to an AZ"));
-    enableUnless(copyButton_,
-                 noNode.isEmpty() && selectedAddress().isEmpty() ? tr("Start the cluster first.") : noNode);
-    enableUnless(actionsButton_, noNode, tr("Configuration, storage, removal and faults (Menu key)"));
+    const QString noAddress = cluster_.isExternal() ? tr("The cluster does not report this node's address.")
+                                                    : tr("Start the cluster first.");
+    enableUnless(copyButton_, noNode.isEmpty() && selectedAddress().isEmpty() ? noAddress : noNode);
+    enableUnless(actionsButton_, noNode,
+                 cluster_.isExternal() ? tr("Partitions, configuration and draining (Menu key)")
+                                       : tr("Configuration, storage, removal and faults (Menu key)"));
 }
 
 std::optional<api::NodeRef> BrokersPage::selectedNode() const {
@@ -146,6 +154,7 @@ void BrokersPage::showAddMenu() {
 }
 
 void BrokersPage::removeBroker() {
+    if (cluster_.isExternal()) return;
     const auto node = selectedNode();
     if (node && node->kind == api::NodeKind::broker && reassignDisabledReason(cluster_).isEmpty())
         ReassignDialog::drain(cluster_, node->id, window(), true);

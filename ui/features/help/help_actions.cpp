@@ -24,6 +24,7 @@ struct PaneTopic {
 /// The first matching row wins, so tabs come before their page.
 constexpr PaneTopic pane_topics[] = {
     {"welcome", "getting-started.md"},
+    {"external-clusters", "external-clusters.md"},
     {"home", "clusters.md#read-the-overview-page"},
     {"brokers", "brokers.md"},
     {"partitions", "brokers.md#check-replication"},
@@ -64,6 +65,9 @@ constexpr PaneTopic pane_topics[] = {
     {"account", "aws.md#behave-more-like-aws"},
     {"identities", "aws.md#authenticate-with-iam"},
     {"cost", "aws.md#estimate-the-cost-on-aws"},
+    {"replicators", "aws.md#replicate-between-clusters"},
+    {"cluster-documents", "cluster-documents.md"}, // These two are dialogs of features/migration.
+    {"migration", "migration.md"},
     {"fidelity", "../../engine/FIDELITY.md"},
 };
 
