@@ -23,6 +23,23 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// The IDs, roles and rack names of an external cluster can be long.
+void fitNodeColumns(DataTable& table, const std::vector<Line>& lines) {
+    constexpr qsizetype max_characters = 26;
+    for (const int column : {0, 1, 2}) {
+        QString longest;
+        for (const Line& line : lines)
+            if (const QString& text = line.cells[static_cast<std::size_t>(column)].text;
+                text.size() > longest.size())
+                longest = text;
+        table.fit(column, longest.left(max_characters));
+    }
+}
+
+} // namespace
+
 BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     summaryLabel_ = new QLabel(this);
     style::styleLabel(summaryLabel_, style::Text::body, style::Tone::muted);
@@ -39,11 +56,7 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     column->addLayout(lineOf({filter_}, {copyButton_, actionsButton_}));
     column->addWidget(list_, 1);
     setFocusProxy(&list_->table());
-    if (cluster_.isExternal()) {
-        addButton_->hide();
-        // Broker IDs, combined roles and rack names can be long.
-        for (const int index : {0, 1, 2}) list_->table().growWithCells(index, 22);
-    }
+    addButton_->setVisible(!cluster_.isExternal());
 
     connect(filter_, &QLineEdit::textChanged, list_, &TableCard::filter);
     connect(&list_->empty(), &EmptyState::triggered, filter_, &QLineEdit::clear);
@@ -91,7 +104,10 @@ void BrokersPage::showEvent(QShowEvent* event) {
 
 void BrokersPage::refresh() {
     const SessionBridge& bridge = cluster_.bridge();
-    list_->set(nodeLines(bridge.rows()));
+    std::vector<Line> lines = nodeLines(bridge.rows());
+    if (cluster_.isExternal() && std::ssize(lines) > list_->table().model()->rowCount())
+        fitNodeColumns(list_->table(), lines);
+    list_->set(std::move(lines));
     const auto online = std::ranges::count_if(
         bridge.brokers(), [&](const auto& entry) { return bridge.reach().online(entry.first.id); });
     summaryLabel_->setText(tr("%1 of %2 online").arg(online).arg(bridge.brokers().size()));

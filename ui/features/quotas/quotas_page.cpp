@@ -181,6 +181,7 @@ void QuotasPage::refresh() {
 
 void QuotasPage::refreshActions() {
     QString reason = readDisabledReason(cluster_, api::DataKind::quotas);
+    if (reason.isEmpty() && cluster_.isExternal() && !poller_->hasResponse()) reason = poller_->failure();
     if (reason.isEmpty()) reason = topicAdminDisabledReason(cluster_);
     const QString noneChosen = current() ? QString() : tr("Select a quota first.");
     enableUnless(add_, reason, tr("Limit a user, client ID or IP address"));

@@ -114,8 +114,11 @@ QString SecurityList::disabledReason() const {
 }
 
 QString SecurityList::changeDisabledReason() const {
-    const QString reason = disabledReason();
-    return reason.isEmpty() ? readOnlyReason(cluster_) : reason;
+    if (const QString reason = disabledReason(); !reason.isEmpty()) return reason;
+    // Only the attempt shows whether an external cluster supports and permits the request.
+    if (cluster_.isExternal() && !poller_->hasResponse() && !poller_->failure().isEmpty())
+        return poller_->failure();
+    return readOnlyReason(cluster_);
 }
 
 void SecurityList::enable(QPushButton* button, bool needsLine, const QString& help, const QString& reason) {
