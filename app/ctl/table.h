@@ -9,6 +9,8 @@ namespace ctl {
 /// The sections of the help.
 namespace section {
 inline constexpr std::string_view clusters = "Clusters";
+inline constexpr std::string_view documents = "Cluster files (any Kafka cluster)";
+inline constexpr std::string_view contexts = "Contexts: saved connections to external clusters";
 inline constexpr std::string_view kafka = "Topics, records, groups and configs (any Kafka cluster)";
 inline constexpr std::string_view nodes = "Nodes and fault injection (local cluster)";
 inline constexpr std::string_view security = "Certificates and encryption at rest (local cluster)";
@@ -24,6 +26,10 @@ inline constexpr Option output_option{"--output", "text|json", "Output format (d
 inline constexpr Option line_output_option{"--output", "text|json",
                                            "Output format; json prints one object per line (default: text)"};
 inline constexpr Option yes_option{"--yes", "", "Do not ask for confirmation"};
+/// Every command that has --yes and accepts an external cluster gets this option automatically.
+inline constexpr Option confirm_option{
+    "--confirm", "NAME",
+    "In a production context, confirm with the name of what is deleted instead of typing it", true};
 inline constexpr Option broker_filter_option{"--broker", "ID", "Filter by broker"};
 
 Commands acl_commands();
@@ -32,10 +38,16 @@ Commands aws_serve_commands();
 Commands capture_commands();
 Commands certificate_commands();
 Commands client_config_commands();
+Commands clone_commands();
 Commands cluster_commands();
+Commands default_port_commands();
 Commands completion_commands();
 Commands config_commands();
 Commands consume_commands();
+Commands document_commands();
+Commands context_commands();
+Commands context_edit_commands();
+Commands copy_commands();
 Commands export_kafka_commands();
 Commands fault_commands();
 Commands fault_rule_commands();

@@ -10,6 +10,7 @@
 #include "ui/shell/closing.h"
 #include "ui/shell/external/connection_bar.h"
 #include "ui/shell/menus.h"
+#include "ui/shell/migration_support.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 #include "ui/shell/notices.h"
 #include "ui/shell/page_stack.h"
@@ -368,8 +369,7 @@ void MainWindow::quit() {
 }
 
 void MainWindow::saveWindowState() {
-    QSettings settings;
-    settings.setValue("window/geometry"_L1, saveGeometry());
+    QSettings().setValue("window/geometry"_L1, saveGeometry());
 }
 
 void MainWindow::restoreWindowState() {
@@ -383,7 +383,7 @@ void MainWindow::restoreWindowState() {
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
     for (const QUrl& url : event->mimeData()->urls())
-        if (url.isLocalFile() && url.path().endsWith(".riparium"_L1)) event->acceptProposedAction();
+        if (url.isLocalFile() && hasDocumentSuffix(url.path())) event->acceptProposedAction();
 }
 
 void MainWindow::dropEvent(QDropEvent* event) {

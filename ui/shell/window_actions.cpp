@@ -6,6 +6,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/help/help_actions.h"
+#include "ui/features/migration/migration_actions.h"
 #include "ui/features/msk/msk_cluster_dialog.h"
 #include "ui/shell/approval_banner.h"
 #include "ui/shell/bottom_panel.h"
@@ -17,6 +18,7 @@
 #include "ui/shell/help/tour.h"
 #include "ui/shell/help/welcome_page.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/migration_support.h"
 #include "ui/shell/sidebar/cluster_switcher.h"
 #include "ui/shell/sidebar/sidebar.h"
 
@@ -42,7 +44,7 @@ struct WindowActions {
 
 void openDialog(MainWindow& window) {
     auto* dialog = new QFileDialog(&window, WindowActions::tr("Open a cluster"), QString(),
-                                   WindowActions::tr("Riparium clusters (*.riparium)"));
+                                   WindowActions::tr("Cluster documents (*.riparium *.yaml *.yml *.json)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     QObject::connect(dialog, &QFileDialog::fileSelected, &window,
@@ -208,7 +210,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                    .menu = u"cluster"_s,
                    .group = 3,
                    .shortcut = QKeySequence::Close,
-                   .run = [&window](ClusterContext* cluster, QWidget*) { window.closeCluster(*cluster); }});
+                   .run = [&window](ClusterContext* cluster, QWidget*) { closeClusterAfterCopies(window, *cluster); }});
     addDeleteClusterAction(registry, window.openClusters());
     registry.add(ActionInfo{.id = u"app.quit"_s,
                             .title = WindowActions::tr("Quit"),
@@ -216,7 +218,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                             .group = 3,
                             .shortcut = QKeySequence(u"Ctrl+Q"_s),
                             .needsCluster = false,
-                            .run = [&window](ClusterContext*, QWidget*) { window.quit(); }});
+                            .run = [&window](ClusterContext*, QWidget*) { quitAfterCopies(window); }});
 }
 
 void addEditAndNavigationActions(PaneRegistry& registry, MainWindow& window) {
@@ -406,6 +408,8 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
         return cluster && cluster->isExternal() && page == "home"_L1 ? u"external-clusters"_s : page;
     });
     addHelp(registry, window);
+    addMigrationActions(registry, migrationHostOf(window.openClusters()));
+    confirmCloseDuringCopy(window);
 }
 
 } // namespace ui

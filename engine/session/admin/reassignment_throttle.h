@@ -1,0 +1,22 @@
+#pragma once
+// Sets and removes a reassignment throttle as kafka-reassign-partitions.sh does, with rates on the brokers
+// and replica lists on the topics. Source: KIP-73.
+
+#include "kafka/client/cluster_client.h"
+
+#include <set>
+
+namespace admin {
+
+struct ReassignmentThrottle {
+    std::vector<std::int32_t> brokers;
+    std::set<std::string> topics;
+    std::int64_t bytes_per_second = 0; ///< 0 removes the throttle.
+
+    ReassignmentThrottle() = default;
+};
+
+/// Continues after an error, and returns the first one.
+client::Awaitable<base::Result<>> set_throttle(client::ClusterClient& client, ReassignmentThrottle throttled);
+
+} // namespace admin
