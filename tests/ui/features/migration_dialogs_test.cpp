@@ -115,15 +115,17 @@ private slots:
     void the_wizard_refuses_a_read_only_target_and_the_source_itself() {
         rig::MigrationFixture f;
         f.saveContext("live", true);
-        f.saveContext("test", false);
         f.run("migration.copy");
         auto* target = f.part<ui::ClusterPicker>("target");
         target->selectCluster(f.cluster);
         QVERIFY(!f.part("next")->isEnabled() && f.label("problem").contains(u"must differ"_s));
         target->choose(u"context:live"_s);
         QVERIFY(!f.part("next")->isEnabled() && f.label("problem").startsWith(u"live is read-only"_s));
-        target->choose(u"context:test"_s);
-        QVERIFY(f.part("next")->isEnabled());
+        f.window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+        f.saveContext("live", false);
+        f.dialog->activateWindow();
+        QTRY_VERIFY(f.part("next")->isEnabled());
     }
     void a_copy_shows_retries_stops_resumes_and_reports_its_verification() {
         rig::MigrationFixture f;

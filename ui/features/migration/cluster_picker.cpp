@@ -4,6 +4,7 @@
 #include "ui/core/style/format.h"
 #include "ui/features/migration/dialog_parts.h"
 
+#include <QEvent>
 #include <QFileInfo>
 #include <algorithm>
 
@@ -28,6 +29,15 @@ ClusterPicker::ClusterPicker(MigrationHost host, const QString& name, Documents 
 void ClusterPicker::showPopup() {
     refreshItems();
     Choice::showPopup();
+}
+
+// The user may have changed the context in the main window, for example to allow changes.
+bool ClusterPicker::event(QEvent* event) {
+    if (event->type() == QEvent::WindowActivate && selected_.startsWith(contextPrefix)) {
+        refreshItems();
+        emit stateChanged();
+    }
+    return Choice::event(event);
 }
 
 void ClusterPicker::refreshItems() {

@@ -49,6 +49,9 @@ signals:
     /// The selected cluster's state or safety settings may have changed.
     void stateChanged();
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
     void refreshItems();
     void onClusterClosing();
