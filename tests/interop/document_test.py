@@ -99,6 +99,8 @@ class Schema(DocumentTest):
         document = parent = copy.deepcopy(self.VALID)
         if path == ['preset']:
             del document['azs']
+        if path[0] == 'acls' and path[-1] in ('group', 'cluster', 'transactional_id', 'delegation_token', 'user'):
+            del document['acls'][0]['topic']
         for step in path[:-1]:
             parent = parent[step]
         parent[path[-1]] = value
@@ -138,7 +140,8 @@ class Starting(DocumentTest):
         script = '"$0" dump -o json > dump.json && "$0" consume customers --format "%k\\n"'
         self.assertCountEqual(self.ctl('run', '--file', EXAMPLE, '--', 'sh', '-c', script, CTL).stdout.split(), ['c-1', 'c-2'])
         self.assertNotIn('hunter2', (self.folder / 'dump.json').read_text())
-        self.ctl('compare', 'dump.json', EXAMPLE)
+        differences = self.ctl('compare', 'dump.json', EXAMPLE, code=1).stdout.splitlines()[2:]
+        self.assertEqual(differences, ['- user app'])  # `run` adds this user for its client configurations.
 
     def test_a_restart_keeps_the_data_and_never_rewrites_the_file(self):
         self.write('seed.jsonl', '1\n2\n')
