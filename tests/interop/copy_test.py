@@ -193,9 +193,9 @@ class CopyTest(unittest.TestCase):
 
     def test_acls_of_the_copied_topics_are_copied(self):
         topic = clients.create_topic(self.source, 'guarded')
-        for principal, name in ('writer', topic), ('other', 'elsewhere'):
-            ctl_output(self.folders[0], 'acl', 'allow', '--principal', principal, '--operation', 'write', '--topic', name)
-        self.assertEqual(self.copy(topic, '--acls')['acls'], 1)
+        for principal, operation, name in ('ANONYMOUS', 'all', topic), ('writer', 'write', topic), ('other', 'write', 'elsewhere'):
+            ctl_output(self.folders[0], 'acl', 'allow', '--principal', principal, '--operation', operation, '--topic', name)
+        self.assertEqual(self.copy(topic, '--acls')['acls'], 2)
         listed = ctl_output(self.folders[1], 'acl', 'list')
         self.assertEqual(('User:writer' in listed, 'User:other' in listed), (True, False))
 

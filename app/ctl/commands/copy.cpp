@@ -123,7 +123,7 @@ boost::json::value copy_summary_json(const api::CopyProgress& progress, double s
         {"resumed", progress.resumed},
         {"records", copied_records(progress)},
         {"bytes", progress.bytes},
-        {"seconds", seconds},
+        {"duration_ms", std::llround(seconds * 1000)},
         {"groups", progress.groups},
         {"acls", progress.acls},
         {"topics", std::move(topics)},
