@@ -3,7 +3,6 @@
 
 COPY_MEGABYTES sets another size. The two clusters need four times the size on disk.
 """
-import collections
 import os
 import random
 import time
@@ -79,21 +78,27 @@ class CopyUnderFaults(unittest.TestCase):
         arguments = ('--topic', TOPIC, '--groups')
         start = lambda: self.enterContext(Copy(*folders, *arguments, '--throttle', f'{MEGABYTES / 30}MB/s'))
         copy, observer = start(), self.enterContext(Consumer(target.bootstrap))
-        faults = collections.deque([(0, 'kill'), (1, 'kill'), 'copier', (0, 'start'), (1, 'start'), 'copier'])
-        for step in range(1, len(faults) + 1):
+
+        def await_share(share):
             deadline = time.monotonic() + TIMEOUT
-            while (copied := copying.total_end_offset(observer, TOPIC, PARTITIONS)) < RECORDS * step / 10:
+            while (copied := copying.total_end_offset(observer, TOPIC, PARTITIONS)) < RECORDS * share:
                 if copy.process.poll() is not None:
                     self.fail(f'the copy ended early: {copy.finish()}')
-                self.assertLess(time.monotonic(), deadline, f'stuck at {copied} records before {faults[0]}')
+                self.assertLess(time.monotonic(), deadline, f'stuck at {copied} records')
                 observer.poll(0.1)
-            self.assertLess(copied, RECORDS, f'the copy was complete before {faults[0]}')
-            fault = faults.popleft()
-            if fault == 'copier':
-                copy.kill()
-                copy = start() if faults else self.enterContext(Copy(*folders, *arguments))
-            else:
-                ctl_output(folders[fault[0]], 'broker', fault[1], 2)
+            self.assertLess(copied, RECORDS, 'the copy was complete before the fault')
+
+        for folder, share in zip(folders, (0.1, 0.25)):
+            await_share(share)
+            ctl_output(folder, 'broker', 'kill', 2)
+        await_share(0.4)
+        copy.kill()
+        copy = start()
+        await_share(0.55)
+        copy.kill()
+        for folder in folders:  # The brokers catch up and take over partitions during the last run.
+            ctl_output(folder, 'broker', 'start', 2)
+        copy = self.enterContext(Copy(*folders, *arguments))
         summary = copy.finish(timeout=TIMEOUT)
         self.assertEqual((summary['resumed'], summary['groups'], summary['topics'][0]['verification']), (True, len(positions), 'matches'))
 
