@@ -183,7 +183,7 @@ base::Result<std::string> data_dir_of(const Invocation& call) {
 }
 
 base::Result<ClusterSelection> select_cluster(const Invocation& call) {
-    // A process has one invocation. Caching also lets --command-config be a pipe, which is readable once.
+    // A process has one invocation.
     static const auto selection = compute_selection(call);
     return selection;
 }

@@ -265,11 +265,9 @@ std::string racks_text(const json::object& status) {
     return out;
 }
 
-std::string quorum_text(const json::object& status, const json::object& external) {
+std::string quorum_text(const json::object& status) {
     std::string out;
     for (const json::object* node : list(status, "controllers")) {
-        if (flag(external, "uses_zookeeper"))
-            return fmt::format("Controller: broker {}\n", text(*node, "id"));
         out += fmt::format("  controller {:<4} {:<9} {:<9} epoch {}, log end offset {}\n", text(*node, "id"),
                            state_text(*node), text(*node, "role"), text(*node, "epoch"),
                            text(*node, "log_end_offset"));
@@ -297,7 +295,7 @@ std::string external_status_text(const json::object& status, const json::object&
     std::string out =
         printable(fmt::format("{}  {}  {}", name.empty() ? text(cluster, "cluster_id") : name,
                               underscores_to_spaces(text(status, "health")), text(cluster, "bootstrap")));
-    out += '\n' + connection_text(external) + racks_text(status) + quorum_text(status, external);
+    out += '\n' + connection_text(external) + racks_text(status) + quorum_text(status);
     out += fmt::format("{} of {} online\n", text(status, "brokers_online"),
                        count_with_noun(std::to_string(list(status, "brokers").size()), "broker"));
     out += counts_text(status, status.at("partitions").as_object()) + partitions_text(status);

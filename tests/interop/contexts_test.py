@@ -43,6 +43,8 @@ class WithoutCluster(ContextTest):
 
     def test_mistakes_are_explained_and_save_nothing(self):
         self.ctl('context add a -b h:1')
+        no_servers = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'client.properties')
+        no_servers.write_text('security.protocol=SSL\n')
         for line, code, message in (
                 ('context add a -b h:2', 1, 'already exists'), ('context add local -b h:1', 2, 'reserved'),
                 ('context add b', 2, 'requires --bootstrap-server'), ('context add b -b h:x', 2, 'HOST:PORT'),
@@ -50,7 +52,7 @@ class WithoutCluster(ContextTest):
                 ('context add b -b h:1 --username bob', 2, '--password-stdin'), ('context use b', 2, 'The contexts are: a'),
                 ('topic ls --context a -b h:1', 2, 'cannot be used together'), ('topic ls --context a -d x', 2, 'cannot be used together'),
                 ('topic ls --context a -X bootstrap.servers=h:2', 2, 'cannot be used together'), ('topic ls -X a=b', 2, 'require --bootstrap'),
-                ('topic ls --command-config /dev/null', 2, 'servers are missing'), ('broker kill 1 --context a', 2, 'only on a local cluster')):
+                (f'topic ls --command-config {no_servers}', 2, 'servers are missing'), ('broker kill 1 --context a', 2, 'only on a local cluster')):
             self.assertIn(message, self.ctl(line, code=code).stderr, line)
         self.assertEqual([context['name'] for context in self.json('context ls')], ['a'])
 

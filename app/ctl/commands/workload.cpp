@@ -52,6 +52,12 @@ struct GeneratorStats {
         }
         return sum;
     }
+    bool has_rejected_login() const {
+        for (const auto& [id, row] : rows)
+            for (const api::LoadGeneratorError& error : row.errors)
+                if (error.what.ends_with("Authentication failure")) return true;
+        return false;
+    }
     /// Returns the newest client error that has not been reported yet.
     std::string new_error() {
         for (const auto& [id, row] : rows) {
@@ -181,6 +187,11 @@ int workload(const Invocation& call) {
     }
     const int print_code = call.wants_json() ? report() : print(total_text(stats));
     const GeneratorTotals written = stats.sum(true);
+    // Our own client has already logged in with these settings, so they are not the cause.
+    if (written.done == 0 && stats.has_rejected_login())
+        return report_failure(
+            "The brokers rejected the login of librdkafka, which generates the load. Before version 2.6.1, "
+            "it cannot log in to Kafka 4 with SCRAM. Use PLAIN or mutual TLS, or update librdkafka.");
     const bool whole = written.done > 0 && written.failed == 0 && stats.sum(false).missing == 0;
     return whole ? print_code : exit_failed;
 }
