@@ -85,7 +85,7 @@ class Spellings(CtlTest):
             self.assertTrue(examples, section)
             for example in examples:
                 args = example.split(' -- ')[0].rstrip(') ').split()
-                args += ['x'] if args[-1] in ('--where', '--format') else []
+                args += ['x'] if args[-1] in ('--where', '--format', '--topic') else []
                 self.assertIn('unknown option --the-end', self.ctl('', *args, '--the-end', code=2).stderr, example)
 
     def test_help_shows_short_flags(self):
@@ -121,7 +121,8 @@ class Selection(CtlTest):
         self.assertIn('no cluster is running', self.ctl('topic ls', code=2).stderr)
         with self.server('one') as first_server:
             self.assertEqual(self.json('cluster list'), [{'name': first_server.ready['cluster'], 'state': 'running',
-                                                          'bootstrap': first_server.bootstrap, 'data_dir': str(self.folder / 'one')}])
+                                                          'bootstrap': first_server.bootstrap, 'default_port': True,
+                                                          'data_dir': str(self.folder / 'one')}])
             self.assertIn('requires --data-dir', self.ctl('topic ls --data-dir', '', code=2).stderr)
             with self.server('two'):
                 error = self.ctl('status', code=2).stderr
