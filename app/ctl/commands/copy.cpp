@@ -228,7 +228,7 @@ Commands copy_commands() {
           {"--no-verify", "", "Do not compare the counts and checksums of both clusters at the end"}, output_option},
          "Each cluster is a context, the name or data folder of a running local cluster, or `local`. The source is only read. Each committed record is written exactly once: run the same command again to resume an interrupted copy, or to copy what is new. The copy keeps its checkpoints in the topic __riparium_copy on the target.\n"
          "  ripariumctl copy --from prod --to local --topic orders --newest 1000\n"
-         "  ripariumctl copy --from old --to new --topic 'orders.*' --groups --acls --follow"},
+         "  ripariumctl copy --from old --to new --topic orders --topic payments --groups --acls --follow"},
     };
 }
 // clang-format on
