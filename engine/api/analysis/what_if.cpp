@@ -22,9 +22,11 @@ struct Survivors {
     bool quorum = true;
 };
 
-bool is_lost(const Loss& loss, const NodeRef& node, const std::string& az) {
+bool is_lost(const RowStore& rows, const Loss& loss, const NodeRef& node, const std::string& az) {
     if (loss.kind == LossKind::cluster) return true;
-    return loss.kind == LossKind::az ? az == loss.az : node == loss.node;
+    if (loss.kind == LossKind::az) return az == loss.az;
+    // In an external cluster, a broker and a controller with the same ID are one process.
+    return rows.cluster.external ? node.id == loss.node.id : node == loss.node;
 }
 
 Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result) {
@@ -32,7 +34,7 @@ Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result)
     for (const auto& [key, row] : rows.brokers) {
         const NodeRef node{NodeKind::broker, key.id};
         if (!is_alive_node(rows, node) || row.state == NodeState::fenced) continue;
-        if (is_lost(loss, node, row.az)) {
+        if (is_lost(rows, loss, node, row.az)) {
             result.lost.push_back(node);
             left.lost_brokers.insert(key.id);
         } else {
@@ -42,7 +44,7 @@ Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result)
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};
         if (!is_alive_node(rows, node)) continue;
-        if (is_lost(loss, node, row.az)) {
+        if (is_lost(rows, loss, node, row.az)) {
             result.lost.push_back(node);
             result.active_controller_lost = result.active_controller_lost || row.active;
         } else {

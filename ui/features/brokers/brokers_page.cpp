@@ -28,14 +28,9 @@ namespace {
 /// The IDs, roles and rack names of an external cluster can be long.
 void fitNodeColumns(DataTable& table, const std::vector<Line>& lines) {
     constexpr qsizetype max_characters = 26;
-    for (const int column : {0, 1, 2}) {
-        QString longest;
-        for (const Line& line : lines)
-            if (const QString& text = line.cells[static_cast<std::size_t>(column)].text;
-                text.size() > longest.size())
-                longest = text;
-        table.fit(column, longest.left(max_characters));
-    }
+    for (const Line& line : lines)
+        for (const int column : {0, 1, 2})
+            table.fit(column, line.cells[static_cast<std::size_t>(column)].text.left(max_characters));
 }
 
 } // namespace

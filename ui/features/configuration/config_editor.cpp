@@ -19,6 +19,7 @@
 #include "ui/features/configuration/config_value_editor.h"
 
 #include <QClipboard>
+#include <QDateTime>
 #include <QDialog>
 #include <QGuiApplication>
 #include <QHeaderView>
@@ -219,6 +220,7 @@ void ConfigEditor::load() {
     cluster_.bridge().submit(api::DescribeConfig{resource_}, this, [this](const api::ResponseBody& response) {
         if (const auto* config = response.get_if<api::ConfigResponse>()) {
             model_.setEntries(config->entries);
+            setProperty("loadedAtMs", QDateTime::currentMSecsSinceEpoch());
             fillCategories();
             if (!current().isValid()) table_->setCurrentIndex(filter_.index(0, ConfigModel::value));
         } else if (const auto* failed = response.get_if<api::Failed>()) {
@@ -361,7 +363,8 @@ void ConfigEditor::describeCurrent() {
     if (text.isEmpty()) text = tr("%1 has no description.").arg(qt(it->name));
     QString reason = unavailableReason_;
     if (it->read_only) {
-        reason = resource_.kind != api::ConfigResource::all_brokers
+        reason = cluster_.isExternal() ? tr("This setting cannot be changed while the broker runs.")
+                 : resource_.kind != api::ConfigResource::all_brokers
                      ? tr("This setting is read at startup. Change it under All brokers.")
                      : tr("This setting is derived from the cluster’s topology and listeners.");
         text += u' ' + reason;
@@ -397,6 +400,9 @@ void ConfigEditor::refresh() {
         status = count == 1 ? tr("1 change is not saved") : tr("%1 changes are not saved").arg(count);
     else if (undoChanges_)
         status = tr("Saved");
+    else if (const qint64 loadedAt = property("loadedAtMs").toLongLong();
+             loadedAt > 0 && cluster_.isExternal())
+        status = tr("Read at %1").arg(QDateTime::fromMSecsSinceEpoch(loadedAt).toString(u"HH:mm:ss"_s));
     status_->setText(status);
     const QString wrong = model_.problem().isEmpty() ? brokerError_ : model_.problem();
     const QString notice = wrong.isEmpty() ? warning() : wrong;
