@@ -59,6 +59,14 @@ class Msk(contexts_test.ContextTest):
             self.assertEqual(self.topics('--context ambient'), ['seen'])
         self.assertIn('No AWS credentials were found', self.ctl('topic ls --context ambient', code=1).stderr)
 
+    def test_the_connection_test_passes_with_both_iam_mechanisms(self):
+        self.add('signed', '--profile alice')
+        handler = 'sasl.login.callback.handler.class=software.amazon.msk.auth.iam.IAMOAuthBearerLoginCallbackHandler'
+        for mechanism in 'AWS_MSK_IAM', 'OAUTHBEARER':
+            steps = self.json(f'context test signed -X sasl.mechanism={mechanism} -X {handler}')
+            self.assertEqual({step['outcome'] for step in steps}, {'passed'}, steps)
+            self.assertIn(f'Authenticated with {mechanism}.', [step['detail'] for step in steps])
+
     def test_the_login_module_can_name_a_role(self):
         self.add('bob', '--profile alice')
         module = 'sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required awsProfileName="bob"'
