@@ -1,5 +1,3 @@
 foreach(folder base raft wire serde records storage api metadata replica groups transactions shares security net http client node controller broker limits workload monitoring replication router contexts external local iam sdk msk gateway)
-    if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
-        add_subdirectory(${folder})
-    endif()
+    add_subdirectory(${folder})
 endforeach()
