@@ -33,6 +33,30 @@
     </message>
 </context>
 <context>
+    <name>ui::ApplyDialog</name>
+    <message numerus="yes">
+        <source>Apply with %n deletion(s)…</source>
+        <translation>
+            <numerusform>Apply with %n deletion…</numerusform>
+            <numerusform>Apply with %n deletions…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply %n deletion(s) to %1?</source>
+        <translation>
+            <numerusform>Apply %n deletion to %1?</numerusform>
+            <numerusform>Apply %n deletions to %1?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %n change(s).</source>
+        <translation>
+            <numerusform>Applied %n change.</numerusform>
+            <numerusform>Applied %n changes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::BrokerCard</name>
     <message numerus="yes">
         <source>%1 at %2
@@ -63,6 +87,23 @@
     </message>
 </context>
 <context>
+    <name>ui::CloneDialog</name>
+    <message numerus="yes">
+        <source>%n AZ(s)</source>
+        <translation>
+            <numerusform>%n AZ</numerusform>
+            <numerusform>%n AZs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::Closing</name>
     <message numerus="yes">
         <source>Stopping %1: %n broker(s) remaining…</source>
@@ -79,6 +120,47 @@
         <translation>
             <numerusform>%n AZ</numerusform>
             <numerusform>%n AZs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::CopyText</name>
+    <message numerus="yes">
+        <source>Verification failed for %n topic(s).</source>
+        <translation>
+            <numerusform>Verification failed for %n topic.</numerusform>
+            <numerusform>Verification failed for %n topics.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Finished. Record counts and checksums match for %n topic(s).</source>
+        <translation>
+            <numerusform>Finished. Record counts and checksums match for %n topic.</numerusform>
+            <numerusform>Finished. Record counts and checksums match for %n topics.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n consumer group(s)</source>
+        <translation>
+            <numerusform>%n consumer group</numerusform>
+            <numerusform>%n consumer groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ACL(s)</source>
+        <translation>
+            <numerusform>%n ACL</numerusform>
+            <numerusform>%n ACLs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::CopyTopicsStep</name>
+    <message numerus="yes">
+        <source>%n topic(s), %1 records, %2</source>
+        <translation>
+            <numerusform>%n topic, %1 records, %2</numerusform>
+            <numerusform>%n topics, %1 records, %2</numerusform>
         </translation>
     </message>
 </context>
@@ -143,6 +225,37 @@
         <translation>
             <numerusform>%n partition</numerusform>
             <numerusform>%n partitions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ResourceText</name>
+    <message numerus="yes">
+        <source>%n topic(s)</source>
+        <translation>
+            <numerusform>%n topic</numerusform>
+            <numerusform>%n topics</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n user(s)</source>
+        <translation>
+            <numerusform>%n user</numerusform>
+            <numerusform>%n users</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ACL(s)</source>
+        <translation>
+            <numerusform>%n ACL</numerusform>
+            <numerusform>%n ACLs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n quota(s)</source>
+        <translation>
+            <numerusform>%n quota</numerusform>
+            <numerusform>%n quotas</numerusform>
         </translation>
     </message>
 </context>

@@ -629,6 +629,10 @@
             <numerusform>%n bản sao được gán cho broker %1, vốn không có trong tệp cụm và không có thư mục. Hãy khôi phục thư mục hoặc gán lại chúng.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Broker %1 is now the controller</source>
+        <translation>Broker %1 hiện là controller</translation>
+    </message>
 </context>
 <context>
     <name>GroupText</name>
@@ -841,6 +845,18 @@
     <message>
         <source>Faults can only be injected into local clusters.</source>
         <translation>Chỉ có thể gây sự cố trên cụm cục bộ.</translation>
+    </message>
+    <message>
+        <source>The cluster is not connected: see the message above.</source>
+        <translation>Cụm chưa được kết nối: xem thông báo ở trên.</translation>
+    </message>
+    <message>
+        <source>Connecting to the cluster…</source>
+        <translation>Đang kết nối tới cụm…</translation>
+    </message>
+    <message>
+        <source>This cluster is read-only. Click “Read-only” above the page to allow changes.</source>
+        <translation>Cụm này chỉ đọc. Nhấp “Chỉ đọc” ở phía trên trang để cho phép thay đổi.</translation>
     </message>
 </context>
 <context>
@@ -1252,6 +1268,18 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Imported %1 ACLs.</source>
         <translation>Đã nhập %1 ACL.</translation>
     </message>
+    <message>
+        <source>The brokers&apos; setting allow.everyone.if.no.acl.found decides who can use a resource that has no ACL.</source>
+        <translation>Thiết lập allow.everyone.if.no.acl.found của broker quyết định ai được dùng tài nguyên không có ACL.</translation>
+    </message>
+    <message>
+        <source>Remove this ACL?</source>
+        <translation>Bỏ ACL này?</translation>
+    </message>
+    <message>
+        <source>Remove ACL</source>
+        <translation>Xóa ACL</translation>
+    </message>
 </context>
 <context>
     <name>ui::AlarmDialog</name>
@@ -1418,6 +1446,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Removed alarm %1.</source>
         <translation>Đã xóa cảnh báo %1.</translation>
     </message>
+    <message>
+        <source>not available</source>
+        <translation>không có</translation>
+    </message>
+    <message>
+        <source>Alarms of an external cluster are evaluated only while it is open in Riparium.</source>
+        <translation>Cảnh báo của cluster bên ngoài chỉ được đánh giá khi cluster đang mở trong Riparium.</translation>
+    </message>
 </context>
 <context>
     <name>ui::AllowDialog</name>
@@ -1552,6 +1588,149 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Adding…</source>
         <translation>Đang thêm…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ApplyDialog</name>
+    <message>
+        <source>Apply document</source>
+        <translation>Áp dụng tài liệu</translation>
+    </message>
+    <message>
+        <source>Apply a document to %1</source>
+        <translation>Áp dụng tài liệu cho %1</translation>
+    </message>
+    <message>
+        <source>The plan makes the cluster&apos;s topics, users, ACLs and quotas match the document. Nothing changes until you apply it.</source>
+        <translation>Kế hoạch làm cho topic, người dùng, ACL và quota của cụm khớp với tài liệu. Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
+    </message>
+    <message>
+        <source>Document</source>
+        <translation>Tài liệu</translation>
+    </message>
+    <message>
+        <source>Path of a YAML or JSON document</source>
+        <translation>Đường dẫn của tài liệu YAML hoặc JSON</translation>
+    </message>
+    <message>
+        <source>Prune: delete the resources that the document does not declare</source>
+        <translation>Dọn bớt: xóa các tài nguyên mà tài liệu không khai báo</translation>
+    </message>
+    <message>
+        <source>Only the lists that the document contains are pruned.</source>
+        <translation>Chỉ những danh sách có trong tài liệu mới được dọn bớt.</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Chọn…</translation>
+    </message>
+    <message>
+        <source>Choose a document</source>
+        <translation>Chọn tài liệu</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Tải lại</translation>
+    </message>
+    <message>
+        <source>Read the document and the cluster again (F5)</source>
+        <translation>Đọc lại tài liệu và cụm (F5)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Press Enter to read the document</source>
+        <translation>Nhấn Enter để đọc tài liệu</translation>
+    </message>
+    <message>
+        <source>To get a first one, use Migration &gt; Export document.</source>
+        <translation>Để có tài liệu đầu tiên, hãy dùng Di chuyển &gt; Xuất tài liệu.</translation>
+    </message>
+    <message>
+        <source>The document cannot be used</source>
+        <translation>Không dùng được tài liệu này</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Correct the file, then reload it.</source>
+        <translation>Chưa có gì thay đổi. Hãy sửa tệp rồi tải lại.</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Đang lập kế hoạch…</translation>
+    </message>
+    <message>
+        <source>Could not plan the changes</source>
+        <translation>Không lập được kế hoạch thay đổi</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>Không có thay đổi</translation>
+    </message>
+    <message>
+        <source>The document declares no topics, users, ACLs or quotas.</source>
+        <translation>Tài liệu không khai báo topic, người dùng, ACL hay quota nào.</translation>
+    </message>
+    <message>
+        <source>%1 matches the document: %2.</source>
+        <translation>%1 khớp với tài liệu: %2.</translation>
+    </message>
+    <message>
+        <source>The plan cannot be applied. %1 %2: %3</source>
+        <translation>Không thể áp dụng kế hoạch. %1 %2: %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply with %n deletion(s)…</source>
+        <translation>
+            <numerusform>Áp dụng với %n mục bị xóa…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>The plan is being applied.</source>
+        <translation>Kế hoạch đang được áp dụng.</translation>
+    </message>
+    <message>
+        <source>Choose a valid document first.</source>
+        <translation>Hãy chọn một tài liệu hợp lệ trước.</translation>
+    </message>
+    <message>
+        <source>There is nothing to change.</source>
+        <translation>Không có gì cần thay đổi.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Apply %n deletion(s) to %1?</source>
+        <translation>
+            <numerusform>Xóa %n mục trên %1?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Deleted topics lose their records permanently. Deleted users, ACLs, quotas and settings affect clients at once.</source>
+        <translation>Topic bị xóa sẽ mất bản ghi vĩnh viễn. Việc xóa người dùng, ACL, quota và thiết lập ảnh hưởng ngay đến client.</translation>
+    </message>
+    <message>
+        <source>Apply and delete</source>
+        <translation>Áp dụng và xóa</translation>
+    </message>
+    <message>
+        <source>Applying the plan…</source>
+        <translation>Đang áp dụng kế hoạch…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %n change(s).</source>
+        <translation>
+            <numerusform>Đã áp dụng %n thay đổi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan was not completed: %1
+The table shows what remains to be done.</source>
+        <translation>Kế hoạch chưa hoàn tất: %1
+Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
@@ -1720,6 +1899,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Availability zone %1</source>
         <translation>Vùng sẵn sàng %1</translation>
     </message>
+    <message>
+        <source>No rack</source>
+        <translation>Không có rack</translation>
+    </message>
 </context>
 <context>
     <name>ui::Background</name>
@@ -1848,6 +2031,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Enter shows its partitions. The Menu key shows its actions.</source>
         <translation>Enter hiện các partition. Phím Menu hiện các thao tác.</translation>
     </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1 tại %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::BrokersPage</name>
@@ -1902,6 +2089,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Configuration, storage, removal and faults (Menu key)</source>
         <translation>Cấu hình, dung lượng, gỡ bỏ và sự cố (phím Menu)</translation>
+    </message>
+    <message>
+        <source>The cluster does not report this node&apos;s address.</source>
+        <translation>Cụm không báo địa chỉ của nút này.</translation>
+    </message>
+    <message>
+        <source>Partitions, configuration and draining (Menu key)</source>
+        <translation>Partition, cấu hình và rút replica (phím Menu)</translation>
     </message>
 </context>
 <context>
@@ -2227,6 +2422,53 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::ChangeTable</name>
+    <message>
+        <source>Plan</source>
+        <translation>Kế hoạch</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>Các khác biệt</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Thao tác</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Khác biệt</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Thiết lập</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Trước</translation>
+    </message>
+    <message>
+        <source>Left</source>
+        <translation>Bên trái</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Sau</translation>
+    </message>
+    <message>
+        <source>Right</source>
+        <translation>Bên phải</translation>
+    </message>
+</context>
+<context>
     <name>ui::ChartSet</name>
     <message>
         <source>CloudWatch has no such metric.</source>
@@ -2467,6 +2709,168 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::CloneDialog</name>
+    <message>
+        <source>Clone locally</source>
+        <translation>Nhân bản về máy</translation>
+    </message>
+    <message>
+        <source>Clone %1 locally</source>
+        <translation>Nhân bản %1 về máy</translation>
+    </message>
+    <message>
+        <source>A new local cluster gets the same AZs, topics, configuration and ACLs, so that you can rehearse a failure on it. The original is only read.</source>
+        <translation>Một cụm cục bộ mới sẽ có cùng AZ, topic, cấu hình và ACL để bạn diễn tập sự cố. Cụm gốc chỉ được đọc.</translation>
+    </message>
+    <message>
+        <source>What is adapted</source>
+        <translation>Những gì được điều chỉnh</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Tiến độ</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Hủy</translation>
+    </message>
+    <message>
+        <source>Open the clone</source>
+        <translation>Mở bản sao</translation>
+    </message>
+    <message>
+        <source>Create and start</source>
+        <translation>Tạo và khởi động</translation>
+    </message>
+    <message>
+        <source>Data folder</source>
+        <translation>Thư mục dữ liệu</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Chọn…</translation>
+    </message>
+    <message>
+        <source>Copy the newest records of each topic:</source>
+        <translation>Sao chép các bản ghi mới nhất của mỗi topic:</translation>
+    </message>
+    <message>
+        <source>The records are stored on this computer, unencrypted.</source>
+        <translation>Bản ghi được lưu trên máy này, không mã hóa.</translation>
+    </message>
+    <message>
+        <source>Records per topic</source>
+        <translation>Số bản ghi mỗi topic</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Reading the resources of %1…</source>
+        <translation>Đang đọc tài nguyên của %1…</translation>
+    </message>
+    <message>
+        <source>Could not read the resources: %1</source>
+        <translation>Không đọc được tài nguyên: %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>%1 reported no brokers.</source>
+        <translation>%1 không báo có broker nào.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n AZ(s)</source>
+        <translation>
+            <numerusform>%n AZ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The clone gets %1. Nothing has to be adapted.</source>
+        <translation>Bản sao sẽ có %1. Không cần điều chỉnh gì.</translation>
+    </message>
+    <message>
+        <source>The clone gets %1. It differs from the original:</source>
+        <translation>Bản sao sẽ có %1. Những điểm khác với cụm gốc:</translation>
+    </message>
+    <message>
+        <source>Enter the full path of a folder.</source>
+        <translation>Hãy nhập đường dẫn đầy đủ của thư mục.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another name or folder.</source>
+        <translation>%1 đã tồn tại. Hãy chọn tên hoặc thư mục khác.</translation>
+    </message>
+    <message>
+        <source>The cluster has not been read yet.</source>
+        <translation>Cụm chưa được đọc xong.</translation>
+    </message>
+    <message>
+        <source>Cancelling…</source>
+        <translation>Đang hủy…</translation>
+    </message>
+    <message>
+        <source>Starting the local cluster…</source>
+        <translation>Đang khởi động cụm cục bộ…</translation>
+    </message>
+    <message>
+        <source>Creating the topics, ACLs and quotas…</source>
+        <translation>Đang tạo topic, ACL và quota…</translation>
+    </message>
+    <message>
+        <source>Retrying: %1</source>
+        <translation>Đang thử lại: %1</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Tiếp tục</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>The clone is ready, but copying gave warnings.</source>
+        <translation>Bản sao đã sẵn sàng, nhưng có cảnh báo khi sao chép.</translation>
+    </message>
+    <message>
+        <source>Cancelled. The local cluster exists, but is incomplete.</source>
+        <translation>Đã hủy. Cụm cục bộ đã được tạo nhưng chưa đầy đủ.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CloneJob</name>
+    <message>
+        <source>The local cluster was closed.</source>
+        <translation>Cụm cục bộ đã bị đóng.</translation>
+    </message>
+    <message>
+        <source>The local cluster did not start: %1</source>
+        <translation>Cụm cục bộ không khởi động được: %1</translation>
+    </message>
+    <message>
+        <source>Could not create the resources: %1</source>
+        <translation>Không tạo được tài nguyên: %1</translation>
+    </message>
+    <message>
+        <source>Could not copy the records: %1</source>
+        <translation>Không sao chép được bản ghi: %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::Closing</name>
     <message>
         <source>Stop the cluster?</source>
@@ -2531,6 +2935,53 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::ClusterPicker</name>
+    <message>
+        <source>Choose a cluster</source>
+        <translation>Chọn một cụm</translation>
+    </message>
+    <message>
+        <source>%1 (external)</source>
+        <translation>%1 (bên ngoài)</translation>
+    </message>
+    <message>
+        <source>%1 (local)</source>
+        <translation>%1 (cục bộ)</translation>
+    </message>
+    <message>
+        <source>%1 (saved context)</source>
+        <translation>%1 (context đã lưu)</translation>
+    </message>
+    <message>
+        <source>%1 (document)</source>
+        <translation>%1 (tài liệu)</translation>
+    </message>
+    <message>
+        <source>Choose a document…</source>
+        <translation>Chọn tài liệu…</translation>
+    </message>
+    <message>
+        <source>Choose a document</source>
+        <translation>Chọn tài liệu</translation>
+    </message>
+    <message>
+        <source>The context %1 no longer exists. Choose another cluster.</source>
+        <translation>Context %1 không còn tồn tại. Hãy chọn cụm khác.</translation>
+    </message>
+    <message>
+        <source>Connecting to %1…</source>
+        <translation>Đang kết nối tới %1…</translation>
+    </message>
+    <message>
+        <source>Could not connect to %1: %2</source>
+        <translation>Không kết nối được tới %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not running. Start it first.</source>
+        <translation>%1 không chạy. Hãy khởi động cụm trước.</translation>
+    </message>
+</context>
+<context>
     <name>ui::ClusterSwitcher</name>
     <message numerus="yes">
         <source>%n AZ(s)</source>
@@ -2557,6 +3008,22 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Stale</source>
+        <translation>Dữ liệu cũ</translation>
+    </message>
+    <message>
+        <source>production</source>
+        <translation>production</translation>
+    </message>
+    <message>
+        <source>external</source>
+        <translation>bên ngoài</translation>
+    </message>
+    <message>
+        <source>Connect to %1</source>
+        <translation>Kết nối tới %1</translation>
     </message>
 </context>
 <context>
@@ -2612,6 +3079,129 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Type a Kafka term or part of a name, such as “lag”, “kill 2” or “retention.ms”.</source>
         <translation>Nhập một thuật ngữ Kafka hoặc một phần của tên, ví dụ “lag”, “kill 2” hoặc “retention.ms”.</translation>
+    </message>
+    <message>
+        <source>External cluster</source>
+        <translation>Cụm bên ngoài</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CompareDialog</name>
+    <message>
+        <source>Compare</source>
+        <translation>So sánh</translation>
+    </message>
+    <message>
+        <source>Compare clusters and documents</source>
+        <translation>So sánh cụm và tài liệu</translation>
+    </message>
+    <message>
+        <source>Topics with their configuration, users, ACLs and quotas are compared. Records and passwords are not.</source>
+        <translation>So sánh topic cùng cấu hình, người dùng, ACL và quota. Không so sánh bản ghi và mật khẩu.</translation>
+    </message>
+    <message>
+        <source>What was not compared</source>
+        <translation>Những gì không được so sánh</translation>
+    </message>
+    <message>
+        <source>Copy as text</source>
+        <translation>Sao chép dạng văn bản</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Left</source>
+        <translation>Bên trái</translation>
+    </message>
+    <message>
+        <source>Swap</source>
+        <translation>Hoán đổi</translation>
+    </message>
+    <message>
+        <source>Right</source>
+        <translation>Bên phải</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Làm mới</translation>
+    </message>
+    <message>
+        <source>Read both sides again (F5)</source>
+        <translation>Đọc lại cả hai bên (F5)</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tất cả</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>Người dùng</translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>Quotas</source>
+        <translation>Quota</translation>
+    </message>
+    <message>
+        <source>Filter differences</source>
+        <translation>Lọc các khác biệt</translation>
+    </message>
+    <message>
+        <source>Could not read %1</source>
+        <translation>Không đọc được %1</translation>
+    </message>
+    <message>
+        <source>Choose two sides</source>
+        <translation>Hãy chọn hai bên</translation>
+    </message>
+    <message>
+        <source>Each side can be an open cluster, a saved context or a document.</source>
+        <translation>Mỗi bên có thể là một cụm đang mở, một context đã lưu hoặc một tài liệu.</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>Đang đọc %1…</translation>
+    </message>
+    <message>
+        <source>There are no differences to copy.</source>
+        <translation>Không có khác biệt nào để sao chép.</translation>
+    </message>
+    <message>
+        <source>Nothing to compare</source>
+        <translation>Không có gì để so sánh</translation>
+    </message>
+    <message>
+        <source>No type of resource is available on both sides.</source>
+        <translation>Không có loại tài nguyên nào có ở cả hai bên.</translation>
+    </message>
+    <message>
+        <source>No differences</source>
+        <translation>Không có khác biệt</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same %3.</source>
+        <translation>%1 và %2 có cùng %3.</translation>
+    </message>
+    <message>
+        <source>No differences match the filter</source>
+        <translation>Không có khác biệt nào khớp bộ lọc</translation>
+    </message>
+    <message>
+        <source>Choose All and clear the filter to see the others.</source>
+        <translation>Chọn Tất cả và xóa bộ lọc để xem các khác biệt còn lại.</translation>
+    </message>
+    <message>
+        <source>Left: %1. Right: %2.</source>
+        <translation>Bên trái: %1. Bên phải: %2.</translation>
     </message>
 </context>
 <context>
@@ -2774,6 +3364,14 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Review and save the changes (Ctrl+Enter)</source>
         <translation>Xem lại và lưu thay đổi (Ctrl+Enter)</translation>
+    </message>
+    <message>
+        <source>This setting cannot be changed while the broker runs.</source>
+        <translation>Không thể đổi thiết lập này khi broker đang chạy.</translation>
+    </message>
+    <message>
+        <source>Read at %1</source>
+        <translation>Đọc lúc %1</translation>
     </message>
 </context>
 <context>
@@ -3000,6 +3598,13 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::ConfirmDeletion</name>
+    <message>
+        <source>%1 is a production cluster. Type “%2” to confirm:</source>
+        <translation>%1 là cụm production. Hãy gõ “%2” để xác nhận:</translation>
+    </message>
+</context>
+<context>
     <name>ui::ConnectDialog</name>
     <message>
         <source>Bootstrap servers</source>
@@ -3135,6 +3740,152 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>apt install librdkafka-dev</source>
         <translation>apt install librdkafka-dev</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectionBar</name>
+    <message>
+        <source>Production</source>
+        <translation>Production</translation>
+    </message>
+    <message>
+        <source>Every deletion requires typing the name of what is deleted.</source>
+        <translation>Mỗi lần xóa đều phải gõ tên của thứ bị xóa.</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Làm mới</translation>
+    </message>
+    <message>
+        <source>Read everything from the cluster again (F5)</source>
+        <translation>Đọc lại mọi thứ từ cụm (F5)</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>Test…</source>
+        <translation>Kiểm tra…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Sửa…</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Chỉ đọc</translation>
+    </message>
+    <message>
+        <source>Changes allowed</source>
+        <translation>Được phép thay đổi</translation>
+    </message>
+    <message>
+        <source>Riparium changes nothing in this cluster. Click to allow changes.</source>
+        <translation>Riparium không thay đổi gì trong cụm này. Nhấp để cho phép thay đổi.</translation>
+    </message>
+    <message>
+        <source>Click to make this cluster read-only.</source>
+        <translation>Nhấp để đặt cụm này thành chỉ đọc.</translation>
+    </message>
+    <message>
+        <source>Stale: updated %1</source>
+        <translation>Đã cũ: cập nhật %1</translation>
+    </message>
+    <message>
+        <source>Updated %1</source>
+        <translation>Cập nhật %1</translation>
+    </message>
+    <message>
+        <source>Not available: %1</source>
+        <translation>Không có sẵn: %1</translation>
+    </message>
+    <message>
+        <source>Could not connect to %1. %2</source>
+        <translation>Không kết nối được tới %1. %2</translation>
+    </message>
+    <message>
+        <source>Connecting to %1…</source>
+        <translation>Đang kết nối tới %1…</translation>
+    </message>
+    <message>
+        <source>The brokers are not responding, so the pages show the last known state. %1</source>
+        <translation>Các broker không phản hồi, nên các trang hiển thị trạng thái biết được gần nhất. %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectionTestView</name>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
+    </message>
+    <message>
+        <source>Advertised addresses</source>
+        <translation>Địa chỉ được công bố</translation>
+    </message>
+    <message>
+        <source>Authorization</source>
+        <translation>Phân quyền</translation>
+    </message>
+    <message>
+        <source>The test was cancelled.</source>
+        <translation>Đã hủy kiểm tra.</translation>
+    </message>
+    <message>
+        <source>The test changes nothing in the cluster.</source>
+        <translation>Việc kiểm tra không thay đổi gì trong cụm.</translation>
+    </message>
+    <message>
+        <source>Cancel the test</source>
+        <translation>Hủy kiểm tra</translation>
+    </message>
+    <message>
+        <source>Testing…</source>
+        <translation>Đang kiểm tra…</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>đang chạy</translation>
+    </message>
+    <message>
+        <source>Fix: %1</source>
+        <translation>Cách sửa: %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>đạt</translation>
+    </message>
+    <message>
+        <source>warning</source>
+        <translation>cảnh báo</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>thất bại</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>đã bỏ qua</translation>
+    </message>
+    <message>
+        <source>The test failed at this step: %1.</source>
+        <translation>Kiểm tra thất bại ở bước: %1.</translation>
+    </message>
+    <message>
+        <source>The connection works, with warnings.</source>
+        <translation>Kết nối hoạt động, nhưng có cảnh báo.</translation>
+    </message>
+    <message>
+        <source>The connection works.</source>
+        <translation>Kết nối hoạt động.</translation>
+    </message>
+    <message>
+        <source>not run</source>
+        <translation>chưa chạy</translation>
+    </message>
+    <message>
+        <source>Test connection</source>
+        <translation>Kiểm tra kết nối</translation>
     </message>
 </context>
 <context>
@@ -3291,6 +4042,361 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::ContextActions</name>
+    <message>
+        <source>The setting was not saved</source>
+        <translation>Chưa lưu được thiết lập</translation>
+    </message>
+    <message>
+        <source>It applies only until the cluster is closed.</source>
+        <translation>Thiết lập chỉ có hiệu lực đến khi đóng cụm.</translation>
+    </message>
+    <message>
+        <source>Allow changes to %1?</source>
+        <translation>Cho phép thay đổi %1?</translation>
+    </message>
+    <message>
+        <source>This is a production cluster. The window and ripariumctl can then produce records and change topics, groups, configuration and access.</source>
+        <translation>Đây là cụm production. Khi đó cửa sổ và ripariumctl có thể ghi bản ghi và thay đổi topic, group, cấu hình và quyền truy cập.</translation>
+    </message>
+    <message>
+        <source>Allow changes</source>
+        <translation>Cho phép thay đổi</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>Bỏ %1?</translation>
+    </message>
+    <message>
+        <source>Its connection settings, secrets, metrics and alarms are deleted from this computer, also for ripariumctl. Nothing in the cluster is changed.</source>
+        <translation>Thiết lập kết nối, thông tin bí mật, số liệu và cảnh báo của nó sẽ bị xóa khỏi máy này, kể cả với ripariumctl. Trong cụm không có gì thay đổi.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>%1 was not removed</source>
+        <translation>Chưa gỡ được %1</translation>
+    </message>
+    <message>
+        <source>Add external cluster…</source>
+        <translation>Thêm cụm bên ngoài…</translation>
+    </message>
+    <message>
+        <source>Refresh (F5)</source>
+        <translation>Làm mới (F5)</translation>
+    </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>Sửa kết nối…</translation>
+    </message>
+    <message>
+        <source>Test connection…</source>
+        <translation>Kiểm tra kết nối…</translation>
+    </message>
+    <message>
+        <source>Remove external cluster…</source>
+        <translation>Gỡ cụm bên ngoài…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ContextDialog</name>
+    <message>
+        <source>Add external cluster</source>
+        <translation>Thêm cụm bên ngoài</translation>
+    </message>
+    <message>
+        <source>Edit the connection to %1</source>
+        <translation>Sửa kết nối tới %1</translation>
+    </message>
+    <message>
+        <source>Apache Kafka 2.8 or later, Amazon MSK, Confluent or Redpanda. Secrets are kept in the desktop keyring, or without one in a file that only you can read.</source>
+        <translation>Apache Kafka 2.8 trở lên, Amazon MSK, Confluent hoặc Redpanda. Thông tin bí mật được lưu trong kho khóa của hệ thống, hoặc nếu không có thì trong một tệp chỉ bạn đọc được.</translation>
+    </message>
+    <message>
+        <source>Add and connect</source>
+        <translation>Thêm và kết nối</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>Import client.properties or kcat configuration…</source>
+        <translation>Nhập client.properties hoặc cấu hình kcat…</translation>
+    </message>
+    <message>
+        <source>Import a client configuration</source>
+        <translation>Nhập cấu hình máy khách</translation>
+    </message>
+    <message>
+        <source>Client configuration (*.properties *.conf *.config)</source>
+        <translation>Cấu hình máy khách (*.properties *.conf *.config)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>Choose an Amazon MSK cluster…</source>
+        <translation>Chọn cụm Amazon MSK…</translation>
+    </message>
+    <message>
+        <source>A context named %1 already exists. Choose another name.</source>
+        <translation>Đã có context tên %1. Hãy chọn tên khác.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ContextEditor</name>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Also used by ripariumctl --context</source>
+        <translation>Cũng dùng cho ripariumctl --context</translation>
+    </message>
+    <message>
+        <source>Bootstrap servers</source>
+        <translation>Máy chủ bootstrap</translation>
+    </message>
+    <message>
+        <source>Security protocol</source>
+        <translation>Giao thức bảo mật</translation>
+    </message>
+    <message>
+        <source>Choose a file (Ctrl+O)</source>
+        <translation>Chọn tệp (Ctrl+O)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>Delete the stored secret (Shift+Del)</source>
+        <translation>Xóa thông tin bí mật đã lưu (Shift+Del)</translation>
+    </message>
+    <message>
+        <source>SASL mechanism</source>
+        <translation>Cơ chế SASL</translation>
+    </message>
+    <message>
+        <source>User name</source>
+        <translation>Tên người dùng</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mật khẩu</translation>
+    </message>
+    <message>
+        <source>Token endpoint</source>
+        <translation>Token endpoint</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>ID máy khách</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Client secret</translation>
+    </message>
+    <message>
+        <source>Scope</source>
+        <translation>Scope</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>Không bắt buộc</translation>
+    </message>
+    <message>
+        <source>AWS profile</source>
+        <translation>Hồ sơ AWS</translation>
+    </message>
+    <message>
+        <source>Default credentials</source>
+        <translation>Thông tin xác thực mặc định</translation>
+    </message>
+    <message>
+        <source>Role to assume</source>
+        <translation>Role cần đảm nhận</translation>
+    </message>
+    <message>
+        <source>Optional: the role&apos;s ARN</source>
+        <translation>Không bắt buộc: ARN của role</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>Chứng chỉ CA</translation>
+    </message>
+    <message>
+        <source>The system&apos;s trusted CAs</source>
+        <translation>Các CA mà hệ thống tin cậy</translation>
+    </message>
+    <message>
+        <source>Truststore password</source>
+        <translation>Mật khẩu truststore</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Chứng chỉ máy khách</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Không có</translation>
+    </message>
+    <message>
+        <source>Mutual TLS with PEM files</source>
+        <translation>TLS hai chiều với tệp PEM</translation>
+    </message>
+    <message>
+        <source>Mutual TLS with a keystore (PKCS #12)</source>
+        <translation>TLS hai chiều với keystore (PKCS #12)</translation>
+    </message>
+    <message>
+        <source>Certificate file</source>
+        <translation>Tệp chứng chỉ</translation>
+    </message>
+    <message>
+        <source>Private key file</source>
+        <translation>Tệp khóa riêng</translation>
+    </message>
+    <message>
+        <source>In the certificate file</source>
+        <translation>Nằm trong tệp chứng chỉ</translation>
+    </message>
+    <message>
+        <source>Keystore file</source>
+        <translation>Tệp keystore</translation>
+    </message>
+    <message>
+        <source>Keystore password</source>
+        <translation>Mật khẩu keystore</translation>
+    </message>
+    <message>
+        <source>Key password</source>
+        <translation>Mật khẩu của khóa</translation>
+    </message>
+    <message>
+        <source>SOCKS5 proxy</source>
+        <translation>Proxy SOCKS5</translation>
+    </message>
+    <message>
+        <source>Optional: localhost:1080</source>
+        <translation>Không bắt buộc: localhost:1080</translation>
+    </message>
+    <message>
+        <source>Reaches private brokers. Start one with: ssh -N -D 1080 bastion</source>
+        <translation>Dùng để tới các broker trong mạng riêng. Khởi động bằng: ssh -N -D 1080 bastion</translation>
+    </message>
+    <message>
+        <source>Prometheus ports</source>
+        <translation>Cổng Prometheus</translation>
+    </message>
+    <message>
+        <source>Optional: 11001 on Amazon MSK</source>
+        <translation>Không bắt buộc: 11001 trên Amazon MSK</translation>
+    </message>
+    <message>
+        <source>Read on every broker&apos;s host, for rates that Kafka&apos;s APIs do not report</source>
+        <translation>Được đọc trên máy của từng broker, để lấy các tốc độ mà API của Kafka không cung cấp</translation>
+    </message>
+    <message>
+        <source>Read-only: never change this cluster</source>
+        <translation>Chỉ đọc: không bao giờ thay đổi cụm này</translation>
+    </message>
+    <message>
+        <source>Production: red frame, and typed names for deletions</source>
+        <translation>Production: khung đỏ, và phải gõ tên khi xóa</translation>
+    </message>
+    <message>
+        <source>Additional properties</source>
+        <translation>Thuộc tính bổ sung</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Stored. Type to replace it.</source>
+        <translation>Đã lưu. Gõ để thay thế.</translation>
+    </message>
+    <message>
+        <source>Kept, but not shown because they are secret: %1</source>
+        <translation>Được giữ lại nhưng không hiển thị vì là bí mật: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ContextFormText</name>
+    <message>
+        <source>Enter a name for the cluster.</source>
+        <translation>Hãy nhập tên cho cụm.</translation>
+    </message>
+    <message>
+        <source>A name consists of letters, digits, “.”, “_” and “-”.</source>
+        <translation>Tên chỉ gồm chữ cái, chữ số, “.”, “_” và “-”.</translation>
+    </message>
+    <message>
+        <source>Enter at least one bootstrap server, as host:port.</source>
+        <translation>Hãy nhập ít nhất một máy chủ bootstrap, dạng host:port.</translation>
+    </message>
+    <message>
+        <source>Prometheus ports are numbers from 1 to 65535, separated by commas.</source>
+        <translation>Cổng Prometheus là các số từ 1 đến 65535, cách nhau bằng dấu phẩy.</translation>
+    </message>
+    <message>
+        <source>An additional property needs a key.</source>
+        <translation>Thuộc tính bổ sung cần có khóa.</translation>
+    </message>
+    <message>
+        <source>Enter both the user name and the password.</source>
+        <translation>Hãy nhập cả tên người dùng và mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Choose a SASL mechanism.</source>
+        <translation>Hãy chọn cơ chế SASL.</translation>
+    </message>
+    <message>
+        <source>Enter the token endpoint, the client ID and the client secret.</source>
+        <translation>Hãy nhập token endpoint, client ID và client secret.</translation>
+    </message>
+    <message>
+        <source>Choose the file with the client certificate.</source>
+        <translation>Hãy chọn tệp chứa chứng chỉ máy khách.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ContextList</name>
+    <message>
+        <source>External clusters</source>
+        <translation>Các cụm bên ngoài</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Production</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Chỉ đọc</translation>
+    </message>
+    <message>
+        <source>Changes allowed</source>
+        <translation>Được phép thay đổi</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Sửa…</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Bỏ…</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Kết nối</translation>
+    </message>
+</context>
+<context>
     <name>ui::ControllerCard</name>
     <message>
         <source>Controller %1, %2</source>
@@ -3336,6 +4442,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>no leader</source>
         <translation>không có leader</translation>
     </message>
+    <message>
+        <source>Controller %1: keeps the cluster&apos;s metadata log</source>
+        <translation>Controller %1: giữ log metadata của cụm</translation>
+    </message>
 </context>
 <context>
     <name>ui::CopyField</name>
@@ -3350,6 +4460,388 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Copy</source>
         <translation>Chép</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CopyProgressDialog</name>
+    <message>
+        <source>Copy from %1 to %2</source>
+        <translation>Sao chép từ %1 sang %2</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Tiến độ</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Records written</source>
+        <translation>Bản ghi đã ghi</translation>
+    </message>
+    <message>
+        <source>Verification</source>
+        <translation>Xác minh</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Cảnh báo</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Dừng</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Tiếp tục</translation>
+    </message>
+    <message>
+        <source>Stopping…</source>
+        <translation>Đang dừng…</translation>
+    </message>
+    <message>
+        <source>Retrying: %1</source>
+        <translation>Đang thử lại: %1</translation>
+    </message>
+    <message>
+        <source>Listing the topics…</source>
+        <translation>Đang liệt kê topic…</translation>
+    </message>
+    <message>
+        <source>No topics were copied</source>
+        <translation>Chưa sao chép topic nào</translation>
+    </message>
+    <message>
+        <source>The copy from %1 to %2 is still running.</source>
+        <translation>Việc sao chép từ %1 sang %2 vẫn đang chạy.</translation>
+    </message>
+    <message>
+        <source>Stop copying?</source>
+        <translation>Dừng sao chép?</translation>
+    </message>
+    <message>
+        <source>The copied records stay on the target. Start the same copy again to continue after them.</source>
+        <translation>Các bản ghi đã sao chép vẫn ở cụm đích. Chạy lại đúng lần sao chép này để tiếp tục.</translation>
+    </message>
+    <message>
+        <source>Stop copying</source>
+        <translation>Dừng sao chép</translation>
+    </message>
+    <message>
+        <source>Keep copying</source>
+        <translation>Tiếp tục sao chép</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CopyText</name>
+    <message numerus="yes">
+        <source>Verification failed for %n topic(s).</source>
+        <translation>
+            <numerusform>Xác minh thất bại với %n topic.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Finished. Record counts and checksums match for %n topic(s).</source>
+        <translation>
+            <numerusform>Đã xong. Số bản ghi và checksum khớp với %n topic.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Finished. Topics verified: %1 of %2.</source>
+        <translation>Đã xong. Số topic đã xác minh: %1 trên %2.</translation>
+    </message>
+    <message>
+        <source>Matches</source>
+        <translation>Kết quả</translation>
+    </message>
+    <message>
+        <source>Differs</source>
+        <translation>Không khớp</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Đã bỏ qua</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Đang chờ</translation>
+    </message>
+    <message>
+        <source>Preparing the topics…</source>
+        <translation>Đang chuẩn bị topic…</translation>
+    </message>
+    <message>
+        <source>Copying records from where the last run stopped…</source>
+        <translation>Đang sao chép bản ghi từ nơi lần trước dừng lại…</translation>
+    </message>
+    <message>
+        <source>Copying records…</source>
+        <translation>Đang sao chép bản ghi…</translation>
+    </message>
+    <message>
+        <source>Following: new records are copied until you stop.</source>
+        <translation>Đang theo dõi: bản ghi mới được sao chép cho đến khi bạn dừng.</translation>
+    </message>
+    <message>
+        <source>Committing consumer group offsets…</source>
+        <translation>Đang commit offset của consumer group…</translation>
+    </message>
+    <message>
+        <source>Verifying record counts and checksums…</source>
+        <translation>Đang xác minh số bản ghi và checksum…</translation>
+    </message>
+    <message>
+        <source>Stopped. Resuming continues after the last copied record.</source>
+        <translation>Đã dừng. Khi tiếp tục sẽ chạy từ sau bản ghi cuối đã sao chép.</translation>
+    </message>
+    <message>
+        <source>The copy failed.</source>
+        <translation>Sao chép thất bại.</translation>
+    </message>
+    <message>
+        <source>%1 written</source>
+        <translation>đã ghi %1</translation>
+    </message>
+    <message>
+        <source>about %1 left</source>
+        <translation>còn khoảng %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n consumer group(s)</source>
+        <translation>
+            <numerusform>%n consumer group</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ACL(s)</source>
+        <translation>
+            <numerusform>%n ACL</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 offsets</source>
+        <translation>%1 trên %2 offset</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CopyTopicsStep</name>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Partitions</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Regular expressions, separated by spaces. Each must match a whole topic name.</source>
+        <translation>Các biểu thức chính quy, cách nhau bằng dấu cách. Mỗi biểu thức phải khớp toàn bộ tên topic.</translation>
+    </message>
+    <message>
+        <source>Patterns</source>
+        <translation>Mẫu</translation>
+    </message>
+    <message>
+        <source>Topics to copy</source>
+        <translation>Topic cần sao chép</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>Chọn tất cả</translation>
+    </message>
+    <message>
+        <source>Select none</source>
+        <translation>Bỏ chọn tất cả</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid regular expression: %2.</source>
+        <translation>%1 không phải biểu thức chính quy hợp lệ: %2.</translation>
+    </message>
+    <message>
+        <source>The size of one replica</source>
+        <translation>Kích thước của một replica</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s), %1 records, %2</source>
+        <translation>
+            <numerusform>%n topic, %1 bản ghi, %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No topic of the source matches. The pattern .* matches every topic.</source>
+        <translation>Không có topic nào của cụm nguồn khớp. Mẫu .* khớp mọi topic.</translation>
+    </message>
+    <message>
+        <source>Select at least one topic.</source>
+        <translation>Hãy chọn ít nhất một topic.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CopyWizard</name>
+    <message>
+        <source>Copy topics</source>
+        <translation>Sao chép topic</translation>
+    </message>
+    <message>
+        <source>Copy topics to another cluster</source>
+        <translation>Sao chép topic sang cụm khác</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Hủy</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Lùi</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Nguồn</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Đích</translation>
+    </message>
+    <message>
+        <source>Swap</source>
+        <translation>Hoán đổi</translation>
+    </message>
+    <message>
+        <source>Topics are copied with their configuration and records. Each record keeps its key, headers, timestamp and partition, and is written exactly once. The source is only read.</source>
+        <translation>Topic được sao chép cùng cấu hình và bản ghi. Mỗi bản ghi giữ nguyên key, header, timestamp và partition, và được ghi đúng một lần. Cụm nguồn chỉ được đọc.</translation>
+    </message>
+    <message>
+        <source>Consumer group offsets</source>
+        <translation>Offset của consumer group</translation>
+    </message>
+    <message>
+        <source>Offsets are translated, so that consumers continue at the same record on the target.</source>
+        <translation>Offset được chuyển đổi để consumer tiếp tục đúng bản ghi đó trên cụm đích.</translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>Principals keep their access on the target.</source>
+        <translation>Các principal giữ quyền truy cập trên cụm đích.</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>Theo dõi</translation>
+    </message>
+    <message>
+        <source>New records are copied until you stop the copy.</source>
+        <translation>Bản ghi mới được sao chép cho đến khi bạn dừng.</translation>
+    </message>
+    <message>
+        <source>Throttle</source>
+        <translation>Giới hạn tốc độ</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>Không giới hạn</translation>
+    </message>
+    <message>
+        <source>This command starts or resumes the same copy from a terminal:</source>
+        <translation>Lệnh này bắt đầu hoặc tiếp tục đúng lần sao chép này từ terminal:</translation>
+    </message>
+    <message>
+        <source>command</source>
+        <translation>lệnh</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>Cụm</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Tùy chọn</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Xem lại</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2: %3</source>
+        <translation>Bước %1 trên %2: %3</translation>
+    </message>
+    <message>
+        <source>Start copy</source>
+        <translation>Bắt đầu sao chép</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Tiếp</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>có</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>không</translation>
+    </message>
+    <message>
+        <source>Copy %1 from %2 to %3.</source>
+        <translation>Sao chép %1 từ %2 sang %3.</translation>
+    </message>
+    <message>
+        <source>Consumer group offsets: %1</source>
+        <translation>Offset của consumer group: %1</translation>
+    </message>
+    <message>
+        <source>ACLs: %1</source>
+        <translation>ACL: %1</translation>
+    </message>
+    <message>
+        <source>Follow: %1</source>
+        <translation>Theo dõi: %1</translation>
+    </message>
+    <message>
+        <source>Throttle: %1</source>
+        <translation>Điều tiết: %1</translation>
+    </message>
+    <message>
+        <source>The target %1 is a production cluster.</source>
+        <translation>Cụm đích %1 là cụm production.</translation>
+    </message>
+    <message>
+        <source>Choose the source cluster.</source>
+        <translation>Hãy chọn cụm nguồn.</translation>
+    </message>
+    <message>
+        <source>Choose the target cluster. It must be open, or have a saved context.</source>
+        <translation>Hãy chọn cụm đích. Cụm phải đang mở hoặc có context đã lưu.</translation>
+    </message>
+    <message>
+        <source>The source and the target must differ.</source>
+        <translation>Cụm nguồn và cụm đích phải khác nhau.</translation>
+    </message>
+    <message>
+        <source>%1 is read-only. To allow changes, open it and click “Read-only” above the page.</source>
+        <translation>%1 đang ở chế độ chỉ đọc. Để cho phép thay đổi, hãy mở cụm và nhấp “Chỉ đọc” phía trên trang.</translation>
     </message>
 </context>
 <context>
@@ -3856,6 +5348,65 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Enable</source>
         <translation>Bật</translation>
     </message>
+    <message>
+        <source>Enable open monitoring on the cluster itself. Then edit the connection to add its ports.</source>
+        <translation>Hãy bật open monitoring trên chính cluster đó. Sau đó sửa kết nối để thêm các cổng của nó.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DataStatusText</name>
+    <message>
+        <source>Metadata</source>
+        <translation>Metadata</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Log sizes</source>
+        <translation>Kích thước log</translation>
+    </message>
+    <message>
+        <source>Topic configuration</source>
+        <translation>Cấu hình topic</translation>
+    </message>
+    <message>
+        <source>Consumer groups</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>Reassignments</source>
+        <translation>Việc gán lại partition</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>Quorum</translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>SCRAM users</source>
+        <translation>Người dùng SCRAM</translation>
+    </message>
+    <message>
+        <source>Quotas</source>
+        <translation>Quota</translation>
+    </message>
+    <message>
+        <source>Transactions</source>
+        <translation>Giao dịch</translation>
+    </message>
+    <message>
+        <source>%1: not supported by this cluster. %2</source>
+        <translation>%1: cụm này không hỗ trợ. %2</translation>
+    </message>
+    <message>
+        <source>%1: not authorized. %2</source>
+        <translation>%1: không có quyền. %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::DefaultAccessBar</name>
@@ -3914,6 +5465,25 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Access is now allowed by default.</source>
         <translation>Truy cập hiện được cho phép theo mặc định.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DefaultPort</name>
+    <message>
+        <source>This cluster cannot answer on localhost:9092. %1</source>
+        <translation>Cụm này không thể trả lời tại localhost:9092. %1</translation>
+    </message>
+    <message>
+        <source>This cluster also answers on localhost:9092, the default of most clients.</source>
+        <translation>Cụm này cũng trả lời tại localhost:9092, địa chỉ mặc định của hầu hết máy khách.</translation>
+    </message>
+    <message>
+        <source>This cluster also answers on localhost:9092 while it is running.</source>
+        <translation>Khi đang chạy, cụm này cũng trả lời tại localhost:9092.</translation>
+    </message>
+    <message>
+        <source>Answer on localhost:9092</source>
+        <translation>Trả lời tại localhost:9092</translation>
     </message>
 </context>
 <context>
@@ -4164,6 +5734,21 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     </message>
 </context>
 <context>
+    <name>ui::DialogParts</name>
+    <message>
+        <source>Help</source>
+        <translation>Trợ giúp</translation>
+    </message>
+    <message>
+        <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
+        <translation>Tài liệu cụm (*.riparium *.yaml *.yml *.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+</context>
+<context>
     <name>ui::Dialogs</name>
     <message>
         <source>Cancel</source>
@@ -4280,6 +5865,84 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>With acks=0 there is no response.</source>
         <translation>Với acks=0 thì không có phản hồi.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ExportDialog</name>
+    <message>
+        <source>Export document</source>
+        <translation>Xuất tài liệu</translation>
+    </message>
+    <message>
+        <source>Export %1 as a document</source>
+        <translation>Xuất %1 thành tài liệu</translation>
+    </message>
+    <message>
+        <source>The document declares the cluster&apos;s AZs, topics, users, ACLs and quotas, so that you can keep them in version control. It contains no records and no passwords.</source>
+        <translation>Tài liệu khai báo AZ, topic, người dùng, ACL và quota của cụm để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Warnings and notes</source>
+        <translation>Cảnh báo và ghi chú</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Định dạng</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Hủy</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>Lưu thành…</translation>
+    </message>
+    <message>
+        <source>Reading the resources of %1…</source>
+        <translation>Đang đọc tài nguyên của %1…</translation>
+    </message>
+    <message>
+        <source>Could not read the resources: %1</source>
+        <translation>Không đọc được tài nguyên: %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>Contents: %1</source>
+        <translation>Nội dung: %1</translation>
+    </message>
+    <message>
+        <source>Could not save the document: %1</source>
+        <translation>Không lưu được tài liệu: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ExternalClientConfig</name>
+    <message>
+        <source>Java properties</source>
+        <translation>Thuộc tính Java</translation>
+    </message>
+    <message>
+        <source>Client configuration for %1</source>
+        <translation>Cấu hình máy khách cho %1</translation>
+    </message>
+    <message>
+        <source>Clients connect with %1.</source>
+        <translation>Máy khách kết nối bằng %1.</translation>
+    </message>
+    <message>
+        <source>Stored secrets are never shown. Fill in the credentials, and add certificates if the cluster needs them.</source>
+        <translation>Thông tin bí mật đã lưu không bao giờ được hiển thị. Hãy điền thông tin xác thực, và thêm chứng chỉ nếu cụm cần.</translation>
+    </message>
+    <message>
+        <source>bootstrap servers</source>
+        <translation>máy chủ bootstrap</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
     </message>
 </context>
 <context>
@@ -4884,6 +6547,10 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <source>Its committed offsets are deleted. Consumers that reuse this group ID start according to auto.offset.reset.</source>
         <translation>Các offset đã commit sẽ bị xóa. Consumer dùng lại ID này sẽ bắt đầu theo auto.offset.reset.</translation>
     </message>
+    <message>
+        <source>Kafka&apos;s APIs do not report the rebalance history.</source>
+        <translation>API của Kafka không cung cấp lịch sử rebalance.</translation>
+    </message>
 </context>
 <context>
     <name>ui::GroupPageText</name>
@@ -5361,6 +7028,22 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>Its records stay on disk. Start it so that Kafka clients can connect.</source>
         <translation>Bản ghi vẫn còn trên đĩa. Hãy khởi động để máy khách Kafka kết nối.</translation>
+    </message>
+    <message>
+        <source>Stale</source>
+        <translation>Dữ liệu cũ</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s APIs do not report this rate. Edit the connection and enter the brokers&apos; Prometheus ports.</source>
+        <translation>API của Kafka không cung cấp tốc độ này. Hãy sửa kết nối và nhập các cổng Prometheus của broker.</translation>
+    </message>
+    <message>
+        <source>The brokers do not report the size of their disks.</source>
+        <translation>Các broker không báo dung lượng đĩa.</translation>
+    </message>
+    <message>
+        <source>Records in</source>
+        <translation>Bản ghi vào</translation>
     </message>
 </context>
 <context>
@@ -6903,6 +8586,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Logs are written every minute as gzip files, with the same keys that MSK uses in S3. Leave the folder empty to disable delivery.</source>
         <translation>Log được ghi mỗi phút thành tệp gzip, với cùng khóa mà MSK dùng trong S3. Để trống thư mục để tắt.</translation>
     </message>
+    <message>
+        <source>Configure log delivery on the cluster itself.</source>
+        <translation>Hãy cấu hình việc chuyển nhật ký trên chính cluster đó.</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s protocol gives no access to broker logs. This log has the changes that Riparium has observed.</source>
+        <translation>Giao thức Kafka không cho phép đọc nhật ký của broker. Nhật ký này ghi các thay đổi mà Riparium quan sát được.</translation>
+    </message>
 </context>
 <context>
     <name>ui::MainWindow</name>
@@ -7031,6 +8722,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>No recent clusters</source>
         <translation>Không có cụm gần đây</translation>
+    </message>
+    <message>
+        <source>&amp;Migration</source>
+        <translation>&amp;Di chuyển</translation>
     </message>
 </context>
 <context>
@@ -7184,6 +8879,44 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::MigrationActions</name>
+    <message>
+        <source>Export document…</source>
+        <translation>Xuất tài liệu…</translation>
+    </message>
+    <message>
+        <source>Apply document…</source>
+        <translation>Áp dụng tài liệu…</translation>
+    </message>
+    <message>
+        <source>Compare…</source>
+        <translation>So sánh…</translation>
+    </message>
+    <message>
+        <source>Clone locally…</source>
+        <translation>Nhân bản về máy…</translation>
+    </message>
+    <message>
+        <source>Copy topics to another cluster…</source>
+        <translation>Sao chép topic sang cụm khác…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MissingMetricText</name>
+    <message>
+        <source>This metric is not available for an external cluster.</source>
+        <translation>Chỉ số này không có đối với cluster bên ngoài.</translation>
+    </message>
+    <message>
+        <source>Needs the brokers&apos; Prometheus port. Edit the connection to add it.</source>
+        <translation>Cần cổng Prometheus của các broker. Hãy sửa kết nối để thêm cổng này.</translation>
+    </message>
+    <message>
+        <source>The brokers&apos; Prometheus ports report no values for this metric.</source>
+        <translation>Cổng Prometheus của các broker không báo giá trị nào cho chỉ số này.</translation>
+    </message>
+</context>
+<context>
     <name>ui::MovesModel</name>
     <message>
         <source>Partition</source>
@@ -7315,6 +9048,89 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>On AWS: rate not set. Enter rates on a cluster&apos;s Cost page.</source>
         <translation>Trên AWS: chưa có đơn giá. Hãy nhập ở trang Chi phí của một cụm.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MskListDialog</name>
+    <message>
+        <source>Add an Amazon MSK cluster</source>
+        <translation>Thêm cụm Amazon MSK</translation>
+    </message>
+    <message>
+        <source>Listing needs the permissions kafka:ListClustersV2 and kafka:GetBootstrapBrokers.</source>
+        <translation>Việc liệt kê cần các quyền kafka:ListClustersV2 và kafka:GetBootstrapBrokers.</translation>
+    </message>
+    <message>
+        <source>AWS profile</source>
+        <translation>Hồ sơ AWS</translation>
+    </message>
+    <message>
+        <source>Default credentials</source>
+        <translation>Thông tin xác thực mặc định</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>List clusters</source>
+        <translation>Liệt kê cụm</translation>
+    </message>
+    <message>
+        <source>MSK clusters</source>
+        <translation>Các cụm MSK</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cụm</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Kafka version</source>
+        <translation>Phiên bản Kafka</translation>
+    </message>
+    <message>
+        <source>Listener</source>
+        <translation>Listener</translation>
+    </message>
+    <message>
+        <source>Bootstrap servers</source>
+        <translation>Máy chủ bootstrap</translation>
+    </message>
+    <message>
+        <source>Add cluster</source>
+        <translation>Thêm cụm</translation>
+    </message>
+    <message>
+        <source>Select a listener of an active cluster first.</source>
+        <translation>Hãy chọn một listener của cụm đang hoạt động trước.</translation>
+    </message>
+    <message>
+        <source>Enter a region</source>
+        <translation>Hãy nhập region</translation>
+    </message>
+    <message>
+        <source>The profile does not name one.</source>
+        <translation>Hồ sơ không nêu region nào.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>Could not list the clusters</source>
+        <translation>Không liệt kê được các cụm</translation>
+    </message>
+    <message>
+        <source>No MSK clusters in %1</source>
+        <translation>Không có cụm MSK nào trong %1</translation>
+    </message>
+    <message>
+        <source>Try another region or profile.</source>
+        <translation>Hãy thử region hoặc hồ sơ khác.</translation>
     </message>
 </context>
 <context>
@@ -7577,6 +9393,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Create an MSK configuration…</source>
         <translation>Tạo cấu hình MSK…</translation>
+    </message>
+    <message>
+        <source>Create an MSK Replicator…</source>
+        <translation>Tạo MSK Replicator…</translation>
     </message>
 </context>
 <context>
@@ -7869,6 +9689,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>controller</source>
         <translation>controller</translation>
     </message>
+    <message>
+        <source>broker, active controller</source>
+        <translation>broker, controller đang hoạt động</translation>
+    </message>
+    <message>
+        <source>broker, controller</source>
+        <translation>broker, controller</translation>
+    </message>
+    <message>
+        <source>The broker does not report the size of its disk.</source>
+        <translation>Broker không báo dung lượng đĩa của nó.</translation>
+    </message>
 </context>
 <context>
     <name>ui::Notices</name>
@@ -7910,6 +9742,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Could not save %1</source>
         <translation>Không lưu được %1</translation>
+    </message>
+    <message>
+        <source>There is no saved context with this name.</source>
+        <translation>Không có context đã lưu nào mang tên này.</translation>
     </message>
 </context>
 <context>
@@ -9148,6 +10984,14 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>All partitions have a leader and are in sync. Inject a fault from the Faults menu to see its effect here.</source>
         <translation>Mọi partition đều có leader và đồng bộ. Hãy gây sự cố từ menu Sự cố để xem tác động ở đây.</translation>
     </message>
+    <message>
+        <source>The cluster is not connected</source>
+        <translation>Cụm chưa được kết nối</translation>
+    </message>
+    <message>
+        <source>All partitions have a leader and are in sync.</source>
+        <translation>Mọi partition đều có leader và đang đồng bộ.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ProduceDock</name>
@@ -9641,6 +11485,18 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>No changes.</source>
         <translation>Không có thay đổi.</translation>
     </message>
+    <message>
+        <source>Remove limits of %1?</source>
+        <translation>Bỏ giới hạn của %1?</translation>
+    </message>
+    <message>
+        <source>The limits that you cleared are removed.</source>
+        <translation>Các giới hạn bạn đã xóa trống sẽ bị bỏ.</translation>
+    </message>
+    <message>
+        <source>Remove limits</source>
+        <translation>Bỏ giới hạn</translation>
+    </message>
 </context>
 <context>
     <name>ui::QuotaPanes</name>
@@ -9817,6 +11673,18 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Removed the quota of %1.</source>
         <translation>Đã xóa quota của %1.</translation>
+    </message>
+    <message>
+        <source>Remove the quota of %1?</source>
+        <translation>Bỏ quota của %1?</translation>
+    </message>
+    <message>
+        <source>All its limits are removed.</source>
+        <translation>Mọi giới hạn của nó sẽ bị bỏ.</translation>
+    </message>
+    <message>
+        <source>Remove quota</source>
+        <translation>Bỏ quota</translation>
     </message>
 </context>
 <context>
@@ -10788,6 +12656,256 @@ phút vừa qua</translation>
     </message>
 </context>
 <context>
+    <name>ui::ReplicatorDialog</name>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Excluded topics</source>
+        <translation>Topic bị loại trừ</translation>
+    </message>
+    <message>
+        <source>Detect and copy new topics</source>
+        <translation>Phát hiện và sao chép topic mới</translation>
+    </message>
+    <message>
+        <source>Copy topic configurations</source>
+        <translation>Sao chép cấu hình topic</translation>
+    </message>
+    <message>
+        <source>Copy topic ACLs</source>
+        <translation>Sao chép ACL của topic</translation>
+    </message>
+    <message>
+        <source>Consumer groups</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>Excluded groups</source>
+        <translation>Group bị loại trừ</translation>
+    </message>
+    <message>
+        <source>Detect and copy new groups</source>
+        <translation>Phát hiện và sao chép group mới</translation>
+    </message>
+    <message>
+        <source>Synchronize group offsets</source>
+        <translation>Đồng bộ offset của group</translation>
+    </message>
+    <message>
+        <source>Topics and groups are regular expressions, separated by commas.</source>
+        <translation>Topic và group là các biểu thức chính quy, cách nhau bằng dấu phẩy.</translation>
+    </message>
+    <message>
+        <source>Create a replicator</source>
+        <translation>Tạo replicator</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Nguồn</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Đích</translation>
+    </message>
+    <message>
+        <source>Execution role</source>
+        <translation>Role thực thi</translation>
+    </message>
+    <message>
+        <source>The replicator has the permissions of this IAM role. If the role does not exist and the account is not strict, it has the root&apos;s.</source>
+        <translation>Replicator có quyền của IAM role này. Nếu role không tồn tại và tài khoản không ở chế độ nghiêm ngặt, nó có quyền của root.</translation>
+    </message>
+    <message>
+        <source>Starting position</source>
+        <translation>Vị trí bắt đầu</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <translation>Mới nhất</translation>
+    </message>
+    <message>
+        <source>Earliest</source>
+        <translation>Sớm nhất</translation>
+    </message>
+    <message>
+        <source>Target topic names</source>
+        <translation>Tên topic ở cụm đích</translation>
+    </message>
+    <message>
+        <source>Prefixed with the source&apos;s alias</source>
+        <translation>Thêm tiền tố là bí danh của cụm nguồn</translation>
+    </message>
+    <message>
+        <source>Identical</source>
+        <translation>Giữ nguyên</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Tạo</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>Sửa %1</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReplicatorsPage</name>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Excluded topics</source>
+        <translation>Topic bị loại trừ</translation>
+    </message>
+    <message>
+        <source>Consumer groups</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>Excluded groups</source>
+        <translation>Group bị loại trừ</translation>
+    </message>
+    <message>
+        <source>Target topic names</source>
+        <translation>Tên topic ở cụm đích</translation>
+    </message>
+    <message>
+        <source>Identical</source>
+        <translation>Giữ nguyên</translation>
+    </message>
+    <message>
+        <source>Prefixed with “%1.”</source>
+        <translation>Thêm tiền tố “%1.”</translation>
+    </message>
+    <message>
+        <source>Starting position</source>
+        <translation>Vị trí bắt đầu</translation>
+    </message>
+    <message>
+        <source>Detect and copy new topics</source>
+        <translation>Phát hiện và sao chép topic mới</translation>
+    </message>
+    <message>
+        <source>Copy topic configurations</source>
+        <translation>Sao chép cấu hình topic</translation>
+    </message>
+    <message>
+        <source>Copy topic ACLs</source>
+        <translation>Sao chép ACL của topic</translation>
+    </message>
+    <message>
+        <source>Detect and copy new groups</source>
+        <translation>Phát hiện và sao chép group mới</translation>
+    </message>
+    <message>
+        <source>Synchronize group offsets</source>
+        <translation>Đồng bộ offset của group</translation>
+    </message>
+    <message>
+        <source>Execution role</source>
+        <translation>Role thực thi</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Sửa…</translation>
+    </message>
+    <message>
+        <source>Create replicator…</source>
+        <translation>Tạo replicator…</translation>
+    </message>
+    <message>
+        <source>Replicators</source>
+        <translation>Các replicator</translation>
+    </message>
+    <message>
+        <source>Replicator</source>
+        <translation>Replicator</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Nguồn</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Đích</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Ngày tạo</translation>
+    </message>
+    <message>
+        <source>No replicators</source>
+        <translation>Chưa có replicator</translation>
+    </message>
+    <message>
+        <source>A replicator continuously copies topics, ACLs and consumer group offsets from one cluster to another. It needs two local clusters in this AWS account, and copies while both are running. For an external cluster, use Migration &gt; Copy topics to another cluster.</source>
+        <translation>Replicator liên tục sao chép topic, ACL và offset của consumer group từ cụm này sang cụm khác. Nó cần hai cụm cục bộ trong tài khoản AWS này và sao chép khi cả hai đang chạy. Với cụm bên ngoài, hãy dùng Di chuyển &gt; Sao chép topic sang cụm khác.</translation>
+    </message>
+    <message>
+        <source>Replicator details</source>
+        <translation>Chi tiết replicator</translation>
+    </message>
+    <message>
+        <source>Property</source>
+        <translation>Thuộc tính</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Giá trị</translation>
+    </message>
+    <message>
+        <source>%1, with a problem</source>
+        <translation>%1, có vấn đề</translation>
+    </message>
+    <message>
+        <source>MessageLag: the offsets that have not been copied yet</source>
+        <translation>MessageLag: số offset chưa được sao chép</translation>
+    </message>
+    <message>
+        <source>Select a replicator first.</source>
+        <translation>Hãy chọn một replicator trước.</translation>
+    </message>
+    <message>
+        <source>A replicator needs two clusters. Create or open a second local cluster.</source>
+        <translation>Replicator cần hai cụm. Hãy tạo hoặc mở cụm cục bộ thứ hai.</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>Xóa %1</translation>
+    </message>
+    <message>
+        <source>Replication stops. The topics and records that were copied stay on the target.</source>
+        <translation>Việc sao chép sẽ dừng. Các topic và bản ghi đã sao chép vẫn ở cụm đích.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Xóa</translation>
+    </message>
+</context>
+<context>
     <name>ui::ResetGroupDialog</name>
     <message>
         <source>Topic</source>
@@ -10896,6 +13014,153 @@ phút vừa qua</translation>
     <message>
         <source>Select at least one partition.</source>
         <translation>Hãy chọn ít nhất một partition.</translation>
+    </message>
+    <message>
+        <source>Reset the offsets of %1?</source>
+        <translation>Đặt lại offset của %1?</translation>
+    </message>
+    <message>
+        <source>The committed offsets are replaced. This cannot be undone.</source>
+        <translation>Các offset đã commit sẽ bị thay thế. Không thể hoàn tác.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ResourceText</name>
+    <message>
+        <source>Only on the right</source>
+        <translation>Chỉ có bên phải</translation>
+    </message>
+    <message>
+        <source>Only on the left</source>
+        <translation>Chỉ có bên trái</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>Khác nhau</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Tạo</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Cập nhật</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Xóa</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Giữ lại</translation>
+    </message>
+    <message>
+        <source>Not possible</source>
+        <translation>Không thể</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>chưa đặt</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Người dùng</translation>
+    </message>
+    <message>
+        <source>ACL</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>Quota</source>
+        <translation>Quota</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n topic(s)</source>
+        <translation>
+            <numerusform>%n topic</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n user(s)</source>
+        <translation>
+            <numerusform>%n người dùng</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ACL(s)</source>
+        <translation>
+            <numerusform>%n ACL</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n quota(s)</source>
+        <translation>
+            <numerusform>%n quota</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 only on the left</source>
+        <translation>%1 chỉ có bên trái</translation>
+    </message>
+    <message>
+        <source>%1 only on the right</source>
+        <translation>%1 chỉ có bên phải</translation>
+    </message>
+    <message>
+        <source>%1 different</source>
+        <translation>%1 khác nhau</translation>
+    </message>
+    <message>
+        <source>%1 to create</source>
+        <translation>%1 sẽ tạo</translation>
+    </message>
+    <message>
+        <source>%1 to update</source>
+        <translation>%1 sẽ cập nhật</translation>
+    </message>
+    <message>
+        <source>%1 to delete</source>
+        <translation>%1 sẽ xóa</translation>
+    </message>
+    <message>
+        <source>%1 undeclared and kept</source>
+        <translation>%1 không khai báo và được giữ lại</translation>
+    </message>
+    <message>
+        <source>%1 not possible</source>
+        <translation>%1 không thể thực hiện</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>có</translation>
+    </message>
+    <message>
+        <source>topics</source>
+        <translation>topic</translation>
+    </message>
+    <message>
+        <source>users</source>
+        <translation>người dùng</translation>
+    </message>
+    <message>
+        <source>ACLs</source>
+        <translation>ACL</translation>
+    </message>
+    <message>
+        <source>quotas</source>
+        <translation>quota</translation>
+    </message>
+    <message>
+        <source>Not compared, because %1 does not declare them: %2.</source>
+        <translation>Không so sánh vì %1 không khai báo: %2.</translation>
+    </message>
+    <message>
+        <source>Not compared, because they could not be read from %1: %2.</source>
+        <translation>Không so sánh vì không đọc được từ %1: %2.</translation>
     </message>
 </context>
 <context>
@@ -11431,6 +13696,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>Denied %1</source>
         <translation>Từ chối %1</translation>
+    </message>
+    <message>
+        <source>Riparium connects with %1</source>
+        <translation>Riparium kết nối bằng %1</translation>
     </message>
 </context>
 <context>
@@ -12236,6 +14505,18 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>No problems</source>
         <translation>Không có vấn đề</translation>
+    </message>
+    <message>
+        <source>External cluster</source>
+        <translation>Cụm bên ngoài</translation>
+    </message>
+    <message>
+        <source>Stale</source>
+        <translation>Dữ liệu cũ</translation>
+    </message>
+    <message>
+        <source>metadata read %1</source>
+        <translation>metadata được đọc %1</translation>
     </message>
 </context>
 <context>
@@ -13484,6 +15765,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <source>Removed user %1.</source>
         <translation>Đã xóa người dùng %1.</translation>
     </message>
+    <message>
+        <source>Added %1.</source>
+        <translation>Đã thêm %1.</translation>
+    </message>
 </context>
 <context>
     <name>ui::WatchPanes</name>
@@ -13573,6 +15858,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>file not found: %1</source>
         <translation>không tìm thấy tệp: %1</translation>
+    </message>
+    <message>
+        <source>Add external cluster…</source>
+        <translation>Thêm cụm bên ngoài…</translation>
     </message>
 </context>
 <context>
@@ -13868,6 +16157,10 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
         <source>Toggle the bottom panel</source>
         <translation>Mở hoặc thu gọn bảng dưới</translation>
     </message>
+    <message>
+        <source>Cluster documents (*.riparium *.yaml *.yml *.json)</source>
+        <translation>Tài liệu cụm (*.riparium *.yaml *.yml *.json)</translation>
+    </message>
 </context>
 <context>
     <name>ui::WirePage</name>
@@ -14137,6 +16430,18 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>killed</source>
         <translation>bị giết</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>đã kết nối</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>chưa kết nối</translation>
+    </message>
+    <message>
+        <source>connecting</source>
+        <translation>đang kết nối</translation>
     </message>
 </context>
 </TS>
