@@ -65,6 +65,13 @@ class InvalidFiles(DocumentTest):
                 for part in expected:
                     self.assertIn(part, error)
                 self.assertNotIn('hunter2', error)
+        self.assertNotIn('\x1b', self.ctl('run', '--file', self.write('a.yaml', topic + '  seed: "\\e[2J.jsonl"'), code=1).stderr)
+
+    def test_compare_shows_brokers_and_their_settings(self):
+        self.write('a.yaml', 'name: a\npreset: single\nbroker_config: {num.partitions: 1, log.retention.hours: 1}')
+        self.write('b.yaml', 'name: b\npreset: dev\nbroker_config: {num.partitions: 2}')
+        self.assertEqual(self.ctl('compare', 'a.yaml', 'b.yaml', code=1).stdout.splitlines()[2:],
+                         ['~ cluster', '    ~ brokers.a = 1 -> 3', '    ~ config.num.partitions = 1 -> 2'])
 
     def test_hostile_files_are_rejected(self):
         bomb = 'a0: &a0 [x, x]\n' + ''.join(f'a{i}: &a{i} [{", ".join([f"*a{i - 1}"] * 9)}]\n' for i in range(1, 12))
@@ -84,7 +91,8 @@ class InvalidFiles(DocumentTest):
         (inner / 'link.jsonl').symlink_to('../secret.jsonl')
         (inner / 'up').symlink_to('..')
         os.mkfifo(inner / 'pipe.jsonl')
-        for seed in '../secret.jsonl', str(self.folder / 'secret.jsonl'), 'link.jsonl', 'up/secret.jsonl', '.hidden.jsonl', 'pipe.jsonl':
+        for seed in '../secret.jsonl', str(self.folder / 'secret.jsonl'), 'link.jsonl', 'up/secret.jsonl', '.hidden.jsonl', 'pipe.jsonl', \
+                'missing/../link.jsonl', 'missing/../up/secret.jsonl':
             with self.subTest(seed):
                 self.assertIn('topics[0].seed', self.error({'topics': [{'name': 'a', 'seed': seed}]}, 'inner/a.json'))
 
@@ -145,7 +153,7 @@ class Starting(DocumentTest):
 
     def test_a_restart_keeps_the_data_and_never_rewrites_the_file(self):
         self.write('seed.jsonl', '1\n2\n')
-        text = '# Ours.\nname: shop\npreset: single\ntopics:\n- {name: a, partitions: 1, seed: seed.jsonl}\n'
+        text = '# Ours.\nname: shop\npreset: single\ntopics:\n- {name: a, partitions: 1, seed: seed.jsonl, config: {message.format.version: 2.8-IV1}}\n'
         file = self.folder / self.write('shop.riparium', text)
         with Server(str(file)):
             self.assertEqual(self.values('a', '-d', file), ['1', '2'])
@@ -155,6 +163,13 @@ class Starting(DocumentTest):
             self.assertEqual(len(again.ready['brokers']), 2)
             self.assertEqual(self.values('a', '-d', file), ['1', '2'])
         self.assertEqual(file.read_text(), text)
+
+    def test_run_ignores_foreign_configs_and_a_dump_gives_each_user_a_variable(self):
+        self.write('a.json', {'topics': [{'name': 'a', 'config': {'message.format.version': '2.8-IV1'}}],
+                              'users': [{'name': name, 'password_env': 'CHECKOUT_PASSWORD'} for name in ('a.b', 'a-b')]})
+        done = self.ctl('run', '--preset', 'single', '--file', 'a.json', '--', CTL, 'dump', '-o', 'json')
+        self.assertIn('ignores these topic configs: message.format.version', done.stderr)
+        self.assertEqual(len({user['password_env'] for user in json.loads(done.stdout)['users']}), 2)
 
     def test_a_missing_password_fails_the_start(self):
         self.write('a.yaml', 'name: a\npreset: single\nusers:\n- name: u\n  password_env: NOT_SET_ANYWHERE\n')
@@ -180,6 +195,7 @@ class Applying(DocumentTest):
                     'quotas': [{'user': '<default>', 'client_id': 'c', 'producer_byte_rate': 1e9, 'request_percentage': 12.5}]}
         created = ['create topic'] * 2 + ['create user', 'create quota'] + ['create acl'] * 2
         self.assertEqual(self.apply(document, '--dry-run')[0], created)
+        self.assertIn('(password from $CHECKOUT_PASSWORD)', self.ctl('apply', '-f', 'a.json', '--dry-run', *self.cluster).stdout)
         self.assertEqual(self.apply(document)[0], created)
         self.assertEqual(self.apply(document, '--prune')[0], [])
         for form in 'yaml', 'json':

@@ -35,38 +35,48 @@ std::int64_t count_changes(const ChangeList& changes, ChangeKind kind) {
     return std::ranges::count(changes, kind, &api::ResourceChange::action);
 }
 
+std::string fields_text(const std::vector<api::FieldChange>& changed) {
+    std::string out;
+    for (const api::FieldChange& field : changed) {
+        const char sign = !field.before ? '+' : !field.after ? '-' : '~';
+        out += printable(fmt::format("    {} {} = {}{}{}", sign, field.field, field.before.value_or(""),
+                                     sign == '~' ? " -> " : "", field.after.value_or(""))) +
+               '\n';
+    }
+    return out;
+}
+
 std::string changes_text(const ChangeList& changes) {
     std::string out;
     for (const api::ResourceChange& change : changes) {
         if (change.action == ChangeKind::keep) continue;
         out += fmt::format("{} {} {}\n", change_styles[static_cast<std::size_t>(change.action)].sign,
                            api::resource_type_name(change.type), printable(change.name));
-        for (const api::FieldChange& field : change.fields) {
-            const char sign = !field.before ? '+' : !field.after ? '-' : '~';
-            out += printable(fmt::format("    {} {} = {}{}{}", sign, field.field, field.before.value_or(""),
-                                         sign == '~' ? " -> " : "", field.after.value_or(""))) +
-                   '\n';
-        }
+        out += fields_text(change.fields);
     }
     return out;
 }
 
-boost::json::array changes_json(const ChangeList& changes, bool is_plan) {
+boost::json::object fields_json(const std::vector<api::FieldChange>& changed, bool is_plan) {
     const auto or_null = [](const std::optional<std::string>& text) {
         return text ? boost::json::value(*text) : boost::json::value();
     };
+    boost::json::object fields;
+    for (const api::FieldChange& field : changed)
+        fields[field.field] = boost::json::object{{is_plan ? "before" : "a", or_null(field.before)},
+                                                  {is_plan ? "after" : "b", or_null(field.after)}};
+    return fields;
+}
+
+boost::json::array changes_json(const ChangeList& changes, bool is_plan) {
     boost::json::array list;
     for (const api::ResourceChange& change : changes) {
         const ChangeStyle& style = change_styles[static_cast<std::size_t>(change.action)];
-        boost::json::object fields;
-        for (const api::FieldChange& field : change.fields)
-            fields[field.field] = boost::json::object{{is_plan ? "before" : "a", or_null(field.before)},
-                                                      {is_plan ? "after" : "b", or_null(field.after)}};
         boost::json::object entry{
             {is_plan ? "action" : "difference", is_plan ? style.in_plan : style.in_comparison},
             {"type", api::resource_type_name(change.type)},
             {"name", change.name},
-            {"fields", std::move(fields)}};
+            {"fields", fields_json(change.fields, is_plan)}};
         if (!change.note.empty()) entry["error"] = change.note;
         list.push_back(std::move(entry));
     }
@@ -147,14 +157,20 @@ int dump_document(const Invocation& call) {
         exported.document, call.wants_json() ? local::DocumentFormat::json : local::DocumentFormat::yaml));
 }
 
+struct ComparedCluster : api::ClusterResources {
+    std::optional<api::ComparedBrokers> brokers; ///< Unset for a file without a layout.
+};
+
 /// Reads one side of a comparison. A file stands for what it declares, not for the cluster that it starts.
-base::Result<api::ClusterResources> resources_named(const std::string& name) {
+base::Result<ComparedCluster> resources_named(const std::string& name) {
     std::error_code error;
     if (std::filesystem::is_regular_file(name, error) ||
         (local::has_document_extension(name) && !std::filesystem::is_directory(name, error))) {
         auto document = local::load_cluster_document(name);
         if (!document) return document.error();
-        return std::move(document->resources);
+        ComparedCluster side{std::move(document->resources), std::nullopt};
+        if (document->layout) side.brokers = api::brokers_of(*document->layout);
+        return side;
     }
     const auto cluster = parse_cluster_reference(name);
     if (!cluster) return cluster.error();
@@ -162,7 +178,7 @@ base::Result<api::ClusterResources> resources_named(const std::string& name) {
     auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump) return base::Error(dump.error().code, fmt::format("{}: {}", name, dump.error().detail));
     print_dump_warnings(dump->warnings, "Warning: " + printable(name));
-    return std::move(dump->resources);
+    return ComparedCluster{std::move(dump->resources), api::brokers_of(*dump)};
 }
 
 int compare_clusters(const Invocation& call) {
@@ -179,20 +195,35 @@ int compare_clusters(const Invocation& call) {
     warn_if_one_sided("ACLs", a->acls, b->acls);
     warn_if_one_sided("quotas", a->quotas, b->quotas);
     const ChangeList changes = api::compare_resources(*a, *b);
-    if (changes.empty() && !call.wants_json()) return report_done("No differences.");
+    std::vector<api::FieldChange> brokers;
+    if (a->brokers && b->brokers) brokers = api::compare_brokers(*a->brokers, *b->brokers);
+    const bool is_same = changes.empty() && brokers.empty();
+    if (is_same && !call.wants_json()) return report_done("No differences.");
+    boost::json::array json = changes_json(changes, false);
+    std::string text = changes_text(changes);
+    if (!brokers.empty()) {
+        json.push_back(boost::json::object{{"difference", "differs"},
+                                           {"type", "cluster"},
+                                           {"name", ""},
+                                           {"fields", fields_json(brokers, false)}});
+        text += "~ cluster\n" + fields_text(brokers);
+    }
     const int printed = call.wants_json()
-                            ? print_json(changes_json(changes, false))
+                            ? print_json(json)
                             : print(fmt::format("--- {}\n+++ {}\n{}", printable(call.arguments[0]),
-                                                printable(call.arguments[1]), changes_text(changes)));
-    return printed != 0 ? exit_trouble : changes.empty() ? 0 : exit_different;
+                                                printable(call.arguments[1]), text));
+    return printed != 0 ? exit_trouble : is_same ? 0 : exit_different;
 }
 
 int validate_document(const Invocation& call) {
-    const auto document = local::load_cluster_document(call.arguments[0]);
+    auto document = local::load_cluster_document(call.arguments[0]);
     if (!document) return report_failure(printable(document.error().detail));
-    if (document->layout)
+    if (document->layout) {
+        if (const std::string ignored = api::drop_foreign_configs(document->resources); !ignored.empty())
+            std::cerr << "Warning: " << ignored << '\n';
         if (const auto fits = local::check_local_resources(document->resources, *document->layout); !fits)
             return report_failure(printable(fits.error().detail));
+    }
     return report_done(fmt::format("{} is valid.", printable(call.arguments[0])));
 }
 
@@ -216,7 +247,7 @@ Commands document_commands() {
          "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning.\n  ripariumctl dump > shop.yaml"},
         {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
          {output_option},
-         "Each CLUSTER is a context, a data folder, the name of a running cluster, `local`, or a cluster file. Topics, users, ACLs and quotas are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
+         "Each CLUSTER is a context, a data folder, the name of a running cluster, `local`, or a cluster file. Topics, users, ACLs, quotas, the number of brokers in each AZ, and the broker settings that affect clients are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
         {section::documents, "document validate", "FILE", "Check a cluster file and its seeds without a cluster", Target::no_cluster, validate_document, {},
          "If the file has a layout, its topics are also checked against that local cluster.\n  ripariumctl document validate shop.yaml"},
         {section::documents, "document schema", "", "Print the JSON Schema of cluster files", Target::no_cluster, print_document_schema, {},

@@ -2,6 +2,7 @@
 // signals, returns the command's exit code and cleans up.
 
 #include "app/ctl/commands/run.h"
+#include "api/analysis/resource_diff.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/listeners.h"
@@ -73,6 +74,8 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
                            "run takes --preset or a --file with a layout, not both.");
     auto layout = declared->layout ? *declared->layout : api::preset(preset.value_or("ha"));
     if (!layout) return layout.error();
+    if (const std::string ignored = api::drop_foreign_configs(declared->resources); !ignored.empty())
+        std::cerr << "Warning: " << ignored << '\n';
     if (const auto fits = local::check_local_resources(declared->resources, *layout); !fits)
         return fits.error();
     if (document && !call.has("--reach"))

@@ -1,4 +1,4 @@
-// document_of() and clone_of() of resource_diff.h: they fit any cluster into the limits of a local one.
+// The functions of resource_diff.h that fit any cluster into the limits of a local one.
 
 #include "api/analysis/resource_diff.h"
 
@@ -36,6 +36,27 @@ constexpr std::string_view portable_broker_settings[] = {"auto.create.topics.ena
                                                          "replica.lag.time.max.ms",
                                                          "transaction.max.timeout.ms",
                                                          "unclean.leader.election.enable"};
+
+bool is_portable_setting(std::string_view key) {
+    return std::ranges::any_of(portable_broker_settings,
+                               [key](std::string_view prefix) { return key.starts_with(prefix); });
+}
+
+/// The prefixes of the topic configs that Kafka 4.0 removed, and of those of Confluent and Redpanda.
+constexpr std::string_view foreign_topic_configs[] = {"message.format.version",
+                                                      "message.downconversion.enable",
+                                                      "message.timestamp.difference.max.ms",
+                                                      "confluent.",
+                                                      "redpanda.",
+                                                      "retention.local.target.",
+                                                      "initial.retention.local.target.",
+                                                      "write.caching"};
+
+bool is_foreign_config(std::string_view key, std::string_view value) {
+    if (key == "remote.storage.enable") return value == "true"; // A local cluster has no tiered storage.
+    return std::ranges::any_of(foreign_topic_configs,
+                               [key](std::string_view prefix) { return key.starts_with(prefix); });
+}
 
 std::string local_name(std::string name, std::string_view fallback) {
     for (char& c : name)
@@ -97,8 +118,7 @@ ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& n
     }
     std::vector<std::string_view> omitted;
     for (const auto& setting : dump.broker_config) {
-        const auto matches = [&](std::string_view prefix) { return setting.first.starts_with(prefix); };
-        if (std::ranges::any_of(portable_broker_settings, matches))
+        if (is_portable_setting(setting.first))
             layout.broker_config[setting.first] = setting.second;
         else if (!dump.layout)
             omitted.push_back(setting.first);
@@ -130,14 +150,55 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
                         fmt::join(dropped, ", ")));
 }
 
+ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
+                                 const std::map<std::string, std::string>& config, bool is_document) {
+    ComparedBrokers brokers;
+    brokers.is_document = is_document;
+    for (const AzLayout& az : azs) brokers.count_by_az[local_name(az.name, "a")] += az.brokers.size();
+    for (const auto& setting : config)
+        if (is_portable_setting(setting.first)) brokers.config.insert(setting);
+    return brokers;
+}
+
 } // namespace
+
+ComparedBrokers brokers_of(const ResourcesResponse& dump) {
+    return compared_brokers(dump.layout ? dump.layout->azs : dump.azs, dump.broker_config, false);
+}
+
+ComparedBrokers brokers_of(const ClusterLayout& layout) {
+    return compared_brokers(layout.azs, layout.broker_config, true);
+}
+
+std::string drop_foreign_configs(ClusterResources& resources) {
+    if (!resources.topics) return {};
+    std::set<std::string> dropped;
+    for (TopicSpec& topic : *resources.topics)
+        std::erase_if(topic.config, [&](const auto& setting) {
+            if (!is_foreign_config(setting.first, setting.second)) return false;
+            dropped.insert(setting.first);
+            return true;
+        });
+    if (dropped.empty()) return {};
+    // The message has no location, but is made safe to print.
+    return located_message(
+        {}, ResourceType::topic, {}, {},
+        fmt::format("A local cluster ignores these topic configs: {}.", fmt::join(dropped, ", ")));
+}
 
 LocalDocument document_of(const ResourcesResponse& dump, const std::string& name) {
     LocalDocument result;
     result.document.layout = closest_layout(dump, name, result.notes);
     result.document.resources = dump.resources;
     std::set<std::string> foreign;
-    for (const auto& [topic, keys] : dump.foreign_configs) foreign.insert(keys.begin(), keys.end());
+    ClusterResources started = dump.resources;
+    if (std::string ignored = drop_foreign_configs(started); !ignored.empty())
+        result.notes.push_back(std::move(ignored));
+    if (started.topics)
+        for (const TopicSpec& topic : *started.topics)
+            if (const auto found = dump.foreign_configs.find(topic.name); found != dump.foreign_configs.end())
+                for (const std::string& key : found->second)
+                    if (topic.config.contains(key)) foreign.insert(key);
     if (!foreign.empty())
         result.notes.push_back(fmt::format("To start the file locally, remove these topic configs: {}.",
                                            fmt::join(foreign, ", ")));

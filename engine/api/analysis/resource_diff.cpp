@@ -155,6 +155,17 @@ std::string why_impossible(const std::string& topic, const FieldChange& change) 
     return {};
 }
 
+/// Shows which of the user's environment variables a document turns into passwords.
+void name_password_variables(const std::vector<UserSpec>& users, std::vector<ResourceChange>& changes) {
+    std::map<std::pair<std::string_view, std::string_view>, std::string_view> variables;
+    for (const UserSpec& user : users)
+        variables[{user.name, scram_mechanism_name(user.mechanism)}] = user.password_env;
+    for (ResourceChange& change : changes)
+        for (FieldChange& field : change.fields)
+            if (change.type == ResourceType::user && field.after)
+                field.after = fmt::format("(password from ${})", variables[{change.name, field.field}]);
+}
+
 } // namespace
 
 bool is_system_topic(std::string_view name) {
@@ -194,8 +205,12 @@ std::string located_message(const ClusterResources& resources, ResourceType type
                             std::string_view field, std::string_view message) {
     auto found = resources.locations.find(location_key(type, name, field));
     if (found == resources.locations.end()) found = resources.locations.find(location_key(type, name));
-    if (found == resources.locations.end()) return std::string(message);
-    return fmt::format("{}: {}", found->second, message);
+    std::string text(message);
+    if (found != resources.locations.end()) text = fmt::format("{}: {}", found->second, message);
+    // A stranger's names could hold a terminal's escape sequence.
+    std::ranges::replace_if(
+        text, [](char c) { return static_cast<unsigned char>(c) < ' '; }, '?');
+    return text;
 }
 
 bool deletes_something(const ResourceChange& change) {
@@ -207,6 +222,7 @@ bool deletes_something(const ResourceChange& change) {
 std::vector<ResourceChange> plan_changes(const ClusterResources& current, const ClusterResources& desired,
                                          bool prune) {
     auto changes = all_differences(current, desired, prune ? DiffMode::prune : DiffMode::keep_undeclared);
+    if (desired.users) name_password_variables(*desired.users, changes);
     for (ResourceChange& change : changes) {
         if (change.type != ResourceType::topic || change.action != ChangeAction::update) continue;
         for (const FieldChange& field : change.fields) {
@@ -222,6 +238,18 @@ std::vector<ResourceChange> plan_changes(const ClusterResources& current, const 
 
 std::vector<ResourceChange> compare_resources(const ClusterResources& left, const ClusterResources& right) {
     return all_differences(left, right, DiffMode::compare);
+}
+
+std::vector<FieldChange> compare_brokers(const ComparedBrokers& left, const ComparedBrokers& right) {
+    const auto fields_of = [](const ComparedBrokers& side, const ComparedBrokers& other) {
+        ResourceFields fields;
+        for (const auto& [az, count] : side.count_by_az) fields["brokers." + az] = std::to_string(count);
+        for (const auto& [key, value] : side.config)
+            if (!other.is_document || other.config.contains(key))
+                fields[std::string(config_field_prefix) + key] = value;
+        return fields;
+    };
+    return changed_fields(fields_of(left, right), fields_of(right, left), DiffMode::compare);
 }
 
 } // namespace api

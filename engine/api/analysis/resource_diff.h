@@ -39,6 +39,21 @@ std::vector<ResourceChange> plan_changes(const ClusterResources& current, const 
 /// only in `right`, and `update` differs.
 std::vector<ResourceChange> compare_resources(const ClusterResources& left, const ClusterResources& right);
 
+/// What a comparison knows about the brokers of a cluster or of a document's layout.
+struct ComparedBrokers {
+    std::map<std::string, std::size_t> count_by_az;
+    std::map<std::string, std::string> config; ///< Only settings that shape what clients see. No secrets.
+    bool is_document = false;                  ///< The settings that a document omits are not compared.
+};
+ComparedBrokers brokers_of(const ResourcesResponse& dump);
+ComparedBrokers brokers_of(const ClusterLayout& layout);
+/// Returns the differing fields, such as "brokers.us-east-1a" (a count) and "config.min.insync.replicas".
+std::vector<FieldChange> compare_brokers(const ComparedBrokers& left, const ComparedBrokers& right);
+
+/// Removes the topic configs that only older Kafka versions or other vendors have, so that their dumps can be
+/// started locally. A misspelled key stays. Returns a warning, or an empty string if nothing was removed.
+std::string drop_foreign_configs(ClusterResources& resources);
+
 /// A cluster's dump as a document that can be started locally.
 struct LocalDocument {
     ClusterDocument document;

@@ -66,8 +66,11 @@ private:
 };
 
 base::Result<> ResourceReconciler::check_readable() const {
-    const auto declares = [](const auto& list) { return list && !list->empty(); };
     for (const auto& [type, error] : current_.unavailable) {
+        // An empty list matches a cluster that lacks the feature, but what is hidden cannot be pruned.
+        const bool prunes_hidden =
+            command_.prune && error.code == kafka::ErrorCode::cluster_authorization_failed;
+        const auto declares = [&](const auto& list) { return list && (prunes_hidden || !list->empty()); };
         const bool needed = type == api::ResourceType::user  ? declares(desired_.users)
                             : type == api::ResourceType::acl ? declares(desired_.acls)
                                                              : declares(desired_.quotas);

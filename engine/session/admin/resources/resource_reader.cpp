@@ -52,13 +52,15 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
     co_return base::Result<>();
 }
 
-std::string password_variable(const std::string& user) {
-    std::string name = "KAFKA_PASSWORD_";
+/// Users such as "a.b" and "a-b" must not share a password, so `uses` counts the users of each name.
+std::string password_variable(const std::string& user, std::map<std::string, int>& uses) {
+    std::string name;
     for (const char c : user) {
         const char upper = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
         name += (upper >= 'A' && upper <= 'Z') || (upper >= '0' && upper <= '9') ? upper : '_';
     }
-    return name;
+    const int use = ++uses[name];
+    return fmt::format("KAFKA_PASSWORD{}_{}", use == 1 ? std::string() : std::to_string(use), name);
 }
 
 Awaitable<base::Result<>> read_user_specs(client::ClusterClient& client, std::optional<std::int32_t> broker,
@@ -66,13 +68,16 @@ Awaitable<base::Result<>> read_user_specs(client::ClusterClient& client, std::op
     const auto users = co_await client::describe_users(client, broker);
     if (!users) co_return note_unavailable(snapshot, api::ResourceType::user, users.error());
     auto& specs = snapshot.resources.users.emplace();
-    for (const client::User& user : *users)
+    std::map<std::string, int> uses;
+    for (const client::User& user : *users) {
+        const std::string variable = password_variable(user.name, uses);
         for (const auto& credential : user.iterations) {
             api::UserSpec& spec = specs.emplace_back();
             spec.name = user.name;
             spec.mechanism = static_cast<api::ScramMechanism>(credential.first);
-            spec.password_env = password_variable(user.name);
+            spec.password_env = variable;
         }
+    }
     co_return base::Result<>();
 }
 

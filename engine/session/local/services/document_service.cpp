@@ -1,5 +1,6 @@
 #include "session/local/services/document_service.h"
 
+#include "api/analysis/resource_diff.h"
 #include "base/log.h"
 #include "kafka/metadata/configs/config_definition.h"
 #include "session/local/topology/document.h"
@@ -30,7 +31,12 @@ base::Result<> DocumentService::prepare() {
     auto document = load_cluster_document(path);
     if (!document) return document.error();
     resources_ = std::move(document->resources);
-    return check_local_resources(resources_, cluster_.layout);
+    if (const std::string ignored = api::drop_foreign_configs(resources_); !ignored.empty())
+        base::log::warn("cluster", "{}", ignored);
+    // The user may have removed a broker, and the existing topics then keep their lower replication factor.
+    const bool has_shrunk =
+        document->layout && document->layout->broker_count() > cluster_.layout.broker_count();
+    return check_local_resources(resources_, has_shrunk ? *document->layout : cluster_.layout);
 }
 
 void DocumentService::apply(std::function<void(const base::Result<>&)> done) {

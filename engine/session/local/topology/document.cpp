@@ -71,10 +71,12 @@ Result<std::string> resolve_seed(const fs::path& document, const std::string& se
     const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
     std::error_code error;
     const fs::path folder = fs::canonical(fs::absolute(document, error).parent_path(), error);
-    const fs::path file = fs::weakly_canonical(folder / seed, error);
+    // weakly_canonical() would not resolve the link in "missing/../link.jsonl".
+    const fs::path file = fs::canonical(folder / seed, error);
+    if (error) return invalid(fmt::format("{} is missing or cannot be read: {}.", seed, error.message()));
     const fs::path relative = file.lexically_relative(folder);
     const auto is_hidden_or_above = [](const fs::path& part) { return part.native().starts_with('.'); };
-    if (error || relative.empty() || std::ranges::any_of(relative, is_hidden_or_above))
+    if (relative.empty() || std::ranges::any_of(relative, is_hidden_or_above))
         return invalid(
             "a seed must be in the cluster file's folder or below it, also after following symbolic "
             "links, and not be hidden. Copy it there.");
