@@ -132,6 +132,12 @@ private slots:
         QCOMPARE(sent[0].second.producer_epoch, std::int16_t{2});
         QCOMPARE(sent[0].second.coordinator_epoch, 4);
     }
+    void an_empty_transactional_id_without_partitions_is_not_hanging() {
+        TransactionsPageFixture rig;
+        rig.respondWith({{"", "Empty", 977, 2, {}, 0, {}}, sampleOpenTransaction()});
+        QCOMPARE(rig.table(u"Transactions"_s)->model()->rowCount(), 2);
+        QVERIFY(rig.cell(u"Transactions"_s, 0, 1) != u"Hanging"_s);
+    }
     void the_empty_state_explains_how_to_start_a_transaction() {
         TransactionsPageFixture rig;
         rig.respondWith({});

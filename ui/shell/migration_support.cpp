@@ -29,6 +29,14 @@ private:
     }
 };
 
+/// The copier has connections of its own, and checks that its target is writable only when it starts.
+void stopCopiesIntoReadOnlyContext(MainWindow& window, const QString& name) {
+    const api::Context* context = window.openClusters().contexts().find(name);
+    if (context && !context->read_only) return;
+    for (CopyProgressDialog* copy : runningCopies(window))
+        if (copy->request().target.context == name.toStdString()) copy->stop();
+}
+
 base::Result<ClusterContext*> createOrExplain(OpenClusters& clusters, const api::ClusterLayout& layout,
                                               const QString& document) {
     QString failure;
@@ -57,8 +65,10 @@ bool hasDocumentSuffix(const QString& path) {
            path.endsWith(u".json");
 }
 
-void confirmCloseDuringCopy(MainWindow& window) {
+void superviseCopies(MainWindow& window) {
     new CopyCloseFilter(window);
+    QObject::connect(&window.openClusters().contexts(), &SavedContexts::contextChanged, &window,
+                     [&window](const QString& name) { stopCopiesIntoReadOnlyContext(window, name); });
 }
 
 void quitAfterCopies(MainWindow& window) {

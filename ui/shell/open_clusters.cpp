@@ -25,6 +25,26 @@ QString canonicalFolder(const QString& folder) {
     return info.exists() ? info.canonicalFilePath() : QDir::cleanPath(info.absoluteFilePath());
 }
 
+/// Writes `layout` to `copy`, together with the resources that the document `original` declares.
+base::Result<> saveWithResources(const SessionFactory& factory, const QString& original, const QString& copy,
+                                 const api::ClusterLayout& layout) {
+    if (!QFileInfo(original).isFile()) return factory.save(copy, layout);
+    auto document = factory.migration.loadDocument(original);
+    if (!document) return document.error();
+    const QString folder = canonicalFolder(QFileInfo(copy).absolutePath());
+    for (const api::TopicSpec& topic : document->resources.topics.value_or(std::vector<api::TopicSpec>())) {
+        const QString seed = QString::fromStdString(topic.seed);
+        if (seed.isEmpty() || !QDir(folder).relativeFilePath(seed).startsWith(u'.')) continue;
+        return base::Error(kafka::ErrorCode::invalid_request,
+                           OpenClusters::tr("A document in %1 cannot use the seed file %2. Save the copy "
+                                            "beside the original.")
+                               .arg(folder, seed)
+                               .toStdString());
+    }
+    document->layout = layout;
+    return factory.migration.saveDocument(copy, *document);
+}
+
 } // namespace
 
 OpenClusters::OpenClusters(SessionFactory factory, Navigator& navigator, QObject* parent)
@@ -186,8 +206,10 @@ ClusterContext* OpenClusters::create(const api::ClusterLayout& layout, const QSt
 
 bool OpenClusters::saveCopy(const ClusterContext& cluster, const QString& document) {
     api::ClusterLayout copy = cluster.layout();
-    if (document != cluster.document()) copy.address_range = 0;
-    const auto saved = factory_.save(document, copy);
+    const bool isOriginal = canonicalFolder(document) == canonicalFolder(cluster.document());
+    if (!isOriginal) copy.address_range = 0;
+    const auto saved = isOriginal ? factory_.save(document, copy)
+                                  : saveWithResources(factory_, cluster.document(), document, copy);
     if (saved)
         emit operationSucceeded();
     else

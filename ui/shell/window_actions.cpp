@@ -53,8 +53,9 @@ void openDialog(MainWindow& window) {
 }
 
 void promptSaveDocument(MainWindow& window, ClusterContext* cluster) {
-    auto* dialog = new QFileDialog(&window, WindowActions::tr("Save a copy of the cluster file"),
-                                   cluster->document(), WindowActions::tr("Riparium clusters (*.riparium)"));
+    auto* dialog =
+        new QFileDialog(&window, WindowActions::tr("Save a copy of the cluster file"), cluster->document(),
+                        WindowActions::tr("Cluster documents (*.riparium *.yaml *.yml *.json)"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(u"riparium"_s);
@@ -204,13 +205,13 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                                     QDesktopServices::openUrl(QUrl::fromLocalFile(dir));
                                 },
                             .offeredFor = OfferedFor::local});
-    registry.add(
-        ActionInfo{.id = u"cluster.close"_s,
-                   .title = WindowActions::tr("Close cluster"),
-                   .menu = u"cluster"_s,
-                   .group = 3,
-                   .shortcut = QKeySequence::Close,
-                   .run = [&window](ClusterContext* cluster, QWidget*) { closeClusterAfterCopies(window, *cluster); }});
+    registry.add(ActionInfo{
+        .id = u"cluster.close"_s,
+        .title = WindowActions::tr("Close cluster"),
+        .menu = u"cluster"_s,
+        .group = 3,
+        .shortcut = QKeySequence::Close,
+        .run = [&window](ClusterContext* cluster, QWidget*) { closeClusterAfterCopies(window, *cluster); }});
     addDeleteClusterAction(registry, window.openClusters());
     registry.add(ActionInfo{.id = u"app.quit"_s,
                             .title = WindowActions::tr("Quit"),
@@ -409,7 +410,7 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     });
     addHelp(registry, window);
     addMigrationActions(registry, migrationHostOf(window.openClusters()));
-    confirmCloseDuringCopy(window);
+    superviseCopies(window);
 }
 
 } // namespace ui

@@ -4,6 +4,7 @@
 #include "support/test_program.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/features/migration/cluster_picker.h"
+#include "ui/features/migration/copy_progress_dialog.h"
 #include "ui/features/migration/copy_text.h"
 
 #include <QLineEdit>
@@ -169,6 +170,21 @@ private slots:
             QVERIFY(!f.dialog || !f.dialog->isVisible());
         else
             QVERIFY(f.find<QMessageBox>("askStop"));
+    }
+    void a_copy_stops_when_its_target_becomes_read_only() {
+        rig::MigrationFixture f;
+        const auto save = [&f](const std::string& name, bool readOnly) {
+            f.saveContext(name, readOnly);
+            f.window().openClusters().contexts().reload();
+        };
+        save("old", false);
+        save("new", false);
+        const ui::CopyProgressDialog copy(f.migration.port(), {{}, {}, {{}, "old"}, {{}, "new"}, {}},
+                                          &f.window());
+        save("old", true);
+        QVERIFY(!f.migration.copies.back().stopRequested);
+        save("new", true);
+        QVERIFY(f.migration.copies.back().stopRequested);
     }
     void the_remaining_time_ignores_what_earlier_runs_copied() {
         QCOMPARE(ui::copyRemainingMs({500, 1000}, {600, 1000}, 2000).value_or(0), 8000);

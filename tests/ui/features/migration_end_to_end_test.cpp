@@ -74,6 +74,20 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(recordsIn(*shop_, "orders"), 20, timeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(shop_->isRunning(), timeoutMs);
     }
+    void a_saved_copy_keeps_the_declared_resources() {
+        const QString path = settings_->dir().filePath(u"copy.riparium"_s);
+        QVERIFY(window_->openClusters().saveCopy(*shop_, path));
+        const auto copy = app::engineMigration().loadDocument(path);
+        QVERIFY(copy && copy->layout && copy->resources.topics);
+        QCOMPARE(copy->layout->address_range, 0);
+        QVERIFY(copy->resources.topics->at(0).seed.ends_with("/orders.jsonl"));
+
+        // A document in this folder could not be opened, because the seed file is outside it.
+        QVERIFY(QDir().mkpath(settings_->dir().filePath(u"other"_s)));
+        const QString elsewhere = settings_->dir().filePath(u"other/copy.yaml"_s);
+        QVERIFY(!window_->openClusters().saveCopy(*shop_, elsewhere));
+        QVERIFY(!QFileInfo::exists(elsewhere));
+    }
     void a_document_is_applied() {
         shop_->run(u"document.apply"_s);
         auto* apply = qobject_cast<ui::ApplyDialog*>(dialog());

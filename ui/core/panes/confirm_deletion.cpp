@@ -9,6 +9,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
+#include <algorithm>
 #include <utility>
 
 namespace ui {
@@ -20,6 +21,14 @@ namespace {
 struct ConfirmDeletion {
     Q_DECLARE_TR_FUNCTIONS(ui::ConfirmDeletion)
 };
+
+/// Kafka allows an empty group ID, which would confirm itself, and names that cannot be typed.
+QString nameToType(const ClusterContext& cluster, const QString& name) {
+    const bool isTypeable = !name.trimmed().isEmpty() && std::ranges::none_of(name, [](QChar character) {
+        return character.category() == QChar::Other_Control;
+    });
+    return isTypeable ? name : cluster.name();
+}
 
 QLineEdit* addTypedNameField(QVBoxLayout& column, const QString& cluster, const QString& name) {
     auto* prompt = new QLabel(
@@ -41,8 +50,8 @@ void confirmDeletion(ClusterContext& cluster, QWidget* owner, const Deletion& de
     auto* dialog = new QDialog(owner->window());
     dialog->setObjectName(u"confirmDeletion"_s);
     QVBoxLayout* column = beginDialog(dialog, deletion.title, deletion.consequences);
-    QLineEdit* field =
-        cluster.isProduction() ? addTypedNameField(*column, cluster.name(), deletion.name) : nullptr;
+    const QString name = nameToType(cluster, deletion.name);
+    QLineEdit* field = cluster.isProduction() ? addTypedNameField(*column, cluster.name(), name) : nullptr;
     // The names come from the cluster, so they must not be taken for markup.
     for (QLabel* label : dialog->findChildren<QLabel*>()) label->setTextFormat(Qt::PlainText);
     QPushButton* button =
@@ -51,9 +60,7 @@ void confirmDeletion(ClusterContext& cluster, QWidget* owner, const Deletion& de
             then();
         });
     if (field) {
-        const auto check = [button, field, name = deletion.name] {
-            button->setEnabled(field->text() == name);
-        };
+        const auto check = [button, field, name] { button->setEnabled(field->text() == name); };
         QObject::connect(field, &QLineEdit::textChanged, button, check);
         check();
         button->setDefault(true);

@@ -3,6 +3,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/models/quantity.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/panes/reasons.h"
@@ -316,7 +317,17 @@ void ConfigEditor::review() {
     column->addWidget(table, 1);
     endDialog(dialog, tr("Save"), "primary"_L1, [this, dialog] {
         dialog->accept();
-        if (saveDisabledReason().isEmpty()) send(model_.changes(), model_.inverseChanges());
+        const auto save = [this] {
+            if (saveDisabledReason().isEmpty()) send(model_.changes(), model_.inverseChanges());
+        };
+        if (std::ranges::all_of(model_.changes(), [](const auto& it) { return it.second.has_value(); }))
+            return save();
+        const bool isTopic = resource_.kind == api::ConfigResource::topic;
+        const QString name = isTopic ? qt(resource_.name) : cluster_.name();
+        const Deletion deletion{name, tr("Delete overrides of %1?").arg(name),
+                                tr("The keys return to their defaults. A shorter retention deletes records."),
+                                tr("Save")};
+        confirmDeletionInProduction(cluster_, this, deletion, save);
     });
     openDialog(cluster_, dialog);
 }

@@ -142,7 +142,7 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
                it.level >= base::log::Level::warn},
               {qt(it.node)},
               {qt(it.category)},
-              {qt(it.text), {}, u"<p>"_s + qt(it.text).toHtmlEscaped()}}});
+              {qt(it.text), {}, qt(it.text)}}});
     if (std::ssize(lines_) > 2 * pageSize) lines_.erase(lines_.begin(), lines_.end() - 2 * pageSize);
     list_->set(lines_);
     if (isReload || atEnd) list_->table().scrollToBottom();

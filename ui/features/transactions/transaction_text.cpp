@@ -16,7 +16,8 @@ struct TransactionText {
 } // namespace
 
 bool isHanging(const api::Transaction& transaction) {
-    return transaction.id.empty();
+    // A broker can also list an empty transactional ID, without any partition.
+    return transaction.id.empty() && !transaction.places.empty();
 }
 
 bool isOpen(const api::Transaction& transaction) {

@@ -1,6 +1,7 @@
 #include "ui/features/transactions/transactions_page.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -272,20 +273,15 @@ void TransactionsPage::showEmptyState() {
 void TransactionsPage::confirmAbort() {
     const api::Transaction* it = current();
     if (!abortDisabledReason(cluster_, it).isEmpty()) return;
-    auto* dialog = new QDialog(window());
-    const QString title = isHanging(*it)
-                              ? tr("Abort the hanging transaction of producer %1?").arg(it->producer_id)
-                              : tr("Abort the open transaction of %1?").arg(qt(it->id));
-    beginDialog(
-        dialog, title,
-        isHanging(*it)
-            ? tr("read_committed consumers resume and skip its records.")
-            : tr("read_committed consumers will skip its records, and the producer must start over."));
-    endDialog(dialog, tr("Abort transaction"), "danger"_L1, [this, dialog, transaction = *it] {
-        dialog->accept();
-        abort(transaction);
-    });
-    openDialog(cluster_, dialog);
+    const bool hangs = isHanging(*it);
+    const Deletion deletion{
+        hangs ? QString::number(it->producer_id) : qt(it->id),
+        hangs ? tr("Abort the hanging transaction of producer %1?").arg(it->producer_id)
+              : tr("Abort the open transaction of %1?").arg(qt(it->id)),
+        hangs ? tr("read_committed consumers resume and skip its records.")
+              : tr("read_committed consumers will skip its records, and the producer must start over."),
+        tr("Abort transaction")};
+    confirmDeletion(cluster_, this, deletion, [this, transaction = *it] { abort(transaction); });
 }
 
 void TransactionsPage::abort(const api::Transaction& transaction) {
