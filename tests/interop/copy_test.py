@@ -191,6 +191,24 @@ class CopyTest(unittest.TestCase):
         write_until_compacted(b'a')
         self.assertIn('latest value of each key', self.copy(topic)['topics'][0]['detail'])
 
+    def test_verification_fails_if_a_tombstone_was_removed_before_it_was_copied(self):
+        clients.enable_eager_compaction(self.source)
+        topic = clients.create_topic(self.source, 'tombstone', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0,
+                                     delete_retention_ms=0)
+        self.write(self.source, topic, [b'value'], key=b'deleted')
+        self.copy(topic)
+        self.write(self.source, topic, [None], key=b'deleted')
+        until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
+              all(record[1] != b'deleted' for record in self.contents(self.source, topic)), 'the tombstone is removed')
+        self.assertEqual(self.copy(topic, code=1)['topics'][0]['verification'], 'differs')
+
+    def test_the_checkpoint_topic_cannot_make_the_copy_alter_other_configs(self):
+        topic = clients.create_topic(self.source, 'injected', retention_ms=-1)
+        self.copy(topic)
+        self.write(self.target, '__riparium_copy', [b'retention.ms=1'], key=f'/configs/{topic}')
+        self.copy(topic)
+        self.assertEqual(self.target_config(topic, 'retention.ms'), '-1')
+
     def test_acls_of_the_copied_topics_are_copied(self):
         topic = clients.create_topic(self.source, 'guarded')
         for principal, operation, name in ('ANONYMOUS', 'all', topic), ('writer', 'write', topic), ('other', 'write', 'elsewhere'):

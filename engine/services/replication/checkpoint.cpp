@@ -101,10 +101,11 @@ void ResumeSearch::observe(Checkpoint saved) {
     superseded_ = superseded_ || saved.run > own_run_;
     const std::int64_t log_end = result_.acknowledged().target;
     const auto at = std::ranges::find(saved.positions, log_end, &Position::target);
-    if (saved.source_cluster != result_.source_cluster) {
-        mismatch_ = Outcome::other_source;
-    } else if (saved.source_id != result_.source_id) {
-        mismatch_ = Outcome::recreated;
+    if (saved.source_cluster != result_.source_cluster || saved.source_id != result_.source_id) {
+        mismatch_ =
+            saved.source_cluster != result_.source_cluster ? Outcome::other_source : Outcome::recreated;
+        // That copy began on an empty log, so what earlier checkpoints announced was never written.
+        found_ = found_ && log_end == 0;
     } else if (at == saved.positions.end()) {
         mismatch_ = Outcome::foreign_records;
     } else {

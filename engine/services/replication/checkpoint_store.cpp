@@ -150,6 +150,8 @@ void CheckpointStore::apply(const records::RecordView& record, const CheckpointC
         const std::string topic(key.substr(configs_prefix.size()));
         overridden_.erase(topic);
         for (const std::string& line : base::split(base::trimmed(base::as_text(value)), '\n')) {
+            // Whoever can write to this topic must not get other configs altered with the copier's rights.
+            if (!line.starts_with("message.timestamp.")) continue;
             const std::size_t equals = line.find('=');
             auto& original = overridden_[topic][line.substr(0, equals)];
             if (equals != std::string::npos) original = line.substr(equals + 1);

@@ -113,6 +113,8 @@ std::vector<std::int64_t> Cluster::list_offsets(const std::vector<PartitionRef>&
     std::vector<std::int64_t> offsets(partitions.size());
     for (const auto& [leader, items] : group_by_leader(partitions)) {
         wire::ListOffsetsRequest request;
+        constexpr std::int32_t debugging_replica_id = -2; // See Kafka's ListOffsetsRequest.
+        if (which == Offset::log_end) request.replica_id = debugging_replica_id;
         request.isolation_level = which == Offset::last_stable ? 1 : 0;
         request.timeout_ms = 20'000;
         ResponseIndex index;

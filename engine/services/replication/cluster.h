@@ -66,7 +66,9 @@ public:
         return std::move(**result);
     }
 
-    enum class Offset { log_start, last_stable, high_watermark };
+    /// `log_end` includes records that are not replicated yet. Brokers other than Apache Kafka may refuse it,
+    /// or return the high watermark.
+    enum class Offset { log_start, last_stable, high_watermark, log_end };
     /// Returns one offset per partition. REQUIRES: the partitions of a topic are adjacent.
     std::vector<std::int64_t> list_offsets(const std::vector<PartitionRef>& partitions, Offset which);
     /// Returns where each of `epochs` ends in its partition, or -1 if that is unknown (KIP-320).

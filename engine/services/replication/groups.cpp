@@ -12,6 +12,10 @@ namespace replication {
 std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() {
     std::map<std::string, GroupOffsets> found;
     const client::ClusterClient& source = state_.source.client();
+    // ListGroups omits the groups of an offline partition without an error. With `follow`, a later round gets
+    // them.
+    if (const client::Topic* log = state_.source.find("__consumer_offsets"); log && !state_.options.follow)
+        for (std::size_t i = 0; i < log->partitions.size(); ++i) state_.source.locate(log->name, i);
     const auto groups =
         value_or_throw(state_.loop().wait(client::list_groups(source)), "list the groups of the source");
     for (const client::GroupRow& group : groups) {

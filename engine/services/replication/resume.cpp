@@ -25,13 +25,37 @@ bool accept_outcome(ResumeSearch::Outcome outcome, const PartitionRef& partition
         false};
 }
 
+/// Returns the high watermarks, once they include all that the leaders had appended. A batch above the high
+/// watermark would be sent again, and Kafka may have expired the producer state that rejects the duplicate.
+std::vector<std::int64_t> replicated_ends(Cluster& target, const std::vector<PartitionRef>& partitions) {
+    std::vector<std::int64_t> appended(partitions.size());
+    try {
+        appended = target.list_offsets(partitions, Cluster::Offset::log_end);
+    } catch (const CopyError& error) {
+        // If the target refuses this query, only its sequence checks prevent the duplicate.
+        if (error.retriable) throw;
+    }
+    const base::Instant deadline = target.loop().now() + std::chrono::seconds(2);
+    for (;;) {
+        auto ends = target.list_offsets(partitions, Cluster::Offset::high_watermark);
+        std::size_t i = 0;
+        while (i < ends.size() && ends[i] >= appended[i]) ++i;
+        if (i == ends.size()) return ends;
+        if (target.loop().now() > deadline)
+            throw CopyError{fmt::format("Partition {} on the target has not replicated its last records yet.",
+                                        partitions[i].name()),
+                            true};
+        target.loop().sleep(std::chrono::milliseconds(50));
+    }
+}
+
 /// Loads the checkpoints into `state`, and returns the topics that had any.
 std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore& store,
                                        const std::vector<PartitionRef>& sources,
                                        const std::vector<std::int64_t>& source_starts) {
     const std::vector<PartitionRef> targets = state.locate_all(state.target);
     const auto starts = state.target.list_offsets(targets, Cluster::Offset::log_start);
-    const auto ends = state.target.list_offsets(targets, Cluster::Offset::high_watermark);
+    const auto ends = replicated_ends(state.target, targets);
     std::map<std::string, ResumeSearch> searches;
     for (std::size_t i = 0; i < targets.size(); ++i) {
         Checkpoint fresh;

@@ -49,9 +49,19 @@ ComparedRanges compared_ranges(CopyState& state) {
     return ranges;
 }
 
+void visit_keys(CopyState& state, Cluster& cluster, const ReadRange& range,
+                const std::function<void(std::size_t key_hash, const records::RecordView&)>& visit) {
+    const auto visit_record = [&](std::size_t, const records::RecordView& record) {
+        if (record.key) visit(std::hash<std::string_view>()(base::as_text(*record.key)), record);
+    };
+    const auto reader =
+        Fetcher::read_records(cluster, {range}, visit_record, Throttle(state.options.max_bytes_per_second));
+    state.loop().run_until([&] { return reader->done(); });
+}
+
 /// Compaction may have removed different records on the two clusters, but never the latest value of a key.
-/// Returns how many of the source's keys have another one on the target. Memory limits the number of keys
-/// that are checked.
+/// Returns how many keys have another one on the target. That includes a key whose tombstone the source
+/// removed before it was copied. Memory limits the number of keys that are checked.
 std::size_t count_differing_keys(CopyState& state, const ReadRange& source, const ReadRange& target) {
     constexpr std::size_t max_keys = 1'000'000;
     struct Latest {
@@ -59,19 +69,24 @@ std::size_t count_differing_keys(CopyState& state, const ReadRange& source, cons
     };
     std::unordered_map<std::size_t, Latest> keys;
     for (const bool at_source : {true, false}) {
-        const auto visit = [&](std::size_t, const records::RecordView& record) {
-            if (!record.key) return;
-            const std::size_t key = std::hash<std::string_view>()(base::as_text(*record.key));
-            if (!keys.contains(key) && (!at_source || keys.size() >= max_keys)) return;
+        const auto visit = [&](std::size_t key, const records::RecordView& record) {
+            if (!keys.contains(key) && keys.size() >= max_keys) return;
             (at_source ? keys[key].source : keys[key].target) = record.value ? record_checksum(record) : 0;
         };
-        const auto reader =
-            Fetcher::read_records(at_source ? state.source : state.target, {at_source ? source : target},
-                                  visit, Throttle(state.options.max_bytes_per_second));
-        state.loop().run_until([&] { return reader->done(); });
+        visit_keys(state, at_source ? state.source : state.target, at_source ? source : target, visit);
     }
-    return static_cast<std::size_t>(std::ranges::count_if(
-        keys, [](const auto& entry) { return entry.second.source != entry.second.target; }));
+    std::erase_if(keys, [](const auto& entry) { return entry.second.source == entry.second.target; });
+    // A record after the copied range also removes its key from that range. It can itself be replaced while
+    // it is being read, hence the rounds.
+    constexpr int max_rounds = 3;
+    ReadRange newer = source;
+    for (int round = 0; round < max_rounds && !keys.empty(); ++round) {
+        newer.position = newer.end;
+        newer.end = state.source.list_offsets({source.partition}, Cluster::Offset::last_stable)[0];
+        visit_keys(state, state.source, newer,
+                   [&](std::size_t key, const records::RecordView&) { keys.erase(key); });
+    }
+    return keys.size();
 }
 
 std::shared_ptr<Fetcher> read_digests(CopyState& state, Cluster& cluster,

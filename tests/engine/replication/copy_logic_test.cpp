@@ -213,6 +213,8 @@ private slots:
         QVERIFY(outcome_at(0, 11, {saved}) == Outcome::foreign_records);
         QVERIFY(outcome_at(11, 11, {saved}) == Outcome::foreign_records);
         QVERIFY(outcome_at(0, 10, {other_source}) == Outcome::other_source);
+        QVERIFY(outcome_at(0, 10, {saved, other_source}) == Outcome::other_source);
+        QVERIFY(outcome_at(0, 10, {other_source, saved}) == Outcome::resumed);
         QVERIFY(outcome_at(0, 10, {recreated}) == Outcome::recreated);
         QVERIFY(outcome_at(0, 10, {deleted_target}) == Outcome::foreign_records);
         QVERIFY(outcome_at(0, 0, {deleted_target}) == Outcome::fresh);
