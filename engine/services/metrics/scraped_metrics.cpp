@@ -14,6 +14,9 @@ namespace {
 using Alias = std::pair<std::string_view, std::string_view>;
 using ScrapedValues = std::map<ScrapedPage::Key, double>;
 
+/// Above any 64-bit counter, and far from overflowing a float.
+constexpr double largest_scraped_value = 1e20;
+
 // In these tables, names that are not in the catalogue are intermediate values.
 constexpr Alias topic_meters[] = {{"bytesin", "BytesInPerSec"},
                                   {"bytesout", "BytesOutPerSec"},
@@ -115,8 +118,7 @@ public:
         return reader_ != nullptr;
     }
     void take(const PrometheusSample& sample) {
-        constexpr double largest_value = 1e20; // Above any 64-bit counter, and far from overflowing a float.
-        if (sample.value >= 0 && sample.value < largest_value) (this->*reader_)(sample);
+        if (sample.value >= 0 && sample.value < largest_scraped_value) (this->*reader_)(sample);
     }
 
     ScrapedPage finish() {
@@ -303,7 +305,7 @@ std::vector<api::Point> scraped_points(std::int32_t broker_id, const ScrapedPage
                           [&](const auto& value) { return is_request_time(value.first.name, request); });
     std::vector<api::Point> points;
     for (const auto& [key, value] : values)
-        if (find_metric(key.name))
+        if (find_metric(key.name) && value < largest_scraped_value) // A quotient can be infinite.
             points.push_back({{key.name, broker_dimension(broker_id), key.topic}, value});
     return points;
 }

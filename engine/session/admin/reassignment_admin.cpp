@@ -88,9 +88,14 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
     if (throttles && !connection->closed) {
         throttle.bytes_per_second = 0;
         const auto removed = co_await set_throttle(client, throttle);
-        if (!removed)
-            base::log::warn("cluster", "a replication throttle could not be removed: {}",
-                            removed.error().detail);
+        if (!removed) {
+            const std::string message = fmt::format(
+                "The replication throttle could not be removed: {}. Repeat the reassignment, or delete the "
+                "*.replication.throttled.* configs of the brokers and topics.",
+                removed.error().detail);
+            base::log::warn("cluster", "{}", message);
+            if (result) result = base::Error(removed.error().code, message);
+        }
     }
     if (!connection->unfinished.contains(request_id)) co_return;
     if (result) result = co_await verify_assignments(connection, moves, throttle.topics);
