@@ -36,7 +36,7 @@ _ripariumctl() {
             :files) compopt -o default ;;
             :folders) compopt -o dirnames ;;
             :programs) COMPREPLY+=($(compgen -c -- "$cur")) ;;
-            *) COMPREPLY+=("${line%%$'\t'*}") ;;
+            *) printf -v line %q "${line%%$'\t'*}"; COMPREPLY+=("$line") ;; # Bash does not quote it.
         esac
     done < <("${words[0]/#\~/$HOME}" __complete "${words[@]:1:cword}" 2> /dev/null)
     [[ ${COMPREPLY[0]} != *= ]] || compopt -o nospace
@@ -87,9 +87,11 @@ public:
     explicit Candidates(const std::string& begun) : prefix_(begun) {}
 
     void add(std::string_view word, std::string_view about = {}) {
+        // Anyone who can reach a cluster can choose the name of a group.
+        if (word.empty() || printable(std::string(word)) != word) return;
         if (word.starts_with(prefix_) && std::ranges::find(words_, word) == words_.end()) {
             words_.emplace_back(word);
-            out_ += fmt::format("{}\t{}\n", word, about);
+            out_ += fmt::format("{}\t{}\n", word, printable(std::string(about)));
         }
     }
     void delegate_to_shell(std::string_view what) { out_ += fmt::format(":{}\n", what); }

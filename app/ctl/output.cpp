@@ -57,7 +57,7 @@ std::string ask(const std::string& prompt) {
     // The prompt goes to the terminal that provides the reply, even if standard error is redirected.
     std::ofstream terminal;
     if (const char* path = ::ttyname(STDIN_FILENO); path && !::isatty(STDERR_FILENO)) terminal.open(path);
-    (terminal.is_open() ? terminal : std::cerr) << prompt << std::flush;
+    (terminal.is_open() ? terminal : std::cerr) << printable_lines(prompt) << std::flush;
     std::string response;
     std::getline(std::cin, response);
     return response;
@@ -107,10 +107,22 @@ void restore_echo_and_exit(int signal) {
 
 } // namespace
 
+std::string printable_lines(std::string_view text) {
+    std::string out;
+    for (const char c : text) {
+        const auto byte = static_cast<unsigned char>(c);
+        if (byte >= 0x80 && byte <= 0x9f && out.ends_with('\xc2')) // U+0080 to U+009F, which include CSI.
+            out.back() = '?';
+        else
+            out += (byte < ' ' && c != '\n' && c != '\t') || byte == 0x7f ? '?' : c;
+    }
+    return out;
+}
+
 std::string printable(std::string text) {
     std::ranges::replace_if(
-        text, [](unsigned char c) { return c < ' '; }, '?');
-    return text;
+        text, [](char c) { return c == '\n' || c == '\t'; }, '?');
+    return printable_lines(text);
 }
 
 void Table::row(std::vector<std::string> cells) {
@@ -155,7 +167,8 @@ bool write_stdout(std::string_view text) {
 }
 
 int print(std::string_view text) {
-    return write_stdout(text) ? 0 : exit_failed;
+    const bool written = ::isatty(STDOUT_FILENO) ? write_stdout(printable_lines(text)) : write_stdout(text);
+    return written ? 0 : exit_failed;
 }
 int print_json(const boost::json::value& value) {
     return print(boost::json::serialize(value) + '\n');

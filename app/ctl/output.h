@@ -23,7 +23,7 @@ private:
 
 /// Writes all of `text` to standard output, unbuffered. On failure, reports the error and returns false.
 bool write_stdout(std::string_view text);
-/// Like write_stdout(), but returns an exit code.
+/// Like write_stdout(), but returns an exit code. A terminal gets printable_lines().
 int print(std::string_view text);
 int print_json(const boost::json::value& value);
 
@@ -49,5 +49,7 @@ int report_group_error(const base::Error& error, const std::string& group);
 
 /// Replaces control characters, because client-chosen names could contain terminal escape sequences.
 std::string printable(std::string text);
+/// Like printable(), but keeps newlines and tabs.
+std::string printable_lines(std::string_view text);
 
 } // namespace ctl

@@ -1,6 +1,7 @@
 // The command-line parser of ripariumctl.
 
 #include "app/ctl/aliases.h"
+#include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
 #include "base/spelling.h"
@@ -314,17 +315,17 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
 }
 
 int report_done(const std::string& message) {
-    std::cerr << message + '\n';
+    std::cerr << printable_lines(message) + '\n';
     return 0;
 }
 
 int usage_error(const std::string& message) {
-    std::cerr << "ripariumctl: " << message << "\nSee 'ripariumctl --help'.\n";
+    std::cerr << "ripariumctl: " << printable_lines(message) << "\nSee 'ripariumctl --help'.\n";
     return exit_usage;
 }
 
 int report_failure(const std::string& message) {
-    std::cerr << "ripariumctl: " << message << '\n';
+    std::cerr << "ripariumctl: " << printable_lines(message) << '\n';
     return exit_failed;
 }
 

@@ -1,5 +1,7 @@
 #include "app/ctl/progress.h"
 
+#include "app/ctl/output.h"
+
 #include <iostream>
 #include <unistd.h>
 
@@ -20,7 +22,8 @@ void ProgressLine::update(const std::string& text) {
     if (text.empty() || text == last_text_ || now < next_update_) return;
     next_update_ = now + std::chrono::milliseconds(on_terminal_ ? 100 : 1000);
     last_text_ = text;
-    std::cerr << (on_terminal_ ? std::string(erase_line) + text + "..." : text + "...\n");
+    const std::string line = printable(text) + "...";
+    std::cerr << (on_terminal_ ? std::string(erase_line) + line : line + '\n');
 }
 
 } // namespace ctl

@@ -50,6 +50,7 @@ class WithoutCluster(ContextTest):
                 ('context add b', 2, 'requires --bootstrap-server'), ('context add b -b h:x', 2, 'HOST:PORT'),
                 ('context add b -b h:1 -X security.protocol=TLS', 1, 'security.protocol'), ('context add b -b h:1 -X x', 2, 'PROPERTY=VALUE'),
                 ('context add b -b h:1 --username bob', 2, '--password-stdin'), ('context use b', 2, 'The contexts are: a'),
+                ('context add b -b h:1 --secret sasl.password=x', 2, 'only the name'),
                 ('topic ls --context a -b h:1', 2, 'cannot be used together'), ('topic ls --context a -d x', 2, 'cannot be used together'),
                 ('topic ls --context a -X bootstrap.servers=h:2', 2, 'cannot be used together'), ('topic ls -X a=b', 2, 'require --bootstrap'),
                 (f'topic ls --command-config {no_servers}', 2, 'servers are missing'), ('broker kill 1 --context a', 2, 'only on a local cluster')):
@@ -102,12 +103,23 @@ class WithCluster(ContextTest):
                      'acl allow --principal bob --operation read -g other'):
             self.ctl(line)
         for line, name in (('group reset billing --to-earliest -y', 'billing'), ('group rm billing -y', 'billing'), ('user rm bob -y', 'bob'),
+                           ('config unset topic one retention.ms', 'retention.ms'), ('topic alter one --delete-config segment.ms', 'segment.ms'),
                            ('quota unset --user bob producer_byte_rate', 'bob'), ('acl rm --principal bob -y', 'User:bob'), ('topic rm one -y', 'one')):
             self.assertIn(f'--confirm {name}.', self.ctl(f'{line} --context remote', code=1).stderr)
             self.ctl(f'{line} --context remote --confirm {name}')
         self.ctl('topic rm two seen --context remote --confirm two', code=1)
         self.assertEqual(self.on_terminal('topic rm two --context remote -y', 'y')[0], 1)
         self.assertEqual(self.on_terminal('topic rm two --context remote', 'two')[0], 0)
+
+    def test_a_hostile_name_reaches_neither_the_terminal_nor_the_shell(self):
+        self.add('--read-write')
+        self.assertIn('a?[2J?b', self.ctl('group describe --context remote', 'a\x1b[2J\x9bb', code=1).stderr)
+        for group in ('evil$(id)', 'evil\nline'):
+            self.ctl('group reset -t seen --to-latest', group)
+            self.addCleanup(self.ctl, 'group rm', group)
+        script = '''source <("$0" completion bash); COMP_WORDS=("$0" group describe --context remote evil) COMP_CWORD=5
+            _ripariumctl; printf '%s\\n' "${COMPREPLY[@]}"'''
+        self.assertEqual(subprocess.check_output(['bash', '-c', script, CTL], text=True), 'evil\\$\\(id\\)\n')
 
     def test_the_current_context_never_redirects_a_named_cluster_or_run(self):
         self.add('--read-write')

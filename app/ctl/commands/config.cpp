@@ -171,6 +171,9 @@ int config_unset(const Invocation& call) {
     api::AlterConfig command{target->owner, {}};
     for (const std::string& key : target->rest) command.changes[key] = std::nullopt;
     if (command.changes.empty()) return usage_error("config unset requires config keys, e.g. retention.ms.");
+    const std::string prompt =
+        fmt::format("Delete the configs {} of {}?", fmt::join(target->rest, ", "), target->label);
+    if (!confirm_in_production(call, prompt, target->rest)) return exit_failed;
     return alter_configs(call, *target, command);
 }
 
@@ -185,7 +188,7 @@ Commands config_commands() {
          "RESOURCE is `topic NAME`, `broker ID`, or `cluster` for the cluster-wide broker defaults. Add config keys to show only those. Otherwise, the configs that differ from their defaults are shown.\n  ripariumctl config describe topic orders retention.ms"},
         {section::kafka, "config set", "[RESOURCE...] KEY=VALUE...", "Set configs", Target::brokers, config_set, {rolling},
          "RESOURCE is `topic NAME`, `broker ID`, or `cluster`. With --rolling, it can be omitted.\n  ripariumctl config set topic orders retention.ms=3600000\n  ripariumctl config set --rolling auto.create.topics.enable=true"},
-        {section::kafka, "config unset", "[RESOURCE...] KEY...", "Reset configs to their defaults", Target::brokers, config_unset, {rolling},
+        {section::kafka, "config unset", "[RESOURCE...] KEY...", "Reset configs to their defaults", Target::brokers, config_unset, {rolling, confirm_option},
          "  ripariumctl config unset topic orders retention.ms"},
     };
 }

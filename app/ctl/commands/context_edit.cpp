@@ -78,6 +78,9 @@ base::Result<> apply_context_flags(const Invocation& call, api::Context& context
 /// Reads the secrets from the terminal or standard input, because other users can see a command line.
 base::Result<> read_context_secrets(const Invocation& call, api::Context& context) {
     std::vector<std::string> keys = call.values("--secret");
+    // The names of secrets are stored and shown in plain text.
+    if (std::ranges::any_of(keys, [](const std::string& key) { return key.find('=') != key.npos; }))
+        return context_edit_error("--secret takes only the name of a property, and then asks for its value.");
     for (const std::string& key : keys)
         if (!contexts::is_secret_property(key, "value"))
             return context_edit_error(fmt::format("{} is not a secret property. Set it with -X.", key));

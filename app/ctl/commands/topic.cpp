@@ -236,7 +236,13 @@ int topic_alter(const Invocation& call) {
     if (alter.changes.empty() && *partitions == 0)
         return usage_error("topic alter requires --partitions, --config or --delete-config.");
     BlockingSession cluster(call);
+    if (!cluster) return cluster.exit_code();
     const std::string subject = "topic " + name;
+    if (const auto keys = call.values("--delete-config");
+        !keys.empty() &&
+        !confirm_in_production(
+            call, fmt::format("Delete the configs {} of {}?", fmt::join(keys, ", "), subject), keys))
+        return exit_failed;
     if (!alter.changes.empty())
         if (const int code =
                 cluster.execute(alter, fmt::format("Updated the configs of {}.", subject), subject))
@@ -284,7 +290,7 @@ Commands topic_commands() {
         {section::kafka, "topic alter", "TOPIC", "Add partitions or change a topic's configs", Target::brokers, topic_alter,
          {{"--partitions", "N", "New number of partitions (can only increase)"},
           {"--config", "KEY=VALUE", "Set a topic config", true},
-          {"--delete-config", "KEY", "Reset a topic config to its default", true}},
+          {"--delete-config", "KEY", "Reset a topic config to its default", true}, confirm_option},
          "  ripariumctl topic alter orders -p 12 -c cleanup.policy=compact"},
         {section::kafka, "topic delete", "TOPIC...", "Delete topics and all their records", Target::brokers, topic_delete,
          {{"--if-exists", "", "Do not fail if the topic does not exist"}, yes_option},
