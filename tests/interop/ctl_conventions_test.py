@@ -132,6 +132,17 @@ class Selection(CtlTest):
             self.assertEqual(self.states(), {'one': 'running', 'two': 'stopped'})
             self.assertEqual(self.json('status')['cluster']['bootstrap'], first_server.bootstrap)
 
+    def test_choosing_a_stopped_cluster_closes_the_default_port_of_the_previous_one(self):
+        with self.server('one') as one:
+            if 'default_port' not in one.ready:
+                self.skipTest('Another program uses localhost:9092.')
+            with self.server('two'):
+                pass
+            self.ctl('cluster use-default-port -d', self.folder / 'two')
+            self.assertRaises(ConnectionRefusedError, socket.create_connection, ('127.0.0.1', 9092))
+            with self.server('two') as two:
+                self.assertEqual(two.ready['default_port'], 'localhost:9092')
+
     def test_a_selection_variable_disables_the_implicit_selection(self):
         with self.server('one') as one:
             self.ctl('topic create kept')

@@ -5,15 +5,28 @@
 #include "api/commands/lifecycle_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/table.h"
+#include "io/net/address.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/topology/node_list.h"
 
-#include <fmt/format.h>
+#include <thread>
 #include <unistd.h>
 
 namespace ctl {
 
 namespace {
+
+/// A running owner notices within a second that it has lost the port. Until then, clients would still reach
+/// it, and the new owner could not open the port.
+void wait_for_port_release(const std::filesystem::path& previous_owner) {
+    const auto socket = local::connect_control_socket(previous_owner);
+    if (!socket) return;
+    ::close(*socket);
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+    const net::Endpoint port("127.0.0.1", local::default_kafka_port);
+    while (!net::can_bind(port) && std::chrono::steady_clock::now() < deadline)
+        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+}
 
 int use_default_port(const Invocation& call) {
     const auto data_dir = data_dir_of(call);
@@ -28,8 +41,10 @@ int use_default_port(const Invocation& call) {
     if (const auto layout = local::load_stored_layout(*data_dir); !layout)
         return report_failure(layout.error().detail);
     const local::DefaultPortFile file;
+    const auto previous = file.owner();
     if (const auto saved = chosen ? file.assign(*data_dir, false) : file.release(*data_dir); !saved)
         return report_failure(saved.error().detail);
+    if (chosen && previous && !previous->data_dir.empty()) wait_for_port_release(previous->data_dir);
     return report_done(chosen ? "This cluster will answer on localhost:9092 when it runs." : released);
 }
 

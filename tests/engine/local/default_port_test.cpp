@@ -83,6 +83,17 @@ private slots:
         QVERIFY(third.start() && !third.port().chosen && is_port_free());
     }
 
+    void a_cluster_that_is_chosen_while_stopped_gets_the_port_at_its_start() {
+        Cluster cluster("single", options("first"));
+        QVERIFY(cluster.start() && cluster.watch.ask(api::StopCluster{}).is<api::Done>());
+        net::Loop loop("previous");
+        auto previous = net::PortForwarder::open(loop, local::default_kafka_port, {});
+        QVERIFY(previous && cluster.watch.ask(api::SetDefaultPort{true}).is<api::Done>());
+        QVERIFY(cluster.start());
+        previous->reset();
+        QVERIFY(cluster.watch.wait_for([&] { return cluster.port().listening; }));
+    }
+
     void the_port_answers_while_any_broker_is_up() {
         Cluster cluster("ha", options("ha"));
         QVERIFY(cluster.start());

@@ -88,7 +88,9 @@ base::Result<> DefaultPortFile::assign_if_unowned(const std::filesystem::path& d
         std::error_code error;
         // A folder that cannot be examined counts as existing.
         const bool exists = current && (std::filesystem::exists(current->data_dir, error) || error);
-        const bool in_use = !net::can_bind({"127.0.0.1", default_kafka_port});
+        // Testing the port occupies it for a moment, which could defeat an owner that is starting.
+        const bool in_use =
+            current && current->temporary && !net::can_bind({"127.0.0.1", default_kafka_port});
         if (!takes_default_port(current, {first_start, exists, in_use})) return std::nullopt;
         return DefaultPortOwner{canonical_data_dir(data_dir), temporary};
     });

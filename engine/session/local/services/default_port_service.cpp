@@ -45,7 +45,7 @@ void DefaultPortService::start() {
             base::log::warn("cluster", "{}", saved.error().detail);
     }
     started_ = true;
-    attempts_left_ = 1;
+    attempts_left_ = std::max(attempts_left_, 1); // The user may have chosen this cluster just before.
     reconcile();
 }
 
@@ -67,7 +67,7 @@ void DefaultPortService::set_default_port(api::RequestId request_id, const api::
         command.chosen ? file_.assign(folder.path(), folder.temporary()) : file_.release(folder.path());
     if (!saved) return cluster_.responder.respond(request_id, saved);
     waiting_.push_back(request_id);
-    attempts_left_ = takeover_attempts;
+    attempts_left_ = command.chosen ? takeover_attempts : 0;
     reconcile();
 }
 
