@@ -157,7 +157,8 @@ Awaitable<base::Result<>> Connection::State::connect_to_any(const std::vector<tc
 }
 
 Awaitable<base::Result<>> Connection::State::open_tunnel() {
-    if (endpoint.host.size() > max_host_name_length)
+    // TLS would verify an empty name against nothing.
+    if (endpoint.host.empty() || endpoint.host.size() > max_host_name_length)
         co_return setup_error(SetupProblem::unknown_host, "the host name is invalid");
     const std::string greeting{socks_version, 1, socks_no_authentication};
     const std::string method = co_await socks_exchange(socket, greeting, 2);

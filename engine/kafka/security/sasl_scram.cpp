@@ -11,7 +11,6 @@ namespace security {
 namespace {
 
 constexpr std::string_view gs2_header = "n,,";
-/// Stops a server from keeping the client busy for more than about a second.
 /// The key derivation runs on the client's loop. Apache Kafka accepts at most 16,384 for a user.
 constexpr std::int32_t max_client_iterations = 65'536;
 

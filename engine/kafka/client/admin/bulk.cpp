@@ -9,6 +9,7 @@
 #include "kafka/wire/messages/sasl.h"
 
 #include <algorithm>
+#include <set>
 
 namespace client {
 namespace {
@@ -41,9 +42,12 @@ Awaitable<base::Result<Rejected>>
 send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> requests,
              std::vector<Item> Response::*results, Key Item::*key, kafka::ErrorCode when_repeated) {
     Rejected rejected;
-    bool repeated = false;
+    // These items had `when_repeated` at the first attempt, so a repetition is not its cause.
+    std::set<typename Rejected::key_type> rejected_at_first;
     const auto error_of = [&](const Response& response, bool again) {
-        repeated = again;
+        for (const Item& item : response.*results)
+            if (!again && item.error_code == static_cast<std::int16_t>(when_repeated))
+                rejected_at_first.insert(bulk_key(item.*key));
         for (const Item& item : response.*results) {
             const auto code = static_cast<kafka::ErrorCode>(item.error_code);
             if (kafka::retriable(code) && code != kafka::ErrorCode::unknown_topic_or_partition)
@@ -56,7 +60,8 @@ send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> r
         if (!done) co_return done.error();
         for (const Item& item : (*done).*results) {
             const auto code = static_cast<kafka::ErrorCode>(item.error_code);
-            if (code != kafka::ErrorCode::none && !(repeated && code == when_repeated))
+            if (code == kafka::ErrorCode::none) continue;
+            if (code != when_repeated || rejected_at_first.contains(bulk_key(item.*key)))
                 rejected[bulk_key(item.*key)] = broker_error(item.error_code, item.error_message);
         }
     }
@@ -256,8 +261,11 @@ Awaitable<base::Result<>> delete_exact_acls(const ClusterClient& cluster, const 
         filter.permission_type = static_cast<std::int8_t>(acl.permission);
     }
     const auto error_of = [](const wire::DeleteAclsResponse& response, bool) {
-        for (const auto& result : response.filter_results)
+        for (const auto& result : response.filter_results) {
             if (result.error_code != 0) return broker_error(result.error_code, result.error_message);
+            for (const auto& acl : result.matching_acls)
+                if (acl.error_code != 0) return broker_error(acl.error_code, acl.error_message);
+        }
         return no_error();
     };
     for (const auto& request : requests) {
