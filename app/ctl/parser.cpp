@@ -16,6 +16,13 @@ namespace {
 
 using Completion = ValueKind::Completion;
 
+/// An error may quote a broker or a stranger's file, whose control characters could command the terminal.
+std::string printable_lines(std::string message) {
+    std::ranges::replace_if(
+        message, [](unsigned char c) { return c < ' ' && c != '\n' && c != '\t'; }, '?');
+    return message;
+}
+
 constexpr std::array kinds{
     ValueKind{"AZ", "the name of an AZ", Completion::azs},
     ValueKind{"AZ1", "two AZs, e.g. a b", Completion::azs},
@@ -319,12 +326,12 @@ int report_done(const std::string& message) {
 }
 
 int usage_error(const std::string& message) {
-    std::cerr << "ripariumctl: " << message << "\nSee 'ripariumctl --help'.\n";
+    std::cerr << "ripariumctl: " << printable_lines(message) << "\nSee 'ripariumctl --help'.\n";
     return exit_usage;
 }
 
 int report_failure(const std::string& message) {
-    std::cerr << "ripariumctl: " << message << '\n';
+    std::cerr << "ripariumctl: " << printable_lines(message) << '\n';
     return exit_failed;
 }
 

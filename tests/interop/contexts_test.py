@@ -56,6 +56,11 @@ class WithoutCluster(ContextTest):
             self.assertIn(message, self.ctl(line, code=code).stderr, line)
         self.assertEqual([context['name'] for context in self.json('context ls')], ['a'])
 
+    def test_an_error_does_not_pass_control_characters_of_a_file_to_the_terminal(self):
+        hostile = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'client.properties')
+        hostile.write_text('security.protocol=\\u001b]0;x\\u0007\n')
+        self.assertIn('security.protocol ?]0;X?', self.ctl(f'context add a -b h:1 --command-config {hostile}', code=1).stderr)
+
 
 class WithCluster(ContextTest):
     @classmethod
