@@ -93,7 +93,10 @@ Awaitable<base::Result<std::vector<Acl>>> delete_acls(const ClusterClient& clust
     if (!done) co_return done.error();
     std::vector<Acl> acls;
     for (const auto& result : done->filter_results)
-        for (const auto& deleted : result.matching_acls) acls.push_back(acl_of(deleted, deleted));
+        for (const auto& deleted : result.matching_acls) {
+            if (deleted.error_code != 0) co_return broker_error(deleted.error_code, deleted.error_message);
+            acls.push_back(acl_of(deleted, deleted));
+        }
     co_return acls;
 }
 
