@@ -1,0 +1,18 @@
+#pragma once
+
+#include <string_view>
+
+namespace riparium::api {
+
+/// Whether setting or removing this topic or broker configuration can make the brokers delete existing
+/// records. A production context confirms such a change like a deletion. The value is not considered, because
+/// the value that it replaces may be inherited and can differ between brokers.
+constexpr bool can_delete_records(std::string_view config_key) {
+    if (config_key.starts_with("log.")) config_key.remove_prefix(4);   // The brokers' defaults for topics.
+    if (config_key.starts_with("local.")) config_key.remove_prefix(6); // Tiered storage (KIP-405).
+    return config_key == "cleanup.policy" || config_key == "retention.ms" ||
+           config_key == "retention.bytes" || config_key == "retention.minutes" ||
+           config_key == "retention.hours";
+}
+
+} // namespace riparium::api
