@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-namespace riparium::api {
+namespace api {
 
 /// Whether setting or removing this topic or broker configuration can make the brokers delete existing
 /// records. A production context confirms such a change like a deletion. The value is not considered, because
@@ -15,4 +15,4 @@ constexpr bool can_delete_records(std::string_view config_key) {
            config_key == "retention.hours";
 }
 
-} // namespace riparium::api
+} // namespace api
