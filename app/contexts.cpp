@@ -2,6 +2,7 @@
 
 #include "app/background_task.h"
 #include "aws/sdk/msk_client.h"
+#include "session/contexts/cluster_identity.h"
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/properties_file.h"
@@ -38,6 +39,19 @@ void testContext(const api::Context& context, QObject* owner, ui::ContextPort::S
         });
 }
 
+/// Saving the connection settings accepts a changed cluster ID. The read-only switch saves the context too,
+/// but must not accept anything.
+base::Result<> saveContext(const api::Context& context) {
+    const contexts::ContextStore store;
+    const auto before = store.list();
+    if (const auto saved = store.save(context); !saved) return saved;
+    if (!before) return {};
+    for (const api::Context& previous : *before)
+        if (previous.name == context.name && previous.read_only == context.read_only)
+            if (const auto id = contexts::accept_refused_cluster_id(context); !id) return id.error();
+    return {};
+}
+
 std::unique_ptr<api::Session> openContextSession(const api::Context& context) {
     external::SessionOptions options;
     options.context = context;
@@ -53,8 +67,7 @@ ui::ContextPort engineContexts() {
     port.list = [] { return contexts::ContextStore().list(); };
     port.save = [](const api::Context& context, QObject* owner, ui::ResultCallback<void> done) {
         computeInBackground(
-            owner, [context](const std::stop_token&) { return contexts::ContextStore().save(context); },
-            std::move(done));
+            owner, [context](const std::stop_token&) { return saveContext(context); }, std::move(done));
     };
     port.remove = [](const QString& name, QObject* owner, ui::ResultCallback<void> done) {
         computeInBackground(

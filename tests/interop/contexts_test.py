@@ -4,11 +4,12 @@ import json
 import os
 import pathlib
 import subprocess
+import threading
 import unittest
 from unittest import mock
 
 import ctl_conventions_test
-from server import CTL, Folder, serve, temporary_state_dir
+from server import CTL, Folder, Server, serve, temporary_state_dir
 
 PASSWORD = 'pa"ss word'
 
@@ -63,6 +64,30 @@ class WithoutCluster(ContextTest):
         self.assertIn('security.protocol ?]0;X?', self.ctl(f'context add a -b h:1 --command-config {hostile}', code=1).stderr)
 
 
+class ReplacedCluster(ContextTest):
+    def test_another_cluster_at_the_same_address_is_refused_until_it_is_accepted(self):
+        old, new = self.enterContext(Folder()), self.enterContext(Folder())
+        with Server('--data-dir', old):
+            self.ctl('context add moved -b localhost:9092')
+            self.topics('--context moved')
+            self.assertIn('nothing was changed', self.ctl('context set moved --accept-cluster-id', code=1).stderr)
+            events = self.enterContext(subprocess.Popen([CTL, 'events', '--follow', '--context', 'moved'], stdout=subprocess.PIPE, text=True))
+            self.addCleanup(events.kill)
+            watchdog = threading.Timer(60, events.kill)
+            watchdog.start()
+            self.addCleanup(watchdog.cancel)
+            self.assertTrue(events.stdout.readline())
+        self.assertIn('must be running', self.ctl(f'compare {old} {old}', code=2).stderr)
+        with Server('--data-dir', new):
+            self.ctl(f'topic create other -d {new}')
+            for line in ('topic ls --context moved', f'copy --from moved --to {new} --topic other'):
+                self.assertIn('context set moved --accept-cluster-id', self.ctl(line, code=1).stderr)
+            self.assertTrue(any('different cluster' in line for line in events.stdout))
+            self.ctl('context set moved --accept-cluster-id')
+            self.assertEqual(self.topics('--context moved'), ['other'])
+            self.assertTrue(any('cluster_state_changed' in line and 'running' in line for line in events.stdout))
+
+
 class WithCluster(ContextTest):
     @classmethod
     def setUpClass(cls):
@@ -115,6 +140,18 @@ class WithCluster(ContextTest):
         self.ctl('topic rm two seen --context remote --confirm two', code=1)
         self.assertEqual(self.on_terminal('topic rm two --context remote -y', 'y')[0], 1)
         self.assertEqual(self.on_terminal('topic rm two --context remote', 'two')[0], 0)
+
+    def test_production_requires_the_name_for_a_retention_change(self):
+        self.add('--read-write --production')
+        file = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'topics.yaml')
+        file.write_text('topics:\n  - name: kept\n    config: {retention.ms: 5000}\n')
+        for line in (f'apply -f {file}', 'config set topic kept segment.ms=900000'):
+            self.ctl(f'{line} --context remote')
+        file.write_text(file.read_text().replace('5000', '1'))
+        for line, name in ((f'apply -f {file} -y', 'kept'), ('config set topic kept retention.bytes=1', 'kept'),
+                           ('topic alter kept -c cleanup.policy=compact', 'kept'), ('config set cluster log.retention.bytes=-1', 'remote')):
+            self.assertIn(f'--confirm {name}.', self.ctl(f'{line} --context remote', code=1).stderr)
+            self.ctl(f'{line} --context remote --confirm {name}')
 
     def test_a_hostile_name_reaches_neither_the_terminal_nor_the_shell(self):
         self.add('--read-write')

@@ -8,6 +8,7 @@
 #include "aws/sdk/msk_client.h"
 #include "base/text.h"
 #include "session/contexts/client_options.h"
+#include "session/contexts/cluster_identity.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/properties_file.h"
 
@@ -152,6 +153,19 @@ int context_set(const Invocation& call) {
     auto context = find_context(call.arguments[0]);
     if (!context) return usage_error(context.error().detail);
     if (call.options.empty()) return usage_error("context set requires an option, e.g. --read-write.");
+    if (call.has("--accept-cluster-id")) {
+        if (call.options.size() > 1)
+            return usage_error("--accept-cluster-id cannot be used with other options.");
+        const auto id = contexts::accept_refused_cluster_id(*context);
+        if (!id) return report_failure(id.error().detail);
+        if (id->empty())
+            return report_failure(
+                fmt::format("The context {0} has not met a different cluster ID, so nothing was changed. "
+                            "'ripariumctl status --context {0}' checks the ID.",
+                            context->name));
+        return report_done(
+            fmt::format("The context {} now uses the cluster with the ID {}.", context->name, *id));
+    }
     return edit_and_save_context(call, std::move(*context),
                                  fmt::format("Updated the context {}.", call.arguments[0]));
 }
@@ -182,7 +196,7 @@ Commands context_edit_commands() {
     const Option secret{"--secret", "PROPERTY", "Ask for a secret property such as ssl.keystore.password, or read it from the next line of standard input", true};
     const Option prometheus{"--prometheus-port", "PORT", "Read rates from this port of every broker; MSK uses 11001", true};
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
-    const Option production{"--production", "", "Require the typed name for every deletion"};
+    const Option production{"--production", "", "Require the typed name for every deletion and retention change"};
     return {
         {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster", Target::no_cluster, context_add,
          {servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production,
@@ -195,7 +209,8 @@ Commands context_edit_commands() {
         {section::contexts, "context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
          {servers, command_config_option, command_property_option, {"--delete-property", "PROPERTY", "Delete a client property", true},
           username, password, secret, socks_proxy_option, prometheus,
-          read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"}},
+          read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"},
+          {"--accept-cluster-id", "", "Accept the different cluster that the last connection has reported"}},
          "--command-config replaces all client properties. An empty --socks-proxy or --prometheus-port removes that setting.\n  ripariumctl context set staging --read-write"},
         {section::contexts, "context remove", "CONTEXT...", "Remove contexts and their stored secrets", Target::no_cluster, context_remove, {yes_option},
          "  ripariumctl context rm staging"},

@@ -1,17 +1,20 @@
 // ripariumctl apply, dump, compare and document: the commands for cluster files.
 
 #include "session/local/topology/document.h"
+#include "api/analysis/destructive_configs.h"
 #include "api/analysis/resource_diff.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/document_schema.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "session/local/control/control_socket.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
 #include <fmt/format.h>
 #include <iostream>
+#include <unistd.h>
 
 namespace ctl {
 
@@ -100,14 +103,26 @@ std::string plan_text(const ChangeList& changes) {
     return out;
 }
 
-bool confirm_pruning(const Invocation& call, const ChangeList& changes) {
+bool can_delete_topic_records(const api::ResourceChange& change) {
+    if (change.type != api::ResourceType::topic) return false;
+    const auto is_retention = [](const api::FieldChange& field) {
+        return field.field.starts_with(api::config_field_prefix) &&
+               api::can_delete_records(field.field.substr(api::config_field_prefix.size()));
+    };
+    return change.action == ChangeKind::remove ||
+           (change.action == ChangeKind::update && std::ranges::any_of(change.fields, is_retention));
+}
+
+bool confirm_plan(const Invocation& call, const ChangeList& changes) {
     const auto count = std::ranges::count_if(changes, api::deletes_something);
-    if (count == 0) return true;
     // In production, each topic must be named, because its records cannot be restored from a file.
     std::vector<std::string> topics;
     for (const api::ResourceChange& change : changes)
-        if (change.action == ChangeKind::remove && change.type == api::ResourceType::topic)
-            topics.push_back(change.name);
+        if (can_delete_topic_records(change)) topics.push_back(change.name);
+    if (count == 0)
+        return topics.empty() ||
+               confirm_in_production(call, "Apply this plan? Its retention changes can delete records.",
+                                     topics);
     return confirm(call, fmt::format("Apply this plan, which prunes {}?", pluralize(count, "resource")),
                    topics);
 }
@@ -125,7 +140,7 @@ int apply_document(const Invocation& call) {
     const bool possible = count_changes(plan->changes, ChangeKind::impossible) == 0;
     const bool applies = possible && has_work(plan->changes) && !call.has("--dry-run");
     if (applies) {
-        if (!confirm_pruning(call, plan->changes)) return exit_failed;
+        if (!confirm_plan(call, plan->changes)) return exit_failed;
         plan = session.send_request<api::PlanResponse>(
             api::ApplyResources{document->resources, prune, plan->changes});
         if (!plan) return session.exit_code();
@@ -161,6 +176,12 @@ struct ComparedCluster : api::ClusterResources {
     std::optional<api::ComparedBrokers> brokers; ///< Unset for a file without a layout.
 };
 
+bool is_local_cluster_running(const std::string& data_dir) {
+    const auto socket = local::connect_control_socket(data_dir);
+    if (socket) ::close(*socket);
+    return socket.has_value();
+}
+
 /// Reads one side of a comparison. A file stands for what it declares, not for the cluster that it starts.
 base::Result<ComparedCluster> resources_named(const std::string& name) {
     std::error_code error;
@@ -176,6 +197,11 @@ base::Result<ComparedCluster> resources_named(const std::string& name) {
     if (!cluster) return cluster.error();
     BlockingSession session(selection_of(*cluster), BlockingSession::Rows::without, std::chrono::minutes(10));
     auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
+    if (!dump && cluster->context.empty() && !is_local_cluster_running(cluster->data_dir))
+        return base::Error(dump.error().code,
+                           fmt::format("The cluster in {0} must be running to be compared. Start it in the "
+                                       "window, or with 'ripariumctl serve --data-dir {0}'.",
+                                       cluster->data_dir));
     if (!dump) return base::Error(dump.error().code, fmt::format("{}: {}", name, dump.error().detail));
     print_dump_warnings(dump->warnings, "Warning: " + printable(name));
     return ComparedCluster{std::move(dump->resources), api::brokers_of(*dump)};
@@ -247,7 +273,7 @@ Commands document_commands() {
          "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning.\n  ripariumctl dump > shop.yaml"},
         {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
          {output_option},
-         "Each CLUSTER is a context, a data folder, the name of a running cluster, `local`, or a cluster file. Topics, users, ACLs, quotas, the number of brokers in each AZ, and the broker settings that affect clients are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
+         "Each CLUSTER is a context, the name or data folder of a running cluster, `local`, or a cluster file. Topics, users, ACLs, quotas, the number of brokers in each AZ, and the broker settings that affect clients are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
         {section::documents, "document validate", "FILE", "Check a cluster file and its seeds without a cluster", Target::no_cluster, validate_document, {},
          "If the file has a layout, its topics are also checked against that local cluster.\n  ripariumctl document validate shop.yaml"},
         {section::documents, "document schema", "", "Print the JSON Schema of cluster files", Target::no_cluster, print_document_schema, {},

@@ -1,5 +1,6 @@
 // ripariumctl topic ...
 
+#include "api/analysis/destructive_configs.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
@@ -242,6 +243,11 @@ int topic_alter(const Invocation& call) {
         !keys.empty() &&
         !confirm_in_production(
             call, fmt::format("Delete the configs {} of {}?", fmt::join(keys, ", "), subject), keys))
+        return exit_failed;
+    if (std::ranges::any_of(*settings,
+                            [](const auto& setting) { return api::can_delete_records(setting.first); }) &&
+        !confirm_in_production(
+            call, fmt::format("Change the retention of {}? This can delete records.", subject), {name}))
         return exit_failed;
     if (!alter.changes.empty())
         if (const int code =

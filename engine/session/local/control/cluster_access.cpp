@@ -1,7 +1,9 @@
 #include "session/local/control/cluster_access.h"
 
+#include "kafka/client/waiting_client.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/contexts/client_options.h"
+#include "session/contexts/cluster_identity.h"
 #include "session/contexts/context_store.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/security/admin_connection.h"
@@ -13,6 +15,14 @@
 namespace local {
 namespace {
 
+base::Result<> check_context_cluster_id(const api::Context& context, client::ClusterOptions options) {
+    options.operation_timeout = std::chrono::seconds(10);
+    client::WaitingClient cluster(std::move(options));
+    const auto metadata = cluster.wait(cluster->metadata(std::vector<std::string>()));
+    if (!metadata) return metadata.error();
+    return contexts::check_cluster_id(context, metadata->cluster_id);
+}
+
 base::Result<client::ClusterOptions> options_of_saved_context(const std::string& name, AccessMode mode) {
     const auto context = contexts::ContextStore().load(name);
     if (!context) return context.error();
@@ -21,7 +31,10 @@ base::Result<client::ClusterOptions> options_of_saved_context(const std::string&
                            fmt::format("The context {0} is read-only. Allow writes in the window, or with: "
                                        "ripariumctl context set {0} --read-write",
                                        name));
-    return contexts::client_options(*context);
+    auto options = contexts::client_options(*context);
+    if (!options) return options;
+    if (const auto same = check_context_cluster_id(*context, *options); !same) return same.error();
+    return options;
 }
 
 base::Result<client::ClusterOptions> options_of_running_cluster(const std::filesystem::path& data_dir) {

@@ -9,6 +9,7 @@ namespace local {
 
 enum class AccessMode { read, write };
 
+/// For a context, it blocks for up to 10 s to check the cluster's ID.
 /// A local cluster is accessed as its owner. Fails if it is not running. With AccessMode::write, a read-only
 /// context fails with POLICY_VIOLATION.
 base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& cluster, AccessMode mode);

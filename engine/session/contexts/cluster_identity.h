@@ -1,0 +1,20 @@
+#pragma once
+// Detects that a context's bootstrap servers have come to lead to another cluster. As with SSH host keys, the
+// cluster ID of the first connection is recorded, in the context's state folder. The record applies only to
+// the bootstrap servers that it was made for. Any thread; it reads and writes small files.
+
+#include "api/contexts/context.h"
+#include "base/result.h"
+
+namespace contexts {
+
+/// Fails with INCONSISTENT_CLUSTER_ID if `cluster_id` is not the recorded one. Without a record, as for a
+/// context that is not saved, it is compared with `previous_id`, unless that is empty.
+base::Result<> check_cluster_id(const api::Context& context, const std::string& cluster_id,
+                                const std::string& previous_id = {});
+
+/// Records the ID that check_cluster_id() has last refused, and returns it. Returns an empty string, and
+/// changes nothing, if the last check has passed.
+base::Result<std::string> accept_refused_cluster_id(const api::Context& context);
+
+} // namespace contexts
