@@ -3,6 +3,7 @@
 #include "app/background_task.h"
 #include "services/replication/copier.h"
 #include "session/local/control/cluster_access.h"
+#include "session/local/control/write_access.h"
 #include "session/local/topology/document.h"
 
 namespace app {
@@ -23,7 +24,8 @@ api::CopyProgress runCopy(const api::ClusterRef& from, const api::ClusterRef& to
     if (!source) return failedCopy(source.error());
     auto target = local::client_options_for(to, local::AccessMode::write);
     if (!target) return failedCopy(target.error());
-    return replication::copy(std::move(*source), std::move(*target), options, stop, onProgress);
+    return replication::copy(std::move(*source), std::move(*target), options, stop, onProgress,
+                             [&to] { return local::check_write_access(to); });
 }
 
 ui::StopFunction startCopy(const api::ClusterRef& from, const api::ClusterRef& to,

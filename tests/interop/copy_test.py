@@ -4,6 +4,7 @@ import contextlib
 import os
 import signal
 import struct
+import subprocess
 import time
 import unittest
 
@@ -12,7 +13,7 @@ import confluent_kafka
 import copying
 from copying import Consumer, Copy, commit, committed, total_end_offset
 from raw_client import RawConnection, ctl_output, encode_string, until
-from server import Folder, Server
+from server import CTL, Folder, Server
 
 
 class CopyTest(unittest.TestCase):
@@ -147,6 +148,51 @@ class CopyTest(unittest.TestCase):
             connection.call(21, 0, struct.pack('>i', 1) + encode_string(b'newest') + struct.pack('>iiqi', 1, 0, 11, 30_000))
         self.assertIn('Offsets 10 to 10 of newest-0 were deleted', self.copy(topic)['warnings'][0])
         self.assertEqual([record[2] for record in self.contents(self.target, topic)], [b'8', b'9', b'kept'])
+
+    def test_a_full_copy_after_newest_fails(self):
+        topic = clients.create_topic(self.source, 'partial')
+        self.write(self.source, topic, [b'1', b'2', b'3'])
+        self.copy(topic, '--newest', 1)
+        self.write(self.source, topic, [b'4'])
+        self.assertRegex(self.copy(topic, code=1)['error'], 'only its newest records.*Delete the topic on the target')
+        self.assertEqual(self.copy(topic, '--newest', 1)['records'], 1)
+        ctl_output(self.folders[1], 'topic', 'delete', topic)
+        self.copy(topic)
+        self.assert_copied(topic, 4)
+
+    def test_a_refused_copy_changes_nothing_on_the_target(self):
+        clients.create_topic(self.source, 'refused-a', message_timestamp_type='LogAppendTime')
+        clients.create_topic(self.source, 'refused-b', 3)
+        self.write(self.target, clients.create_topic(self.target, 'refused-b'), [b'foreign'])
+
+        def target_state():
+            with Consumer(self.target.bootstrap) as consumer:
+                partitions = {name: len(topic.partitions) for name, topic in consumer.list_topics(timeout=30).topics.items()}
+                partitions.pop('__consumer_offsets', None)  # This consumer creates it.
+                return partitions, total_end_offset(consumer, '__riparium_copy', 1)
+
+        before = target_state()
+        self.assertIn('did not write', self.copy('refused-.*', code=1)['error'])
+        self.assertEqual(target_state(), before)
+
+    def test_a_running_copy_fails_when_its_target_becomes_read_only(self):
+        topic = clients.create_topic(self.source, 'locked')
+        self.write(self.source, topic, [b'1'])
+        subprocess.run([CTL, 'context', 'add', 'prod', '-b', self.target.bootstrap, '--read-write'], check=True, capture_output=True)
+        copy = self.enterContext(Copy(self.folders[0], 'prod', '--topic', topic, '--follow'))
+        self.await_records(topic, 1)
+        subprocess.run([CTL, 'context', 'set', 'prod', '--read-only'], check=True, capture_output=True)
+        self.assertIn('The context prod is read-only', copy.finish(1, timeout=15)['error'])
+
+    def test_sighup_restores_the_announced_timestamp_type(self):
+        topic = clients.create_topic(self.source, 'hangup', message_timestamp_type='LogAppendTime')
+        self.write(self.source, topic, [b'1'])
+        self.addCleanup(signal.signal, signal.SIGHUP, signal.signal(signal.SIGHUP, signal.SIG_DFL))  # The test may run under nohup.
+        copy = self.start_copy(topic, '--follow')
+        self.await_records(topic, 1)
+        copy.process.send_signal(signal.SIGHUP)
+        self.assertIn('temporarily has message.timestamp.type=CreateTime', ' '.join(copy.finish()['warnings']))
+        until(lambda: self.target_config(topic, 'message.timestamp.type') == 'LogAppendTime', 'the timestamp type is restored')
 
     def test_unsafe_copies_are_refused(self):
         for server in self.source, self.target:

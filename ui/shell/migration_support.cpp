@@ -29,7 +29,7 @@ private:
     }
 };
 
-/// The copier has connections of its own, and checks that its target is writable only when it starts.
+/// The copier has connections of its own, and checks that its target is writable only once per second.
 void stopCopiesIntoReadOnlyContext(MainWindow& window, const QString& name) {
     const api::Context* context = window.openClusters().contexts().find(name);
     if (context && !context->read_only) return;

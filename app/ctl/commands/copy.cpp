@@ -1,5 +1,6 @@
 // ripariumctl copy
 
+#include "app/crash_handler.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -8,6 +9,7 @@
 #include "app/ctl/table.h"
 #include "services/replication/copier.h"
 #include "session/local/control/cluster_access.h"
+#include "session/local/control/write_access.h"
 
 #include <boost/json.hpp>
 #include <csignal>
@@ -27,12 +29,15 @@ constexpr const char* verification_names[] = {"pending", "matches", "differs", "
 
 std::atomic<bool> copy_interrupted{false};
 
-/// A second signal terminates the program, which is also safe.
+/// A second SIGINT or SIGTERM terminates the program, which is also safe.
 void catch_copy_interrupt() {
     struct sigaction action {};
     action.sa_handler = [](int) { copy_interrupted = true; };
     action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
     for (const int signal : {SIGINT, SIGTERM}) ::sigaction(signal, &action, nullptr);
+    // A closing terminal sends SIGHUP twice: once from the shell and once from the kernel.
+    action.sa_flags = SA_RESTART;
+    if (!app::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
 }
 
 std::string copied_size_text(double size) {
@@ -190,11 +195,12 @@ int copy_topics(const Invocation& call) {
     {
         CopyReporter reporter;
         std::stop_source stop;
+        const auto on_progress = [&](const api::CopyProgress& progress) {
+            if (copy_interrupted) stop.request_stop();
+            reporter.update(progress);
+        };
         result = replication::copy(std::move(*source), std::move(*target), *options, stop.get_token(),
-                                   [&](const api::CopyProgress& progress) {
-                                       if (copy_interrupted) stop.request_stop();
-                                       reporter.update(progress);
-                                   });
+                                   on_progress, [&] { return local::check_write_access(*to); });
         reporter.update(result);
     }
     const double seconds = std::chrono::duration<double>(CopyClock::now() - started).count();

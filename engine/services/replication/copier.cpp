@@ -13,19 +13,22 @@ namespace {
 using namespace std::chrono_literals;
 using api::CopyPhase;
 using ProgressCallback = std::function<void(const api::CopyProgress&)>;
+using TargetCheck = std::function<base::Result<>()>;
 
 /// Without `follow`, the copy fails if a step makes no progress for this long.
 constexpr auto retry_timeout = 5min;
 /// The time for writes in flight to complete, and for restoring configs after a stop.
 constexpr auto cleanup_timeout = 3s;
 constexpr auto rate_window = 5s;
+constexpr auto target_check_interval = 1s;
 
 class Copier {
 public:
     Copier(client::ClusterOptions source, client::ClusterOptions target, const api::CopyOptions& options,
-           const std::stop_token& stop, const ProgressCallback& on_progress)
-        : on_progress_(on_progress), loop_(stop, [this] { on_progress_(progress()); }),
-          source_(loop_, "source", std::move(source)),
+           const std::stop_token& stop, const ProgressCallback& on_progress, const TargetCheck& check_target)
+        : on_progress_(on_progress), check_target_(check_target),
+          forward_stop_(stop, [this] { stop_.request_stop(); }),
+          loop_(stop_.get_token(), [this] { on_tick(); }), source_(loop_, "source", std::move(source)),
           target_(loop_, "target", std::move(target)), state_{options, source_, target_, {}, {}} {}
     ~Copier() {
         // Running coroutines finish once their connections are closed.
@@ -39,6 +42,9 @@ public:
     api::CopyProgress run();
 
 private:
+    void on_tick();
+    /// Stops the copy and records the failure if the target may no longer be written.
+    void check_write_access();
     void run_steps();
     void check_clusters();
     /// The partition count of each source topic that matches the patterns.
@@ -55,6 +61,11 @@ private:
     api::CopyProgress progress();
 
     const ProgressCallback& on_progress_;
+    const TargetCheck& check_target_;
+    std::stop_source stop_;
+    std::stop_callback<std::function<void()>> forward_stop_;
+    base::Instant next_target_check_{};
+    std::string access_failure_;
     EventLoop loop_;
     Cluster source_, target_;
     CopyState state_;
@@ -70,8 +81,10 @@ api::CopyProgress Copier::run() {
         run_steps();
         result.phase = CopyPhase::finished;
     } catch (const Stopped&) {
+        check_write_access(); // The caller may have stopped the copy for this reason.
         clean_up_after_stop();
         result.phase = CopyPhase::stopped;
+        result.failure = access_failure_;
     } catch (const CopyError& error) {
         result.failure = error.message;
     } catch (const std::exception& error) {
@@ -87,6 +100,20 @@ api::CopyProgress Copier::run() {
                                     name));
     }
     return progress();
+}
+
+void Copier::on_tick() {
+    if (loop_.now() >= next_target_check_) check_write_access();
+    on_progress_(progress());
+}
+
+void Copier::check_write_access() {
+    next_target_check_ = loop_.now() + target_check_interval;
+    if (!check_target_ || !access_failure_.empty()) return;
+    const auto allowed = check_target_();
+    if (allowed) return;
+    access_failure_ = "The copy was stopped, and can be resumed. " + allowed.error().detail;
+    stop_.request_stop();
 }
 
 void Copier::run_steps() {
@@ -190,9 +217,16 @@ void Copier::with_retries(const std::function<void()>& step) {
 
 void Copier::copy_records() {
     if (state_.options.follow) select_topics();
+    // A copy that is refused must leave the target as it is, so this precedes the run's first write and each
+    // new topic or partition.
+    const auto needs_partitions = [this](const auto& topic) {
+        const client::Topic* copy = target_.find(topic.first);
+        return !copy || copy->partitions.size() < topic.second.partitions.size();
+    };
+    if (store_.run() < 0 || std::ranges::any_of(state_.topics, needs_partitions))
+        check_target_partitions(state_);
     store_.open();
     create_topics(state_, store_);
-    // This comes before configure_topics(), so that a topic with foreign records is left as it is.
     resume_partitions(state_, store_);
     configure_topics(state_, store_);
     const auto pipeline = std::make_shared<Pipeline>(state_, store_);
@@ -303,8 +337,8 @@ api::CopyProgress Copier::progress() {
 
 api::CopyProgress copy(client::ClusterOptions source, client::ClusterOptions target,
                        const api::CopyOptions& options, const std::stop_token& stop,
-                       const ProgressCallback& on_progress) {
-    return Copier(std::move(source), std::move(target), options, stop, on_progress).run();
+                       const ProgressCallback& on_progress, const TargetCheck& check_target) {
+    return Copier(std::move(source), std::move(target), options, stop, on_progress, check_target).run();
 }
 
 } // namespace replication

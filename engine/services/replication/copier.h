@@ -12,8 +12,11 @@ namespace replication {
 
 /// Blocks until the copy has finished, failed or been stopped, and returns the final progress. `on_progress`
 /// is called on the calling thread a few times per second. Any thread that may block.
+/// `check_target`, if set, is called there once per second. Its error stops the copy, which then fails with
+/// it.
 api::CopyProgress copy(client::ClusterOptions source, client::ClusterOptions target,
                        const api::CopyOptions& options, const std::stop_token& stop,
-                       const std::function<void(const api::CopyProgress&)>& on_progress);
+                       const std::function<void(const api::CopyProgress&)>& on_progress,
+                       const std::function<base::Result<>()>& check_target = {});
 
 } // namespace replication

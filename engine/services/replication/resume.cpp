@@ -1,6 +1,7 @@
 // Finds where each partition's copy continues, and checks that the source still matches what was copied.
 
 #include "services/replication/pipeline.h"
+#include "services/replication/selection.h"
 #include "services/replication/steps.h"
 
 #include <fmt/format.h>
@@ -49,8 +50,9 @@ std::vector<std::int64_t> replicated_ends(Cluster& target, const std::vector<Par
     }
 }
 
-/// Loads the checkpoints into `state`, and returns the topics that had any.
-std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore& store,
+/// Loads the checkpoints into `state`, and returns the topics that had any. `store` is null if the target has
+/// no checkpoint topic.
+std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store, std::int64_t run,
                                        const std::vector<PartitionRef>& sources,
                                        const std::vector<std::int64_t>& source_starts) {
     const std::vector<PartitionRef> targets = state.locate_all(state.target);
@@ -59,17 +61,18 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore& store,
     std::map<std::string, ResumeSearch> searches;
     for (std::size_t i = 0; i < targets.size(); ++i) {
         Checkpoint fresh;
-        fresh.run = store.run();
+        fresh.run = run;
         fresh.source_cluster = state.source.metadata().cluster_id;
         fresh.source_id = sources[i].topic_id;
         fresh.target_id = targets[i].topic_id;
         fresh.start = fresh.positions[0] = {source_starts[i], ends[i], -1};
         searches.try_emplace(targets[i].name(), std::move(fresh), starts[i]);
     }
-    store.load([&](const std::string& partition, Checkpoint saved) {
+    const auto observe = [&](const std::string& partition, Checkpoint saved) {
         if (const auto search = searches.find(partition); search != searches.end())
             search->second.observe(std::move(saved));
-    });
+    };
+    if (store) store->load(observe);
     std::set<std::string> resumed;
     std::size_t i = 0;
     state.for_each_partition([&](const std::string& name, TopicCopy&, std::size_t, PartitionCopy& copy) {
@@ -79,7 +82,7 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore& store,
         copy.checkpoint = std::move(search.result());
         if (!found) copy.checkpoint.run = -1; // It is not saved yet.
         if (found) resumed.insert(name);
-        if (found && copy.checkpoint.run != store.run() &&
+        if (found && copy.checkpoint.run != run &&
             copy.checkpoint.acknowledged().target > copy.checkpoint.start.target)
             state.progress.resumed = true;
     });
@@ -99,12 +102,10 @@ void start_at_newest(TopicCopy& topic, std::int64_t records) {
     }
 }
 
-} // namespace
-
-void resume_partitions(CopyState& state, CheckpointStore& store) {
+void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) {
     const std::vector<PartitionRef> sources = state.locate_all(state.source);
     const auto starts = state.source.list_offsets(sources, Cluster::Offset::log_start);
-    const std::set<std::string> resumed = load_checkpoints(state, store, sources, starts);
+    const std::set<std::string> resumed = load_checkpoints(state, store, run, sources, starts);
     const auto high_watermarks = state.source.list_offsets(sources, Cluster::Offset::high_watermark);
     const auto stable = state.source.list_offsets(sources, Cluster::Offset::last_stable);
     std::vector<std::int32_t> epochs;
@@ -129,10 +130,15 @@ void resume_partitions(CopyState& state, CheckpointStore& store) {
                             position.source, starts[i] - 1, sources[i].name()));
             position = {starts[i], position.target, -1};
         }
-        if (!state.options.newest_records && copy.checkpoint.start.source > starts[i])
-            state.warn(fmt::format(
-                "Topic {} lacks its older records, because its first copy took only the newest. {}", name,
-                start_over));
+        // Only a run's first attempt checks this, because a new leader may have an earlier log start.
+        if (copy.end < 0 && !state.options.newest_records && copy.checkpoint.start.source > starts[i])
+            throw CopyError{
+                fmt::format(
+                    "Cannot copy all of topic {}: an earlier copy took only its newest records, and older "
+                    "ones cannot be inserted before them. Delete the topic on the target to copy all "
+                    "records, or use --newest again to add only the new ones.",
+                    name),
+                false};
         if (copy.end < 0 && !state.options.follow && stable[i] < high_watermarks[i])
             state.warn(fmt::format("Partition {} has an open transaction at offset {}. Run the copy again "
                                    "for the records from there on.",
@@ -143,6 +149,26 @@ void resume_partitions(CopyState& state, CheckpointStore& store) {
     for (auto& [name, topic] : state.topics)
         if (state.options.newest_records && !resumed.contains(name))
             start_at_newest(topic, *state.options.newest_records);
+}
+
+} // namespace
+
+void check_target_partitions(const CopyState& state) {
+    CopyState existing{state.options, state.source, state.target, {}, {}};
+    for (const auto& [name, topic] : state.topics) {
+        const client::Topic* copy = state.target.find(name);
+        if (!copy || copy->partitions.empty()) continue;
+        TopicCopy& checked = existing.topics[name] = topic;
+        checked.partitions.resize(std::min(topic.partitions.size(), copy->partitions.size()));
+    }
+    if (existing.topics.empty()) return;
+    // Registering a run is a write, so the check uses a number that no run supersedes.
+    CheckpointStore store(state.target);
+    find_positions(existing, state.target.find(checkpoint_topic) ? &store : nullptr, max_offset);
+}
+
+void resume_partitions(CopyState& state, CheckpointStore& store) {
+    find_positions(state, &store, store.run());
 }
 
 } // namespace replication

@@ -19,6 +19,8 @@ void configure_topics(CopyState& state, CheckpointStore& store);
 void restore_configs(CopyState& state, CheckpointStore& store);
 
 // ---- resume.cpp
+/// Fails if resume_partitions() would refuse a partition that exists on the target. It only reads.
+void check_target_partitions(const CopyState& state);
 /// Sets each partition's checkpoint and end. Fails if the target's log cannot be continued.
 void resume_partitions(CopyState& state, CheckpointStore& store);
 

@@ -141,6 +141,12 @@ bool configure_topic(CopyState& state, CheckpointStore& store, const std::string
     const TopicConfigs source = describe_configs(state, state.source, name),
                        target = describe_configs(state, state.target, name);
     bool changed = override_timestamp_configs(state, store, name, target, topic.timestamps_rejected);
+    if (const auto saved = store.overridden_configs().find(name); saved != store.overridden_configs().end())
+        for (const auto& [key, original] : saved->second)
+            state.warn(
+                fmt::format("Topic {} temporarily has {} on the target, so that the records keep their "
+                            "timestamps. The setting is restored when the copy finishes or is stopped.",
+                            name, key + (key == timestamp_type_config ? "=CreateTime" : " lifted")));
     auto max_bytes = config_number(target, "max.message.bytes");
     for (const auto& [key, value] : required_configs(source, target, replicas)) {
         if (config_override(target, key)) {

@@ -4,23 +4,28 @@
 #include "session/contexts/client_options.h"
 #include "session/contexts/context_store.h"
 #include "session/local/control/control_socket.h"
+#include "session/local/control/write_access.h"
 #include "session/local/security/admin_connection.h"
 #include "session/local/topology/node_list.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <unistd.h>
 
 namespace local {
 namespace {
 
+base::Error read_only_context_error(const std::string& name) {
+    return base::Error(kafka::ErrorCode::policy_violation,
+                       fmt::format("The context {0} is read-only. Allow writes in the window, or with: "
+                                   "ripariumctl context set {0} --read-write",
+                                   name));
+}
+
 base::Result<client::ClusterOptions> options_of_saved_context(const std::string& name, AccessMode mode) {
     const auto context = contexts::ContextStore().load(name);
     if (!context) return context.error();
-    if (mode == AccessMode::write && context->read_only)
-        return base::Error(kafka::ErrorCode::policy_violation,
-                           fmt::format("The context {0} is read-only. Allow writes in the window, or with: "
-                                       "ripariumctl context set {0} --read-write",
-                                       name));
+    if (mode == AccessMode::write && context->read_only) return read_only_context_error(name);
     return contexts::client_options(*context);
 }
 
@@ -57,6 +62,19 @@ base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& c
                            "Name either a context or a local cluster's data folder.");
     return cluster.context.empty() ? options_of_running_cluster(cluster.data_dir)
                                    : options_of_saved_context(cluster.context, mode);
+}
+
+base::Result<> check_write_access(const api::ClusterRef& cluster) {
+    if (cluster.context.empty()) return {};
+    const auto saved = contexts::ContextStore().list();
+    if (!saved) return saved.error();
+    const auto context = std::ranges::find(*saved, cluster.context, &api::Context::name);
+    if (context == saved->end())
+        return base::Error(
+            kafka::ErrorCode::policy_violation,
+            fmt::format("The context {} was removed or cannot be read. Add it again.", cluster.context));
+    if (context->read_only) return read_only_context_error(cluster.context);
+    return {};
 }
 
 } // namespace local
