@@ -67,7 +67,7 @@ class WithoutCluster(ContextTest):
 class ReplacedCluster(ContextTest):
     def test_another_cluster_at_the_same_address_is_refused_until_it_is_accepted(self):
         old, new = self.enterContext(Folder()), self.enterContext(Folder())
-        with Server('--data-dir', old):
+        with Server('--data-dir', old, '--preset', 'ha'):
             self.ctl('context add moved -b localhost:9092')
             self.topics('--context moved')
             self.assertIn('nothing was changed', self.ctl('context set moved --accept-cluster-id', code=1).stderr)
@@ -78,7 +78,7 @@ class ReplacedCluster(ContextTest):
             self.addCleanup(watchdog.cancel)
             self.assertTrue(events.stdout.readline())
         self.assertIn('must be running', self.ctl(f'compare {old} {old}', code=2).stderr)
-        with Server('--data-dir', new):
+        with Server('--data-dir', new, '--preset', 'ha'):
             self.ctl(f'topic create other -d {new}')
             for line in ('topic ls --context moved', f'copy --from moved --to {new} --topic other'):
                 self.assertIn('context set moved --accept-cluster-id', self.ctl(line, code=1).stderr)
