@@ -87,6 +87,17 @@ struct GermanDaysTranslator : QTranslator {
 class ConfigurationTest : public QObject {
     Q_OBJECT
 private slots:
+    void all_brokers_omits_per_broker_keys_and_descriptions_are_plain_text() {
+        std::vector entries{entry("broker.rack", "a", 2), entry("num.io.threads", "8", 3)};
+        entries[1].documentation =
+            "<p>Set <code>a.<name></code> &lt; 9.</p><ul><li><a href=\"#x\">One</a></li></ul>";
+        ui::ConfigModel all(ConfigResource::all_brokers), one(ConfigResource::broker);
+        all.setEntries(entries);
+        one.setEntries(entries);
+        QVERIFY(!all.find("broker.rack").isValid() && one.find("broker.rack").isValid());
+        QCOMPARE(all.entry(all.find("num.io.threads"))->documentation,
+                 std::string("Set a.<name> < 9. • One"));
+    }
     void changes_contain_only_modified_values() {
         ui::ConfigModel model(ConfigResource::topic);
         QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);

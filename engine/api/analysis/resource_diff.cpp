@@ -122,8 +122,15 @@ void append_differences(ResourceType type, const ResourceTable& before, const Re
     }
     const ChangeAction undeclared =
         mode == DiffMode::keep_undeclared ? ChangeAction::keep : ChangeAction::remove;
-    for (const auto& [name, fields] : before)
-        if (!after.contains(name)) changes.push_back({undeclared, type, name, {}, {}});
+    for (const auto& [name, fields] : before) {
+        if (after.contains(name)) continue;
+        ResourceChange change{undeclared, type, name, {}, {}};
+        if (mode == DiffMode::compare) // A comparison describes both sides alike.
+            for (const auto& [field, value] : fields) change.fields.push_back({field, value, std::nullopt});
+        std::ranges::stable_partition(change.fields,
+                                      [](const FieldChange& one) { return is_count_field(one.field); });
+        changes.push_back(std::move(change));
+    }
 }
 
 /// ACLs come last, because they may take away the permissions that the other steps need.

@@ -41,6 +41,11 @@ QAbstractButton* deletionButton(rig::MigrationFixture& f) {
     return nullptr;
 }
 
+QString confirmedChanges(rig::MigrationFixture& f) {
+    const auto* dialog = f.find<QDialog>("confirmDeletion");
+    return dialog ? dialog->findChild<QPlainTextEdit*>()->toPlainText() : QString();
+}
+
 } // namespace
 
 class DocumentDialogsTest : public QObject {
@@ -116,20 +121,38 @@ private slots:
         f.makeExternal(false, false);
         QVERIFY(f.part("applyDocument")->isEnabled());
     }
-    void pruning_a_production_cluster_needs_its_typed_name() {
+    void pruning_one_topic_in_production_needs_the_topics_name() {
         rig::MigrationFixture f;
         f.makeExternal(false, true);
         openApplyDialog(f);
         f.press("prune");
         QVERIFY(changeRows(f).contains(u"Delete audit"_s));
         f.press("applyDocument");
+        QVERIFY(confirmedChanges(f).contains(u"Delete: Topic audit"_s) &&
+                !confirmedChanges(f).contains(u"orders"_s));
+        f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
         deletionButton(f)->click();
         QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
-        f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
+        f.find<QLineEdit>("typedName")->setText(u"audit"_s);
         deletionButton(f)->click();
         support::settle(f);
         QVERIFY(!f.cluster.bridge().topics().contains({"audit"}));
         QCOMPARE(f.placeholder(), u"No changes"_s);
+    }
+    void changing_retention_in_production_is_confirmed_for_existing_topics() {
+        rig::MigrationFixture f;
+        f.makeExternal(false, true);
+        openApplyDialog(f);
+        for (api::TopicSpec& topic : *f.migration.documents[u"shop.yaml"_s].resources.topics)
+            topic.config["retention.ms"] = "1000";
+        f.press("reload");
+        f.press("applyDocument");
+        QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
+        QCOMPARE(confirmedChanges(f).count(u"retention.ms"_s), 2);
+        QVERIFY(!confirmedChanges(f).contains(u"refunds"_s));
+        f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
+        QTest::keyClick(f.find<QLineEdit>("typedName"), Qt::Key_Return);
+        QCOMPARE(f.lab.count<api::ApplyResources>(), 1);
     }
     void compare_filters_swaps_and_copies_the_differences() {
         rig::MigrationFixture f;
@@ -139,6 +162,7 @@ private slots:
         QCOMPARE(changeRows(f), (QStringList{u"Different orders"_s, u"Only on the left audit"_s,
                                              u"Only on the left orders.retry"_s}));
         QVERIFY(f.notes().contains(u"could not be read from staging: ACLs"_s));
+        QVERIFY(f.column(4).contains(u"partitions=3"_s));
         f.press("swap");
         f.part<QLineEdit>("filter")->setText(u"AUD"_s);
         QCOMPARE(changeRows(f), QStringList{u"Only on the right audit"_s});

@@ -137,7 +137,7 @@ private slots:
         f.migration.copies.back().report(retrying);
         QVERIFY(f.label("problem").contains(u"NOT_LEADER_OR_FOLLOWER"_s) && f.column(1).startsWith(u"25"_s));
         f.press("stopCopy");
-        QVERIFY(f.migration.copies.back().stopRequested && !f.part("resumeCopy")->isVisible());
+        QVERIFY(f.migration.copies.back().stopRequested && !f.part("resumeCopy")->isEnabled());
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         f.press("resumeCopy");
         QCOMPARE(f.migration.copies.size(), 2U);
@@ -145,6 +145,38 @@ private slots:
             copyProgressIn(api::CopyPhase::finished, api::Verification::differs));
         QVERIFY(f.label("status").startsWith(u"Verification failed"_s));
         QCOMPARE(f.column(3), u"Differs"_s);
+    }
+    void a_followed_copy_is_finished_by_a_run_that_verifies() {
+        rig::MigrationFixture f;
+        ui::CopyRequest request{{}, {}, {{}, "old"}, {{}, "new"}, {}};
+        request.options.follow = true;
+        ui::CopyProgressDialog copy(f.migration.port(), request, &f.window());
+        f.dialog = &copy;
+        copy.show();
+        f.press("finishCopy");
+        QVERIFY(f.migration.copies.back().stopRequested && copy.isCopying());
+        f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
+        QTRY_COMPARE(f.migration.copies.size(), 2U);
+        QVERIFY(!f.migration.copies.back().options.follow && f.migration.copies.back().options.verify);
+        f.migration.copies.back().report(
+            copyProgressIn(api::CopyPhase::finished, api::Verification::matches));
+        QCOMPARE(f.column(2), u"500"_s);
+        QCOMPARE(f.column(3), u"Matches"_s);
+    }
+    void stopping_cancels_a_pending_finish_and_moves_no_button() {
+        rig::MigrationFixture f;
+        ui::CopyRequest request{{}, {}, {{}, "old"}, {{}, "new"}, {}};
+        request.options.follow = true;
+        ui::CopyProgressDialog copy(f.migration.port(), request, &f.window());
+        f.dialog = &copy;
+        copy.show();
+        f.press("finishCopy");
+        const int closeX = f.part("dismiss")->x(), stopX = f.part("stopCopy")->x();
+        f.press("stopCopy");
+        f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
+        support::settle(f);
+        QCOMPARE(f.migration.copies.size(), 1U);
+        QVERIFY(f.part("dismiss")->x() == closeX && f.part("stopCopy")->x() == stopX);
     }
     void closing_anything_that_a_copy_needs_asks_first_data() {
         QTest::addColumn<QString>("what");

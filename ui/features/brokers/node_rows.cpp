@@ -51,10 +51,16 @@ Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker) {
                          : combined->second.active          ? NodeRows::tr("broker, active controller")
                                                             : NodeRows::tr("broker, controller");
     Line line = nodeLine(rows, broker, role);
-    const auto rate = [](bool isMeasured, double bytes) {
-        return isMeasured ? LineCell{format::byteRate(bytes), qint64{qRound64(bytes)}} : countCell({});
+    // An external broker that is down reports nothing. Its last known disk usage is still shown.
+    const bool isSilent = rows.cluster.external && broker.state != api::NodeState::online;
+    const auto rate = [isSilent](bool isMeasured, double bytes) {
+        return isMeasured && !isSilent ? LineCell{format::byteRate(bytes), qint64{qRound64(bytes)}}
+                                       : countCell({});
     };
-    const QString used = textIfKnown(rows.cluster, api::DataKind::log_sizes, format::bytes(broker.disk_used));
+    const QString used =
+        isSilent && broker.disk_used == 0
+            ? QString(format::none)
+            : textIfKnown(rows.cluster, api::DataKind::log_sizes, format::bytes(broker.disk_used));
     const QString disk = broker.disk_size > 0
                              ? NodeRows::tr("%1 of %2 used").arg(used, format::bytes(broker.disk_size))
                              : NodeRows::tr("The broker does not report the size of its disk.");

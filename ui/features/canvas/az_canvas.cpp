@@ -198,7 +198,11 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
         }
         // Place brokers above controllers, and sort each kind by id.
         placeCard(card, row.az, brokersInAz[row.az]++);
-        card->setMeasurements(measured);
+        // An external broker that is down reports nothing. Its last known disk usage is still shown.
+        const bool isSilent = isExternal_ && row.state != api::NodeState::online;
+        card->setMeasurements(
+            isSilent ? BrokerMeasurements{false, false, measured.diskUsed && row.disk_used > 0, false}
+                     : measured);
         card->setRow(row, column(row.az)->isCut());
     }
     for (const auto& [key, row] : rows.controllers) {

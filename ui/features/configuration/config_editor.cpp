@@ -1,5 +1,6 @@
 #include "ui/features/configuration/config_editor.h"
 
+#include "api/analysis/destructive_configs.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/lines_model.h"
 #include "ui/core/models/quantity.h"
@@ -90,7 +91,10 @@ QWidget* ConfigEditor::buildBar() {
     undoButton_ = new QPushButton(tr("Undo"), bar);
     style::setKind(undoButton_, "link"_L1);
     connect(undoButton_, &QPushButton::clicked, this, [this] {
-        if (undoChanges_) send(*std::exchange(undoChanges_, std::nullopt), std::nullopt);
+        if (!undoChanges_) return;
+        confirmInProduction(*undoChanges_, [this] {
+            if (undoChanges_) send(*std::exchange(undoChanges_, std::nullopt), std::nullopt);
+        });
     });
     discardButton_ = new QPushButton(tr("Discard"), bar);
     connect(discardButton_, &QPushButton::clicked, &model_, &ConfigModel::discardChanges);
@@ -317,19 +321,29 @@ void ConfigEditor::review() {
     column->addWidget(table, 1);
     endDialog(dialog, tr("Save"), "primary"_L1, [this, dialog] {
         dialog->accept();
-        const auto save = [this] {
+        confirmInProduction(model_.changes(), [this] {
             if (saveDisabledReason().isEmpty()) send(model_.changes(), model_.inverseChanges());
-        };
-        if (std::ranges::all_of(model_.changes(), [](const auto& it) { return it.second.has_value(); }))
-            return save();
-        const bool isTopic = resource_.kind == api::ConfigResource::topic;
-        const QString name = isTopic ? qt(resource_.name) : cluster_.name();
-        const Deletion deletion{name, tr("Delete overrides of %1?").arg(name),
-                                tr("The keys return to their defaults. A shorter retention deletes records."),
-                                tr("Save")};
-        confirmDeletionInProduction(cluster_, this, deletion, save);
+        });
     });
     openDialog(cluster_, dialog);
+}
+
+void ConfigEditor::confirmInProduction(const ConfigModel::Changes& changes, std::function<void()> then) {
+    QStringList destructiveKeys;
+    for (const auto& [key, value] : changes)
+        if (api::can_delete_records(key)) destructiveKeys << qt(key);
+    const bool deletesOverride = std::ranges::any_of(changes, [](const auto& it) { return !it.second; });
+    if (destructiveKeys.isEmpty() && !deletesOverride) return then();
+    const QString name = resource_.kind == api::ConfigResource::topic ? qt(resource_.name) : cluster_.name();
+    Deletion deletion{name, tr("Delete overrides of %1?").arg(name),
+                      tr("The keys return to their defaults. A shorter retention deletes records."),
+                      tr("Save")};
+    if (!destructiveKeys.isEmpty()) {
+        deletion.title = tr("Change the retention of %1?").arg(name);
+        deletion.consequences =
+            tr("Changing %1 can delete records permanently.").arg(destructiveKeys.join(u", "_s));
+    }
+    confirmDeletionInProduction(cluster_, this, deletion, std::move(then));
 }
 
 QString ConfigEditor::saveDisabledReason() const {

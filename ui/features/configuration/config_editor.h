@@ -48,6 +48,8 @@ private:
     void showEmptyState();
     /// Asks the broker to validate the changes without applying them.
     void check();
+    /// Calls `then`. In production, deleting an override or changing retention first needs the typed name.
+    void confirmInProduction(const ConfigModel::Changes& changes, std::function<void()> then);
     void send(const ConfigModel::Changes& changes, std::optional<ConfigModel::Changes> back);
     void onEvents(const std::vector<api::Event>& events);
     void onAvailabilityChanged();

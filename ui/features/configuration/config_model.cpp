@@ -18,6 +18,11 @@ ConfigModel::ConfigModel(api::ConfigResource::Kind owner, QObject* parent)
 }
 
 void ConfigModel::setEntries(std::vector<api::ConfigEntry> entries) {
+    // The values for all brokers are read from one of them.
+    if (overrideSource_ == api::ConfigSource::dynamic_default_broker)
+        std::erase_if(entries, [](const api::ConfigEntry& it) { return isPerBrokerKey(it.name); });
+    for (api::ConfigEntry& it : entries)
+        it.documentation = plainDocumentation(qt(it.documentation)).toStdString();
     // Reset the model only if the keys changed, so that selection and scrolling survive a reload.
     const bool same =
         std::ranges::equal(entries, entries_, {}, &api::ConfigEntry::name, &api::ConfigEntry::name);

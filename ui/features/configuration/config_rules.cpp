@@ -4,6 +4,7 @@
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <algorithm>
 #include <limits>
 
@@ -179,6 +180,34 @@ QString categoryTitle(ConfigCategory category) {
         return ConfigRules::tr("Other");
     }
     return {};
+}
+
+bool isPerBrokerKey(std::string_view name) {
+    constexpr std::string_view keys[] = {"advertised.host.name",
+                                         "advertised.listeners",
+                                         "advertised.port",
+                                         "broker.id",
+                                         "broker.rack",
+                                         "host.name",
+                                         "listeners",
+                                         "log.dir",
+                                         "log.dirs",
+                                         "metadata.log.dir",
+                                         "node.id",
+                                         "port",
+                                         "process.roles"};
+    return std::ranges::find(keys, name) != std::end(keys);
+}
+
+QString plainDocumentation(QString html) {
+    constexpr auto anyCase = QRegularExpression::CaseInsensitiveOption;
+    static const QRegularExpression item(u"<li>"_s, anyCase);
+    static const QRegularExpression block(
+        u"</?(p|br|ul|ol|li|div|pre|h[1-6]|table|tr|td|th)(\\s[^<>]*)?/?>"_s, anyCase);
+    static const QRegularExpression span(u"</?(a|b|i|u|em|strong|code|tt|span)(\\s[^<>]*)?/?>"_s, anyCase);
+    html.replace(item, u" • "_s).replace(block, u" "_s).remove(span);
+    html.replace("&lt;"_L1, "<"_L1).replace("&gt;"_L1, ">"_L1).replace("&quot;"_L1, "\""_L1);
+    return html.replace("&nbsp;"_L1, " "_L1).replace("&amp;"_L1, "&"_L1).simplified();
 }
 
 QStringList choicesOf(const api::ConfigEntry& entry) {

@@ -29,6 +29,11 @@ enum class ConfigCategory {
 ConfigCategory categoryOf(const QString& name);
 QString categoryTitle(ConfigCategory category);
 
+/// Whether each broker has its own value of the key, such as its ID, rack or address.
+bool isPerBrokerKey(std::string_view name);
+/// Converts the HTML in Apache Kafka's descriptions to plain text. Placeholders such as <listener> stay.
+QString plainDocumentation(QString html);
+
 /// The allowed values of an enumerated key. Empty if the key takes free text.
 QStringList choicesOf(const api::ConfigEntry& entry);
 /// The value that means "no limit" for this key, if there is one.

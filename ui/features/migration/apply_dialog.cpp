@@ -1,5 +1,6 @@
 #include "ui/features/migration/apply_dialog.h"
 
+#include "api/analysis/destructive_configs.h"
 #include "api/analysis/resource_diff.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/confirm_deletion.h"
@@ -31,6 +32,32 @@ int countPlanSteps(const std::vector<api::ResourceChange>& plan) {
 /// Also counts the updates that remove an override, a limit or a credential.
 int countPlanDeletions(const std::vector<api::ResourceChange>& plan) {
     return static_cast<int>(std::ranges::count_if(plan, api::deletes_something));
+}
+
+/// Returns the part of the step that deletes something. With `withRetention`, that includes the changes to an
+/// existing topic that can delete records.
+std::optional<api::ResourceChange> destructivePart(api::ResourceChange step, bool withRetention) {
+    if (step.action == PlanAction::remove) return step;
+    if (step.action != PlanAction::update) return std::nullopt;
+    std::erase_if(step.fields, [withRetention](const api::FieldChange& change) {
+        const std::string_view field = change.field;
+        const bool isRetention = field.starts_with(api::config_field_prefix) &&
+                                 api::can_delete_records(field.substr(api::config_field_prefix.size()));
+        return change.after && !(withRetention && isRetention);
+    });
+    if (step.fields.empty()) return std::nullopt;
+    return step;
+}
+
+/// Adds a scrolling list to the confirmation that is open over `owner`, below its `consequences`.
+void listInConfirmation(QWidget& owner, const QString& consequences, const QStringList& lines) {
+    QDialog* dialog = owner.findChildren<QDialog*>(u"confirmDeletion"_s).back();
+    auto* column = static_cast<QVBoxLayout*>(dialog->layout());
+    auto* list = new NotesView(ApplyDialog::tr("Changes to confirm"), 8, dialog);
+    for (QLabel* label : dialog->findChildren<QLabel*>())
+        if (label->text() == consequences) column->insertWidget(column->indexOf(label) + 1, list);
+    list->setNotes(lines);
+    dialog->adjustSize();
 }
 
 } // namespace
@@ -165,18 +192,31 @@ void ApplyDialog::updateControls() {
 }
 
 void ApplyDialog::confirmAndApply() {
-    const int deletions = countPlanDeletions(*plan_);
-    if (deletions == 0) return apply();
-    const Deletion deletion{
-        .name = cluster_.name(),
-        .title = tr("Apply %n deletion(s) to %1?", nullptr, deletions).arg(cluster_.name()),
-        .consequences =
+    QStringList names, lines;
+    for (const api::ResourceChange& step : *plan_)
+        if (const auto part = destructivePart(step, cluster_.isProduction())) {
+            names << qt(part->name);
+            lines << changeText(*part, ChangeMode::plan);
+        }
+    if (lines.isEmpty()) return apply();
+    Deletion deletion{
+        .name = names.size() == 1 ? names.front() : cluster_.name(),
+        .title = tr("Apply these changes to %1?").arg(cluster_.name()),
+        .consequences = tr("Changing a topic’s retention or cleanup policy can delete records permanently."),
+        .actionText = tr("Apply")};
+    if (const int deletions = countPlanDeletions(*plan_); deletions > 0) {
+        deletion.title = tr("Apply %n deletion(s) to %1?", nullptr, deletions).arg(cluster_.name());
+        const QString effects =
             tr("Deleted topics lose their records permanently. Deleted users, ACLs, quotas and settings "
-               "affect clients at once."),
-        .actionText = tr("Apply and delete")};
+               "affect clients at once.");
+        deletion.consequences =
+            lines.size() > deletions ? QString(effects + u' ' + deletion.consequences) : effects;
+        deletion.actionText = tr("Apply and delete");
+    }
     confirmDeletion(cluster_, this, deletion, [this, sequence = planSequence_] {
         if (sequence == planSequence_) apply();
     });
+    listInConfirmation(*this, deletion.consequences, lines);
 }
 
 void ApplyDialog::apply() {

@@ -13,6 +13,7 @@
 #include <QPointer>
 #include <QProgressBar>
 #include <QPushButton>
+#include <utility>
 
 namespace ui {
 
@@ -69,8 +70,16 @@ CopyProgressDialog::CopyProgressDialog(MigrationPort port, CopyRequest request, 
     column->addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));
     QDialogButtonBox* buttons = addDialogButtons(this, tr("Close"), u"migration"_s);
     stopButton_ = makeDialogButton(tr("Stop"), "stopCopy", this, [this] { stop(); });
-    buttons->addButton(stopButton_, QDialogButtonBox::ActionRole);
-    resumeButton_ = addPrimaryButton(buttons, tr("Resume"), "resumeCopy", [this] { start(); });
+    resumeButton_ = makeDialogButton(tr("Resume"), "resumeCopy", this, [this] { start(); });
+    finishButton_ =
+        makeDialogButton(tr("Finish and verify"), "finishCopy", this, [this] { finishAndVerify(); });
+    finishButton_->setToolTip(tr("Stop following, copy the remaining records and verify the copy. "
+                                 "Stop the producers and consumers first."));
+    style::setKind(finishButton_, "primary"_L1);
+    // Buttons are disabled rather than hidden, so that none of them moves under the pointer.
+    for (QPushButton* button : {finishButton_, stopButton_, resumeButton_})
+        buttons->addButton(button, QDialogButtonBox::ActionRole);
+    finishButton_->setVisible(following_);
     resizeInCharacters(this, 124, 30);
     topics_->table().setFocus();
     start();
@@ -79,27 +88,55 @@ CopyProgressDialog::CopyProgressDialog(MigrationPort port, CopyRequest request, 
 void CopyProgressDialog::start() {
     running_ = true;
     stopping_ = false;
+    finishPending_ = false;
+    for (const api::TopicCopyProgress& topic : progress_.topics) earlierRecords_[topic.topic] = topic.records;
+    earlierBytes_ = progress_.bytes;
     progress_ = {};
+    progress_.bytes = earlierBytes_;
     copyingTime_.invalidate();
     showProgress();
-    stop_ = port_.copy(request_.source, request_.target, request_.options, this,
+    api::CopyOptions options = request_.options;
+    options.follow = following_;
+    stop_ = port_.copy(request_.source, request_.target, options, this,
                        [this](const api::CopyProgress& progress) { onProgress(progress); });
 }
 
 void CopyProgressDialog::stop() {
     if (!isCopying()) return;
-    stopping_ = true;
+    finishPending_ = false;
+    if (!std::exchange(stopping_, true)) stop_();
     showProgress();
-    stop_();
+}
+
+void CopyProgressDialog::finishAndVerify() {
+    following_ = false;
+    if (!running_) return start();
+    finishPending_ = true;
+    if (!std::exchange(stopping_, true)) stop_();
+    showProgress();
 }
 
 void CopyProgressDialog::onProgress(const api::CopyProgress& progress) {
     progress_ = progress;
+    progress_.bytes += earlierBytes_;
+    for (api::TopicCopyProgress& topic : progress_.topics) topic.records += earlierRecords_[topic.topic];
     if (progress.phase == api::CopyPhase::copying && !copyingTime_.isValid()) {
         copyingTime_.start();
         initialTotals_ = copyTotals(progress);
     }
-    running_ = !hasEnded(progress);
+    if (finishPending_ && hasEnded(progress) && progress.phase != api::CopyPhase::failed) {
+        // Queued, because start() replaces the run that is calling.
+        const auto next = [this] { finishPending_ ? start() : onStopped(); };
+        QMetaObject::invokeMethod(this, next, Qt::QueuedConnection);
+        return;
+    }
+    if (hasEnded(progress)) return onStopped();
+    showProgress();
+}
+
+void CopyProgressDialog::onStopped() {
+    running_ = false;
+    finishPending_ = false;
     showProgress();
 }
 
@@ -125,9 +162,9 @@ void CopyProgressDialog::showProgress() {
                              {}, {});
     topics_->set(copyTopicLines(progress_));
     warnings_->setNotes(toStringList(progress_.warnings));
-    stopButton_->setVisible(running_);
-    stopButton_->setEnabled(!stopping_);
-    resumeButton_->setVisible(!running_ && !finished);
+    stopButton_->setEnabled(isCopying());
+    resumeButton_->setEnabled(!running_ && !finished);
+    finishButton_->setEnabled(following_);
 }
 
 void CopyProgressDialog::reject() {

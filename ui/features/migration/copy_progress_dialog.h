@@ -7,6 +7,7 @@
 #include "ui/features/migration/dialog_parts.h"
 
 #include <QElapsedTimer>
+#include <map>
 
 class QProgressBar;
 
@@ -22,14 +23,17 @@ public:
 
     const CopyRequest& request() const { return request_; }
     /// False once the copy has ended or was asked to stop.
-    bool isCopying() const { return running_ && !stopping_; }
+    bool isCopying() const { return running_ && (!stopping_ || finishPending_); }
     void stop();
     /// Asks first while the copy is running.
     void reject() override;
 
 private:
     void start();
+    /// Stops following, then runs the same copy once more without following, which verifies it.
+    void finishAndVerify();
     void onProgress(const api::CopyProgress& progress);
+    void onStopped();
     std::optional<std::int64_t> remainingMs() const;
     void showProgress();
 
@@ -39,6 +43,11 @@ private:
     StopFunction stop_;
     bool running_ = false;
     bool stopping_ = false;
+    bool following_ = request_.options.follow;
+    bool finishPending_ = false; ///< The last run starts when the current one has stopped.
+    /// What this dialog's earlier runs wrote. The copier counts each run from zero.
+    std::map<std::string, std::int64_t> earlierRecords_;
+    std::int64_t earlierBytes_ = 0;
     QElapsedTimer copyingTime_; ///< Since this run began to copy records.
     CopyTotals initialTotals_;  ///< At that time.
     QLabel* status_ = nullptr;
@@ -49,6 +58,7 @@ private:
     NotesView* warnings_ = nullptr;
     QPushButton* stopButton_ = nullptr;
     QPushButton* resumeButton_ = nullptr;
+    QPushButton* finishButton_ = nullptr;
 };
 
 /// The copies that are running in `window`. With `cluster`, only those that read or write it.
