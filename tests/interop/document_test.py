@@ -149,7 +149,9 @@ class Starting(DocumentTest):
         self.assertCountEqual(self.ctl('run', '--file', EXAMPLE, '--', 'sh', '-c', script, CTL).stdout.split(), ['c-1', 'c-2'])
         self.assertNotIn('hunter2', (self.folder / 'dump.json').read_text())
         differences = self.ctl('compare', 'dump.json', EXAMPLE, code=1).stdout.splitlines()[2:]
-        self.assertEqual(differences, ['- user app'])  # `run` adds this user for its client configurations.
+        # `run` adds this user for its client configurations.
+        self.assertEqual(differences[0], '- user app')
+        self.assertEqual({line.partition(' = ')[2] for line in differences[1:]}, {'(password)'})
 
     def test_a_restart_keeps_the_data_and_never_rewrites_the_file(self):
         self.write('seed.jsonl', '1\n2\n')
