@@ -17,13 +17,6 @@ namespace {
 
 using Completion = ValueKind::Completion;
 
-/// An error may quote a broker or a stranger's file, whose control characters could command the terminal.
-std::string printable_lines(std::string message) {
-    std::ranges::replace_if(
-        message, [](unsigned char c) { return c < ' ' && c != '\n' && c != '\t'; }, '?');
-    return message;
-}
-
 constexpr std::array kinds{
     ValueKind{"AZ", "the name of an AZ", Completion::azs},
     ValueKind{"AZ1", "two AZs, e.g. a b", Completion::azs},
