@@ -65,7 +65,7 @@ class InvalidFiles(DocumentTest):
                 for part in expected:
                     self.assertIn(part, error)
                 self.assertNotIn('hunter2', error)
-        self.assertNotIn('\x1b', self.ctl('run', '--file', self.write('a.yaml', topic + '  seed: "\\e[2J.jsonl"'), code=1).stderr)
+        self.assertNotIn('\x1b', self.ctl('run', '--file', self.write('a.yaml', topic + '  seed: "\\e[2J.jsonl"'), code=2).stderr)
 
     def test_compare_shows_brokers_and_their_settings(self):
         self.write('a.yaml', 'name: a\npreset: single\nbroker_config: {num.partitions: 1, log.retention.hours: 1}')
