@@ -65,7 +65,7 @@ class InvalidFiles(DocumentTest):
                 for part in expected:
                     self.assertIn(part, error)
                 self.assertNotIn('hunter2', error)
-        self.assertNotIn('\x1b', self.ctl('run', '--file', self.write('a.yaml', topic + '  seed: "\\e[2J.jsonl"'), code=1).stderr)
+        self.assertNotIn('\x1b', self.ctl('run', '--file', self.write('a.yaml', topic + '  seed: "\\e[2J.jsonl"'), code=2).stderr)
 
     def test_compare_shows_brokers_and_their_settings(self):
         self.write('a.yaml', 'name: a\npreset: single\nbroker_config: {num.partitions: 1, log.retention.hours: 1}')
@@ -149,7 +149,9 @@ class Starting(DocumentTest):
         self.assertCountEqual(self.ctl('run', '--file', EXAMPLE, '--', 'sh', '-c', script, CTL).stdout.split(), ['c-1', 'c-2'])
         self.assertNotIn('hunter2', (self.folder / 'dump.json').read_text())
         differences = self.ctl('compare', 'dump.json', EXAMPLE, code=1).stdout.splitlines()[2:]
-        self.assertEqual(differences, ['- user app'])  # `run` adds this user for its client configurations.
+        # `run` adds this user for its client configurations.
+        self.assertEqual(differences[0], '- user app')
+        self.assertEqual({line.partition(' = ')[2] for line in differences[1:]}, {'(password)'})
 
     def test_a_restart_keeps_the_data_and_never_rewrites_the_file(self):
         self.write('seed.jsonl', '1\n2\n')
