@@ -79,6 +79,7 @@ class ReplacedCluster(ContextTest):
             self.assertTrue(events.stdout.readline())
         self.assertIn('must be running', self.ctl(f'compare {old} {old}', code=2).stderr)
         with Server('--data-dir', new, '--preset', 'ha'):
+            self.ctl(f'cluster use-default-port -d {new}')
             self.ctl(f'topic create other -d {new}')
             for line in ('topic ls --context moved', f'copy --from moved --to {new} --topic other'):
                 self.assertIn('context set moved --accept-cluster-id', self.ctl(line, code=1).stderr)
