@@ -3,7 +3,6 @@
 #include "app/background_task.h"
 #include "services/replication/copier.h"
 #include "session/local/control/cluster_access.h"
-#include "session/local/control/write_access.h"
 #include "session/local/topology/document.h"
 
 namespace app {

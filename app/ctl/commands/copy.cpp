@@ -9,7 +9,6 @@
 #include "app/ctl/table.h"
 #include "services/replication/copier.h"
 #include "session/local/control/cluster_access.h"
-#include "session/local/control/write_access.h"
 
 #include <boost/json.hpp>
 #include <csignal>

@@ -6,7 +6,6 @@
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/context_store.h"
 #include "session/local/control/control_socket.h"
-#include "session/local/control/write_access.h"
 #include "session/local/security/admin_connection.h"
 #include "session/local/topology/node_list.h"
 

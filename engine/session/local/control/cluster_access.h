@@ -14,4 +14,8 @@ enum class AccessMode { read, write };
 /// context fails with POLICY_VIOLATION.
 base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& cluster, AccessMode mode);
 
+/// Fails if `cluster` is a saved context that is now read-only, removed or unreadable. It never uses the
+/// keyring, so a long-running tool can call it every second.
+base::Result<> check_write_access(const api::ClusterRef& cluster);
+
 } // namespace local
