@@ -1732,6 +1732,18 @@ The table shows what remains to be done.</source>
         <translation>Kế hoạch chưa hoàn tất: %1
 Bảng cho biết những việc còn lại.</translation>
     </message>
+    <message>
+        <source>Changes to confirm</source>
+        <translation>Các thay đổi cần xác nhận</translation>
+    </message>
+    <message>
+        <source>Apply these changes to %1?</source>
+        <translation>Áp dụng các thay đổi này cho %1?</translation>
+    </message>
+    <message>
+        <source>Changing a topic’s retention or cleanup policy can delete records permanently.</source>
+        <translation>Thay đổi chế độ lưu giữ hoặc chính sách dọn dẹp của topic có thể xóa vĩnh viễn các bản ghi.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ApprovalBanner</name>
@@ -3373,6 +3385,22 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Read at %1</source>
         <translation>Đọc lúc %1</translation>
     </message>
+    <message>
+        <source>Delete overrides of %1?</source>
+        <translation>Xóa các giá trị ghi đè của %1?</translation>
+    </message>
+    <message>
+        <source>The keys return to their defaults. A shorter retention deletes records.</source>
+        <translation>Các khóa trở về giá trị mặc định. Thời gian lưu giữ ngắn hơn sẽ xóa bản ghi.</translation>
+    </message>
+    <message>
+        <source>Change the retention of %1?</source>
+        <translation>Thay đổi chế độ lưu giữ của %1?</translation>
+    </message>
+    <message>
+        <source>Changing %1 can delete records permanently.</source>
+        <translation>Thay đổi %1 có thể xóa vĩnh viễn các bản ghi.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ConfigModel</name>
@@ -4539,6 +4567,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Keep copying</source>
         <translation>Tiếp tục sao chép</translation>
+    </message>
+    <message>
+        <source>Finish and verify</source>
+        <translation>Hoàn tất và xác minh</translation>
+    </message>
+    <message>
+        <source>Stop following, copy the remaining records and verify the copy. Stop the producers and consumers first.</source>
+        <translation>Ngừng theo dõi, sao chép các bản ghi còn lại và xác minh bản sao. Hãy dừng các producer và consumer trước.</translation>
     </message>
 </context>
 <context>
@@ -9746,6 +9782,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>There is no saved context with this name.</source>
         <translation>Không có context đã lưu nào mang tên này.</translation>
+    </message>
+    <message>
+        <source>A document in %1 cannot use the seed file %2. Save the copy beside the original.</source>
+        <translation>Tài liệu trong %1 không thể dùng tệp seed %2. Hãy lưu bản sao cạnh bản gốc.</translation>
     </message>
 </context>
 <context>
@@ -15964,10 +16004,6 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>Open a cluster</source>
         <translation>Mở một cụm</translation>
-    </message>
-    <message>
-        <source>Riparium clusters (*.riparium)</source>
-        <translation>Cụm Riparium (*.riparium)</translation>
     </message>
     <message>
         <source>New cluster…</source>
