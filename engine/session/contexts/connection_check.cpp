@@ -226,7 +226,7 @@ private:
             if (!mechanisms.empty()) return diagnose_missing_sasl(mechanisms, settings_);
         }
         return {ConnectionStep::api_versions, StepOutcome::failed,
-                "The Metadata request failed: " + sentence_of(error),
+                "The Metadata request failed: " + error_message_of(error),
                 "Check the broker's log, and run the test again.", 0};
     }
 
@@ -299,8 +299,8 @@ private:
             };
             if (!attempts[i].error || std::ranges::any_of(bootstrap, has_answered)) continue;
             if (!failed) failed = &attempts[i];
-            problems.push_back(
-                fmt::format("Broker {} at {}", metadata.brokers[i].node_id, sentence_of(*attempts[i].error)));
+            problems.push_back(fmt::format("Broker {} at {}", metadata.brokers[i].node_id,
+                                           error_message_of(*attempts[i].error)));
         }
         const std::size_t count = attempts.size();
         auto result = step_passed(ConnectionStep::advertised_addresses,
@@ -320,7 +320,7 @@ private:
                       advertised_fix(*failed, unreachable == count), 0};
         } else if (dead != bootstrap.end()) {
             result = {result.step, StepOutcome::warning,
-                      result.detail + " One bootstrap server is not: " + sentence_of(*dead->error),
+                      result.detail + " One bootstrap server is not: " + error_message_of(*dead->error),
                       "Correct that address in the bootstrap servers, or remove it.", 0};
         }
         report(result);

@@ -32,7 +32,7 @@ api::ConnectionStepResult diagnose_dns(const Attempt& attempt, const ClientSetti
     if (attempt.setup.problem != SetupProblem::unknown_host)
         fix = "Check your network connection and its DNS server.";
     if (settings.socks_proxy) fix = "Check the name of the SOCKS5 proxy.";
-    return failure_at(ConnectionStep::dns, sentence_of(*attempt.error), fix);
+    return failure_at(ConnectionStep::dns, error_message_of(*attempt.error), fix);
 }
 
 api::ConnectionStepResult diagnose_tcp(const Attempt& attempt, const ClientSettings& settings) {
@@ -47,7 +47,7 @@ api::ConnectionStepResult diagnose_tcp(const Attempt& attempt, const ClientSetti
                           settings.socks_proxy->text(), settings.socks_proxy->port);
     else if (settings.socks_proxy)
         fix = "Check the broker's name and port, and that the host of the SOCKS5 proxy can reach them.";
-    return failure_at(ConnectionStep::tcp, sentence_of(*attempt.error), fix);
+    return failure_at(ConnectionStep::tcp, error_message_of(*attempt.error), fix);
 }
 
 std::string tls_fix(net::TlsProblem problem, const ClientSettings& settings) {
@@ -94,7 +94,7 @@ api::ConnectionStepResult diagnose_tls(const Attempt& attempt, const ClientSetti
             ConnectionStep::tls,
             attempt.endpoint.text() + " accepted the connection, but did not respond to the TLS handshake.",
             "Check that this is the port of a Kafka listener with TLS, and that the broker is not stalled.");
-    std::string detail = sentence_of(*attempt.error);
+    std::string detail = error_message_of(*attempt.error);
     if (!attempt.setup.rejected_subject.empty())
         detail += fmt::format(" Its subject is {}.", attempt.setup.rejected_subject);
     return failure_at(ConnectionStep::tls, detail, tls_fix(attempt.setup.tls, settings));
@@ -111,7 +111,7 @@ api::ConnectionStepResult diagnose_api_versions(const Attempt& attempt, const Cl
     // With TLS 1.3, a broker checks the client's certificate after the client has finished the handshake.
     if (settings.tls && attempt.setup.problem == SetupProblem::closed)
         fix = tls_fix(net::TlsProblem::other, settings);
-    return failure_at(ConnectionStep::api_versions, sentence_of(*attempt.error), fix);
+    return failure_at(ConnectionStep::api_versions, error_message_of(*attempt.error), fix);
 }
 
 std::string credentials_fix(const Attempt& attempt, const ClientSettings& settings) {
@@ -135,7 +135,7 @@ std::string credentials_fix(const Attempt& attempt, const ClientSettings& settin
 
 api::ConnectionStepResult diagnose_sasl(const Attempt& attempt, const ClientSettings& settings) {
     const kafka::ErrorCode code = attempt.error->code;
-    std::string detail = sentence_of(*attempt.error), fix = credentials_fix(attempt, settings);
+    std::string detail = error_message_of(*attempt.error), fix = credentials_fix(attempt, settings);
     if (attempt.setup.stage == SetupStage::credentials) {
         if (attempt.setup.problem == SetupProblem::timed_out)
             detail = "The credentials were not obtained in time.";
@@ -154,7 +154,7 @@ api::ConnectionStepResult diagnose_sasl(const Attempt& attempt, const ClientSett
 
 } // namespace
 
-std::string sentence_of(const base::Error& error) {
+std::string error_message_of(const base::Error& error) {
     const std::string text(base::trimmed(error.detail));
     return text.ends_with('.') || text.ends_with('?') ? text : text + '.';
 }

@@ -17,7 +17,7 @@ api::ConnectionStepResult diagnose(const client::Probe::Attempt& attempt, const 
 api::ConnectionStepResult diagnose_missing_sasl(const std::vector<std::string>& mechanisms,
                                                 const ClientSettings& settings);
 
-/// Returns "host:port: cause." as a sentence.
-std::string sentence_of(const base::Error& error);
+/// Returns "host:port: cause.", with a final full stop.
+std::string error_message_of(const base::Error& error);
 
 } // namespace contexts

@@ -71,7 +71,7 @@ private:
     const Fetch fetch_;
     std::mutex mutex_;
     std::optional<Entry> entry_;
-    std::optional<base::Error> error_; // Of the last fetch.
+    std::optional<base::Error> error_; // The error of the last fetch.
     base::TimestampMs fetched_at_ = -min_fetch_interval_ms;
     std::vector<Callback> waiters_; // Not empty while a fetch runs.
     std::jthread thread_;           // Last, so that it is joined first.

@@ -11,7 +11,7 @@ namespace ui {
 
 struct CloneRequest {
     api::ClusterDocument document; ///< From api::clone_of. REQUIRES: it has a layout.
-    QString path;                  ///< Of the new document.
+    QString path;                  ///< The path of the new document.
     api::ClusterRef source;
     std::vector<std::string> topicPatterns;
     std::optional<std::int64_t> newestRecords; ///< Per topic. Unset to copy no records.

@@ -34,7 +34,7 @@ private:
     struct MatchingTopic {
         QString name;
         std::int64_t records = 0;
-        std::int64_t bytes = 0; ///< Of one replica.
+        std::int64_t bytes = 0; ///< The size of one replica.
     };
 
     QStringList typedPatterns() const;
