@@ -95,6 +95,13 @@ class CopyTest(unittest.TestCase):
             expected = {} if group == 'active' else {0: sum(item < offset for item in offsets)}
             self.assertEqual(committed(self.target.bootstrap, group, topic, 1), expected, group)
         self.assertNotIn('__riparium', ctl_output(self.folders[0], 'topic', 'list'))
+        self.assertNotIn('too early', ' '.join(self.copy(topic, '--groups')['warnings']))
+
+        for offset in range(0, 300, 7):  # Some of these fall between two offset syncs.
+            commit(self.source.bootstrap, f'at-{offset}', topic, {0: offset})
+        with RawConnection(self.source.bootstrap) as connection:  # DeleteRecords before offset 297
+            connection.call(21, 0, struct.pack('>i', 1) + encode_string(topic.encode()) + struct.pack('>iiqi', 1, 0, 297, 30_000))
+        self.assertIn('may be too early', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings']))
 
     def test_timestamps_are_kept_and_the_timestamp_configs_are_restored(self):
         clients.create_topic(self.source, 'time-append', message_timestamp_type='LogAppendTime')

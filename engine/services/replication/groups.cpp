@@ -76,6 +76,11 @@ void GroupSync::translate(Translations& wanted) {
         ranges[i].partition = partitions[i];
         ranges[i].position = std::max(starts[i], std::ranges::min(counts[i], {}, &Count::from).from);
         ranges[i].end = counts[i].back().to;
+        if (std::ranges::min(counts[i], {}, &Count::from).from < starts[i])
+            state_.warn(
+                fmt::format("Group offsets in {} may be too early, because the source has deleted records "
+                            "that they are computed from. Consumers may read some records again.",
+                            partitions[i].name()));
     }
     const auto count = [&](std::size_t range, const records::RecordView& record) {
         for (const Count& each : counts[range])
