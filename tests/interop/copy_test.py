@@ -255,6 +255,19 @@ class CopyTest(unittest.TestCase):
               all(record[1] != b'deleted' for record in self.contents(self.source, topic)), 'the tombstone is removed')
         self.assertEqual(self.copy(topic, code=1)['topics'][0]['verification'], 'differs')
 
+    def test_group_offsets_that_are_counted_in_a_compacted_log_give_a_warning(self):
+        clients.enable_eager_compaction(self.source)
+        topic = clients.create_topic(self.source, 'sparse', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0)
+        producer = self.producer(self.source)
+        for number in range(400):  # Compaction leaves more gaps than there are offset syncs.
+            producer.produce(topic, b'value', 'roll' if number % 2 else str(number))
+        self.assertEqual(producer.flush(60), 0)
+        until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
+              all(item.offset() != 1 for item in copying.records(self.source.bootstrap, topic, 1)), 'compaction')
+        commit(self.source.bootstrap, 'behind', topic, {0: 10})
+        self.assertIn('too early, because compaction', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings']))
+        self.assertEqual(committed(self.target.bootstrap, 'behind', topic, 1), {0: 5})
+
     def test_the_checkpoint_topic_cannot_make_the_copy_alter_other_configs(self):
         topic = clients.create_topic(self.source, 'injected', retention_ms=-1)
         self.copy(topic)

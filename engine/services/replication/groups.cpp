@@ -49,6 +49,7 @@ void GroupSync::translate(Translations& wanted) {
     struct Count {
         std::int64_t* result;
         std::int64_t from, to; ///< Source offsets.
+        std::int64_t records = 0;
     };
     std::vector<PartitionRef> partitions;
     std::vector<std::vector<Count>> counts;
@@ -83,12 +84,22 @@ void GroupSync::translate(Translations& wanted) {
                             partitions[i].name()));
     }
     const auto count = [&](std::size_t range, const records::RecordView& record) {
-        for (const Count& each : counts[range])
-            if (record.offset >= each.from && record.offset < each.to) ++*each.result;
+        for (Count& each : counts[range])
+            if (record.offset >= each.from && record.offset < each.to) ++each.records;
     };
     const auto reader = Fetcher::read_records(state_.source, std::move(ranges), count,
                                               Throttle(state_.options.max_bytes_per_second));
     state_.loop().run_until([&] { return reader->done(); });
+    for (std::size_t i = 0; i < counts.size(); ++i)
+        for (const Count& each : counts[i]) {
+            *each.result += each.records;
+            // A gap does not show whether it appeared before or after the records were copied.
+            if (each.records < each.to - each.from && state_.topics.at(partitions[i].topic).compacted)
+                state_.warn(
+                    fmt::format("Group offsets in {} may be too early, because compaction may have removed "
+                                "records that they are computed from. Consumers may read some records again.",
+                                partitions[i].topic));
+        }
     counted_.clear();
     for (const auto& [key, offset] : reusable) counted_[key][offset] = wanted[key][offset];
 }
