@@ -268,6 +268,29 @@ class CopyTest(unittest.TestCase):
         self.assertIn('too early, because compaction', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings']))
         self.assertEqual(committed(self.target.bootstrap, 'behind', topic, 1), {0: 5})
 
+    def test_newest_is_kept_if_the_copy_was_killed_between_its_first_checkpoints(self):
+        topic = clients.create_topic(self.source, 'halfway', 2)
+        for partition in range(2):
+            self.write(self.source, topic, [b'1', b'2', b'3'], partition=partition)
+        self.copy(topic, '--newest', 0)
+        saved = [record for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')]
+        # Only the first checkpoint remains, as after a kill.
+        with Consumer(self.target.bootstrap) as consumer:
+            end = total_end_offset(consumer, '__riparium_copy', 1)
+        kept = [record for record in self.contents(self.target, '__riparium_copy') if record not in saved[1:]]
+        admin, api = clients.admin(self.target), confluent_kafka.admin
+        resource = api.ConfigResource('topic', '__riparium_copy', {'cleanup.policy': 'compact,delete'})
+        admin.alter_configs([resource])[resource].result(30)
+        until(lambda: self.target_config('__riparium_copy', 'cleanup.policy') == 'compact,delete', 'records can be deleted')
+        with RawConnection(self.target.bootstrap) as connection:  # DeleteRecords
+            connection.call(21, 0, struct.pack('>i', 1) + encode_string(b'__riparium_copy') + struct.pack('>iiqi', 1, 0, end, 30_000))
+        producer = self.producer(self.target)
+        for _, key, value, _, _ in kept:
+            producer.produce('__riparium_copy', value, key)
+        self.assertEqual(producer.flush(60), 0)
+        self.assertEqual([record[1] for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')], [saved[0][1]])
+        self.assertEqual(self.copy(topic, '--newest', 0)['records'], 0)
+
     def test_the_checkpoint_topic_cannot_make_the_copy_alter_other_configs(self):
         topic = clients.create_topic(self.source, 'injected', retention_ms=-1)
         self.copy(topic)

@@ -101,8 +101,12 @@ void CheckpointStore::allocate_producer_id() {
 std::int64_t CheckpointStore::append(std::string_view key, std::optional<std::string> value) {
     std::vector<records::KeyValue> one(1, key_value(key, std::nullopt));
     if (value) one[0].value.emplace(value->begin(), value->end());
+    return append(one);
+}
+
+std::int64_t CheckpointStore::append(const std::vector<records::KeyValue>& records) {
     return appended_offset(target_.call<wire::ProduceResponse>(
-        locate().leader, append_request(one, target_.loop().clock().wall_ms()), max_version_by_name));
+        locate().leader, append_request(records, target_.loop().clock().wall_ms()), max_version_by_name));
 }
 
 void CheckpointStore::save(const std::shared_ptr<BrokerLink>& link,

@@ -11,6 +11,9 @@
 
 namespace replication {
 
+/// A request takes no further checkpoints once it has this size.
+inline constexpr std::size_t max_checkpoint_bytes = 512 << 10;
+
 class CheckpointStore {
 public:
     explicit CheckpointStore(Cluster& target) : target_(target) {}
@@ -30,6 +33,8 @@ public:
     void save(const std::shared_ptr<BrokerLink>& link, const std::vector<records::KeyValue>& records,
               std::weak_ptr<void> owner, std::function<void()> on_saved);
     std::shared_ptr<BrokerLink> new_link() const;
+    /// Saves `records` and waits. Returns the offset of the first.
+    std::int64_t append(const std::vector<records::KeyValue>& records);
 
     /// The configs that a copy has overridden, with the values to restore, by topic.
     const std::map<std::string, client::ConfigChanges>& overridden_configs() const { return overridden_; }

@@ -229,6 +229,7 @@ void Copier::copy_records() {
     create_topics(state_, store_);
     resume_partitions(state_, store_);
     configure_topics(state_, store_);
+    claim_partitions(state_, store_);
     const auto pipeline = std::make_shared<Pipeline>(state_, store_);
     try {
         pipeline->start();

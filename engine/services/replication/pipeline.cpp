@@ -9,7 +9,6 @@ namespace {
 
 constexpr std::size_t queue_limit = 32 << 20, lane_queue_limit = 4 << 20;
 constexpr std::size_t max_produce_bytes = 2 << 20, max_produce_partitions = 500, links_per_broker = 3;
-constexpr std::size_t max_checkpoint_bytes = 512 << 10;
 /// A process that was suspended for longer may have been superseded, and the target may have forgotten the
 /// sequence numbers that would reject its batches.
 constexpr base::TimestampMs max_pause_ms = 30'000;
@@ -51,8 +50,6 @@ void Pipeline::start() {
         range.position = lane.copy->checkpoint.acknowledged().source;
         if (!state_.options.follow) range.end = lane.copy->end;
         names.insert(lane.target.name());
-        // Saving each checkpoint once fixes the start of the copy, and tells an earlier run to stop.
-        if (std::exchange(lane.copy->checkpoint.run, store_.run()) != store_.run()) mark_unsaved(i);
     }
     watcher_ =
         store_.watch([names, run = store_.run()](const std::string& partition, const Checkpoint& saved) {
@@ -68,7 +65,6 @@ void Pipeline::start() {
     callbacks.on_response = [this] { save_checkpoints(); };
     fetcher_ = Fetcher::start(state_.source, std::move(ranges), std::move(callbacks));
     state_.loop().add(weak_from_this());
-    save_checkpoints();
 }
 
 bool Pipeline::done() const {

@@ -17,7 +17,7 @@ namespace replication {
 
 class Pipeline final : public Pollable, public std::enable_shared_from_this<Pipeline> {
 public:
-    /// REQUIRES: resume_partitions() has run, and `state.topics` keeps its entries while the pipeline exists.
+    /// REQUIRES: claim_partitions() has run, and `state.topics` keeps its entries while the pipeline exists.
     Pipeline(CopyState& state, CheckpointStore& store);
     void start();
     void poll() override;

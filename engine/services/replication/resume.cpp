@@ -50,8 +50,8 @@ std::vector<std::int64_t> replicated_ends(Cluster& target, const std::vector<Par
     }
 }
 
-/// Loads the checkpoints into `state`, and returns the topics that had any. `store` is null if the target has
-/// no checkpoint topic.
+/// Loads the checkpoints into `state`, and returns the topics whose start is fixed. `store` is null if the
+/// target has no checkpoint topic.
 std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store, std::int64_t run,
                                        const std::vector<PartitionRef>& sources,
                                        const std::vector<std::int64_t>& source_starts) {
@@ -75,17 +75,17 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store,
     if (store) store->load(observe);
     std::set<std::string> resumed;
     std::size_t i = 0;
-    state.for_each_partition([&](const std::string& name, TopicCopy&, std::size_t, PartitionCopy& copy) {
-        const PartitionRef& target = targets[i++];
-        ResumeSearch& search = searches.at(target.name());
-        const bool found = accept_outcome(search.outcome(), target);
-        copy.checkpoint = std::move(search.result());
-        if (!found) copy.checkpoint.run = -1; // It is not saved yet.
-        if (found) resumed.insert(name);
-        if (found && copy.checkpoint.run != run &&
-            copy.checkpoint.acknowledged().target > copy.checkpoint.start.target)
-            state.progress.resumed = true;
-    });
+    state.for_each_partition(
+        [&](const std::string& name, TopicCopy&, std::size_t index, PartitionCopy& copy) {
+            const PartitionRef& target = targets[i++];
+            ResumeSearch& search = searches.at(target.name());
+            const bool found = accept_outcome(search.outcome(), target);
+            copy.checkpoint = std::move(search.result());
+            if (!found) copy.checkpoint.run = -1; // It is not saved yet.
+            const bool has_records = copy.checkpoint.acknowledged().target > copy.checkpoint.start.target;
+            if (found && (index == 0 || has_records)) resumed.insert(name); // See save_claims().
+            if (found && copy.checkpoint.run != run && has_records) state.progress.resumed = true;
+        });
     return resumed;
 }
 
@@ -99,6 +99,7 @@ void start_at_newest(TopicCopy& topic, std::int64_t records) {
         copy.checkpoint.start.source = copy.reached =
             std::max(copy.checkpoint.start.source, copy.end - shares[i]);
         copy.checkpoint.positions[0] = copy.checkpoint.start;
+        copy.checkpoint.run = -1; // The new start is not saved yet.
     }
 }
 
@@ -151,6 +152,24 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
             start_at_newest(topic, *state.options.newest_records);
 }
 
+/// This can take several requests. Partition 0 comes last, so its checkpoint proves that the start of the
+/// whole topic is saved.
+void save_claims(CopyState& state, CheckpointStore& store) {
+    std::vector<records::KeyValue> records;
+    std::size_t bytes = 0;
+    for (auto& [name, topic] : state.topics)
+        for (std::size_t i = topic.partitions.size(); i-- > 0;) {
+            Checkpoint& checkpoint = topic.partitions[i].checkpoint;
+            if (std::exchange(checkpoint.run, store.run()) == store.run()) continue;
+            records.push_back(key_value(state.target.locate(name, i).name(), encode(checkpoint)));
+            bytes += records.back().key.size() + records.back().value->size();
+            if (bytes < max_checkpoint_bytes) continue;
+            store.append(std::exchange(records, {}));
+            bytes = 0;
+        }
+    if (!records.empty()) store.append(records);
+}
+
 } // namespace
 
 void check_target_partitions(const CopyState& state) {
@@ -169,6 +188,10 @@ void check_target_partitions(const CopyState& state) {
 
 void resume_partitions(CopyState& state, CheckpointStore& store) {
     find_positions(state, &store, store.run());
+}
+
+void claim_partitions(CopyState& state, CheckpointStore& store) {
+    save_claims(state, store);
 }
 
 } // namespace replication
