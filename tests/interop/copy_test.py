@@ -291,6 +291,17 @@ class CopyTest(unittest.TestCase):
         self.assertEqual([record[1] for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')], [saved[0][1]])
         self.assertEqual(self.copy(topic, '--newest', 0)['records'], 0)
 
+    def test_a_second_copy_of_a_compacted_topic_writes_only_after_the_first_has_stopped(self):
+        topic = clients.create_topic(self.source, 'contended', cleanup_policy='compact')
+        self.write(self.source, topic, [os.urandom(1000) for _ in range(500)], key='key')
+        first = self.start_copy(topic, '--throttle', '10KB/s')
+        self.await_records(topic, 1)
+        second = self.start_copy(topic)
+        self.assertIn('Another copy', first.finish(1)['error'])
+        self.assertLess(len(self.contents(self.target, topic)), 500)
+        self.assertGreaterEqual(second.finish()['duration_ms'], 5000)
+        self.assert_copied(topic, 500)
+
     def test_the_checkpoint_topic_cannot_make_the_copy_alter_other_configs(self):
         topic = clients.create_topic(self.source, 'injected', retention_ms=-1)
         self.copy(topic)

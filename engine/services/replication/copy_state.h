@@ -23,6 +23,7 @@ struct TopicCopy {
     bool compacted = false;                  ///< On either cluster.
     bool timestamps_rejected = false;        ///< The target's timestamp limits must be lifted.
     std::size_t max_batch_bytes = 1'000'000; ///< Lowered to what the target accepts.
+    std::size_t fenced_partitions = 0;       ///< No earlier run writes to the partitions below this index.
     std::int64_t records = 0;                ///< Written in this run.
     api::Verification verification = api::Verification::pending;
     std::string detail;

@@ -13,6 +13,7 @@ struct ReadRange {
     std::int64_t end = max_offset; ///< With max_offset, new records are read as they arrive.
     std::int64_t last_stable = 0;  ///< As of the last response.
     base::Instant idle_until{};
+    base::TimestampMs caught_up_ms = 0; ///< All records that were committed before this time have been read.
 };
 
 class Fetcher final : public Pollable, public std::enable_shared_from_this<Fetcher> {
@@ -46,6 +47,7 @@ private:
         std::vector<std::size_t> ranges;
         std::size_t cursor = 0; ///< Where the next request starts in `ranges`, so that all get their turn.
         std::optional<base::Instant> stalled_since;
+        base::TimestampMs sent_ms = 0; ///< When the last request was sent.
     };
     /// Returns indexes into `broker.ranges`.
     std::vector<std::size_t> due_ranges(const Broker& broker, std::size_t from) const;

@@ -31,6 +31,7 @@ Pipeline::Pipeline(CopyState& state, CheckpointStore& store)
         [&](const std::string& name, TopicCopy& topic, std::size_t index, PartitionCopy& copy) {
             Lane& lane = lanes_.emplace_back();
             lane.topic = &topic;
+            needs_lease_ = needs_lease_ || topic.compacted;
             lane.copy = &copy;
             lane.target = state.target.locate(name, index);
             Writer& writer = writers_[lane.target.leader];
@@ -91,9 +92,10 @@ void Pipeline::poll() {
     const base::TimestampMs now_ms = state_.loop().clock().wall_ms();
     if (now_ms - std::exchange(last_poll_ms_, now_ms) > max_pause_ms)
         throw CopyError{"The copy was suspended.", true};
+    save_checkpoints();
     for (auto& [id, writer] : writers_)
         for (const auto& link : writer.links)
-            if (!link->busy && !writer.ready.empty() && throttle_.allows(state_.loop().now()))
+            if (!link->busy && !writer.ready.empty() && throttle_.allows(state_.loop().now()) && may_write())
                 produce(writer, link);
     update_progress();
 }
@@ -127,12 +129,18 @@ std::size_t Pipeline::enqueue(std::size_t index, const std::vector<FetchedBatch>
     return used;
 }
 
+bool Pipeline::may_write() const {
+    if (halted_) return false;
+    return !needs_lease_ ||
+           state_.loop().clock().wall_ms() - watcher_->range(0).caught_up_ms < write_lease.count();
+}
+
 void Pipeline::mark_unsaved(std::size_t index) {
     if (!std::exchange(lanes_[index].unsaved, true)) unsaved_.push_back(index);
 }
 
 void Pipeline::save_checkpoints() {
-    if (halted_ || store_link_->busy || unsaved_.empty()) return;
+    if (store_link_->busy || unsaved_.empty() || !may_write()) return;
     std::vector<records::KeyValue> records;
     std::vector<std::pair<std::size_t, std::int64_t>> announced;
     for (std::size_t bytes = 0; !unsaved_.empty() && bytes < max_checkpoint_bytes; unsaved_.pop_front()) {
@@ -147,7 +155,6 @@ void Pipeline::save_checkpoints() {
             lanes_[index].announced = offset;
             schedule(index);
         }
-        save_checkpoints();
         poll();
     });
 }

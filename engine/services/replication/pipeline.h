@@ -15,6 +15,9 @@ struct ProduceResponse;
 
 namespace replication {
 
+/// A run that copies a compacted topic writes only for this long after it last saw that no later run exists.
+inline constexpr std::chrono::milliseconds write_lease{3000};
+
 class Pipeline final : public Pollable, public std::enable_shared_from_this<Pipeline> {
 public:
     /// REQUIRES: claim_partitions() has run, and `state.topics` keeps its entries while the pipeline exists.
@@ -46,6 +49,7 @@ private:
     };
 
     std::size_t enqueue(std::size_t index, const std::vector<FetchedBatch>& batches);
+    bool may_write() const;
     void mark_unsaved(std::size_t index);
     void save_checkpoints();
     void schedule(std::size_t index);
@@ -65,7 +69,7 @@ private:
     std::deque<std::size_t> unsaved_;
     std::size_t queued_bytes_ = 0, max_queued_bytes_;
     base::TimestampMs last_poll_ms_;
-    bool halted_ = false;
+    bool halted_ = false, needs_lease_ = false;
 };
 
 /// The error of a run that a later one has replaced.

@@ -192,6 +192,31 @@ void resume_partitions(CopyState& state, CheckpointStore& store) {
 
 void claim_partitions(CopyState& state, CheckpointStore& store) {
     save_claims(state, store);
+    // After compaction, two runs can put different records in batches with the same sequence numbers. The
+    // target would acknowledge the second as a duplicate. So such a topic is written only after the other
+    // run's lease.
+    std::map<std::string, base::TopicId> unfenced;
+    state.for_each_partition(
+        [&](const std::string& name, const TopicCopy& topic, std::size_t index, const PartitionCopy& copy) {
+            if (topic.compacted && index >= topic.fenced_partitions)
+                unfenced[state.target.locate(name, index).name()] = copy.checkpoint.target_id;
+        });
+    if (unfenced.empty()) return;
+    // Each run saves before it loads, so at least one of two concurrent runs sees the other.
+    bool has_other_run = false;
+    store.load([&](const std::string& partition, const Checkpoint& saved) {
+        const auto own = unfenced.find(partition);
+        if (own != unfenced.end() && own->second == saved.target_id && saved.run != store.run())
+            has_other_run = true;
+    });
+    if (has_other_run) {
+        constexpr auto time_in_flight = std::chrono::seconds(2);
+        state.loop().sleep(write_lease + time_in_flight);
+        resume_partitions(state, store);
+        save_claims(state, store);
+    }
+    for (auto& [name, topic] : state.topics)
+        if (topic.compacted) topic.fenced_partitions = topic.partitions.size();
 }
 
 } // namespace replication
