@@ -163,28 +163,46 @@ void GroupSync::sync_acls() {
         return state_.warn("No ACLs were copied, because the source has no authorizer.");
     std::set<std::string> topics;
     for (const auto& [name, topic] : state_.topics) topics.insert(name);
-    std::vector<client::Acl> wanted;
+    std::set<client::Acl> wanted;
     for (const client::Acl& acl : value_or_throw(at_source, "read the ACLs of the source")) {
         api::ResourcePattern pattern;
         pattern.kind = static_cast<api::ResourceKind>(acl.resource);
         pattern.name = acl.name;
         pattern.pattern = static_cast<api::PatternKind>(acl.pattern);
-        if (applies_to_any(pattern, api::ResourceKind::topic, topics) ||
-            applies_to_any(pattern, api::ResourceKind::group, groups_))
-            wanted.push_back(acl);
-        else if (pattern.kind != api::ResourceKind::topic && pattern.kind != api::ResourceKind::group)
+        const bool on_topic = pattern.kind == api::ResourceKind::topic;
+        if (!on_topic && pattern.kind != api::ResourceKind::group) {
             state_.warn("ACLs on the cluster and on transactional IDs are not copied.");
+            continue;
+        }
+        // A prefix or the wildcard would also grant or deny access to the target's other topics and groups.
+        for (const std::string& name : matching_names(pattern, on_topic ? topics : groups_)) {
+            client::Acl literal = acl;
+            literal.name = name;
+            literal.pattern = wire::PatternType::literal;
+            if (literal != acl)
+                state_.warn(fmt::format(
+                    "The {0} ACLs on {1} '{2}' are copied as literal ACLs on the copied {1}s, so that they "
+                    "do "
+                    "not affect other {1}s of the target. Add ACLs for {1}s that you create later.",
+                    acl.pattern == literal.pattern ? "wildcard" : "prefixed", on_topic ? "topic" : "group",
+                    acl.name));
+            wanted.insert(std::move(literal));
+        }
     }
     if (wanted.empty()) return;
     const auto count = static_cast<std::int32_t>(wanted.size());
     const auto present =
         value_or_throw(state_.loop().wait(client::describe_acls(state_.target.client(), client::AclQuery())),
                        "read the ACLs of the target");
-    std::erase_if(wanted,
-                  [&](const client::Acl& acl) { return std::ranges::find(present, acl) != present.end(); });
-    if (!wanted.empty())
-        value_or_throw(state_.loop().wait(client::create_acls(state_.target.client(), std::move(wanted))),
+    for (const client::Acl& acl : present) wanted.erase(acl);
+    while (!wanted.empty()) {
+        constexpr std::size_t max_acls_per_request = 1000;
+        std::vector<client::Acl> some;
+        while (!wanted.empty() && some.size() < max_acls_per_request)
+            some.push_back(std::move(wanted.extract(wanted.begin()).value()));
+        value_or_throw(state_.loop().wait(client::create_acls(state_.target.client(), std::move(some))),
                        "create the ACLs on the target");
+    }
     state_.progress.acls = count;
 }
 

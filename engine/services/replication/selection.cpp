@@ -47,19 +47,23 @@ bool is_replicated_config(std::string_view name) {
     return name != "min.insync.replicas" && !name.ends_with("throttled.replicas");
 }
 
-bool applies_to_any(const api::ResourcePattern& pattern, api::ResourceKind kind,
-                    const std::set<std::string>& names) {
-    if (pattern.kind != kind || names.empty()) return false;
-    if (pattern.pattern == api::PatternKind::literal)
-        return pattern.name == "*" || names.contains(pattern.name);
-    const auto next = names.lower_bound(pattern.name);
-    return next != names.end() && next->starts_with(pattern.name);
+std::vector<std::string> matching_names(const api::ResourcePattern& pattern,
+                                        const std::set<std::string>& names) {
+    const bool literal = pattern.pattern == api::PatternKind::literal,
+               wildcard = literal && pattern.name == "*";
+    const std::string prefix = wildcard ? "" : pattern.name;
+    std::vector<std::string> found;
+    for (auto at = names.lower_bound(prefix); at != names.end() && at->starts_with(prefix); ++at) {
+        if (literal && !wildcard && *at != prefix) break;
+        if (*at != "*") found.push_back(*at);
+    }
+    return found;
 }
 
 std::optional<api::Acl> mirrored_acl(api::Acl acl, const std::set<std::string>& topics) {
     // A mirror may have another name, to which a prefix or the wildcard cannot be translated.
     if (acl.resource.pattern != api::PatternKind::literal || acl.resource.name == "*" ||
-        !applies_to_any(acl.resource, api::ResourceKind::topic, topics))
+        acl.resource.kind != api::ResourceKind::topic || !topics.contains(acl.resource.name))
         return std::nullopt;
     if (acl.allow && acl.operation == api::Operation::write) return std::nullopt;
     if (acl.allow && acl.operation == api::Operation::all) acl.operation = api::Operation::read;

@@ -28,9 +28,10 @@ bool is_selected(std::string_view name, const std::vector<std::string>& include,
 /// False for the topic configs that depend on a cluster's brokers.
 bool is_replicated_config(std::string_view name);
 
-/// Whether `pattern` is of this kind and applies to one of `names`, literally, by prefix or as the wildcard.
-bool applies_to_any(const api::ResourcePattern& pattern, api::ResourceKind kind,
-                    const std::set<std::string>& names);
+/// Returns those of `names` that `pattern` applies to, literally, by prefix or as the wildcard. A group named
+/// "*" is left out, because an ACL with that name is the wildcard.
+std::vector<std::string> matching_names(const api::ResourcePattern& pattern,
+                                        const std::set<std::string>& names);
 /// Returns the ACL for a mirror of `topics`, to which only the replicator may write, or nullopt for none.
 std::optional<api::Acl> mirrored_acl(api::Acl acl, const std::set<std::string>& topics);
 

@@ -35,7 +35,8 @@ public:
     /// Commits the translated offsets of the groups that consume the copied topics. Offsets only move
     /// forward, and only while the group has no members on the target.
     void sync_offsets();
-    /// Copies the ACLs that apply to the copied topics and to the groups that sync_offsets() has found.
+    /// Copies the ACLs that apply to the copied topics and to the groups that sync_offsets() has found, as
+    /// literal ACLs.
     void sync_acls();
 
 private:

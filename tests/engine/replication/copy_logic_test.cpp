@@ -261,7 +261,7 @@ private slots:
         QVERIFY(mirrored_acl(acl, {"orders"})->operation == api::Operation::read);
         QVERIFY(!mirrored_acl(acl, {"orders2"}));
         acl.resource.pattern = api::PatternKind::prefixed;
-        QVERIFY(applies_to_any(acl.resource, api::ResourceKind::topic, {"a", "orders2"}));
+        QVERIFY(matching_names(acl.resource, {"a", "orders2", "z"}) == std::vector<std::string>{"orders2"});
         QVERIFY(!mirrored_acl(acl, {"orders"}));
     }
 };
