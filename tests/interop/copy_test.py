@@ -331,6 +331,15 @@ class CopyTest(unittest.TestCase):
         self.assertCountEqual([(acl.name, acl.resource_pattern_type, acl.principal) for acl in target.describe_acls(query).result(30)],
                               [(topic, kinds.LITERAL, 'User:ANONYMOUS'), (topic, kinds.LITERAL, 'User:team')])
 
+    def test_topics_that_acls_hide_from_the_copy_are_reported(self):
+        for name in 'team-open', 'team-secret':
+            clients.create_topic(self.source, name)
+        self.assertEqual(self.copy('team-o.*')['warnings'], [])
+        ctl_output(self.folders[0], 'acl', 'allow', '--principal', 'owner', '--operation', 'all', '--topic', 'team-secret')
+        self.assertIn('may not describe topic team-secret', ' '.join(self.copy('team-.*')['warnings']))
+        self.assertIn('may not describe topic team-secret', self.copy('team-secret', code=1)['error'])
+        self.assertEqual(self.copy('team-o.*')['warnings'], [])
+
 
 if __name__ == '__main__':
     unittest.main(warnings='ignore')

@@ -149,6 +149,9 @@ void Copier::check_clusters() {
     if (same_id && (std::ranges::any_of(source_.metadata().topics, is_shared) ||
                     std::ranges::any_of(source_.metadata().nodes, is_shared_node)))
         throw CopyError{"The source and the target are the same cluster. Choose another target.", false};
+    std::optional<std::string> hidden;
+    with_retries([&] { hidden = hidden_topics_warning(state_); });
+    if (hidden) state_.warn(*hidden);
     for (const std::string& pattern : options.topic_patterns)
         if (std::ranges::none_of(state_.topics,
                                  [&](const auto& topic) { return is_selected(topic.first, {pattern}); }))
@@ -156,8 +159,8 @@ void Copier::check_clusters() {
     if (state_.topics.empty() && !options.follow) {
         state_.progress.warnings.clear();
         throw CopyError{fmt::format("No topic on the source matches '{}'. A pattern is a regular expression "
-                                    "for the whole name, such as 'orders.*'.",
-                                    fmt::join(options.topic_patterns, "', '")),
+                                    "for the whole name, such as 'orders.*'.{}",
+                                    fmt::join(options.topic_patterns, "', '"), hidden ? " " + *hidden : ""),
                         false};
     }
 }

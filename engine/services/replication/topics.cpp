@@ -1,9 +1,13 @@
 // Creates and configures the target topics.
 
+#include "kafka/client/admin/acls.h"
+#include "kafka/wire/messages/metadata.h"
+#include "services/replication/selection.h"
 #include "services/replication/steps.h"
 #include "services/replication/topic_configs.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace replication {
 namespace {
@@ -169,6 +173,54 @@ bool configure_topic(CopyState& state, CheckpointStore& store, const std::string
 }
 
 } // namespace
+
+std::optional<std::string> hidden_topics_warning(CopyState& state) {
+    const client::ConnectionOptions& connection = state.source.client().options().connection;
+    const std::vector<std::string>& patterns = state.options.topic_patterns;
+    const auto is_visible = [&](const std::string& name) { return state.source.find(name) != nullptr; };
+    if (connection.tls || connection.login || connection.login_provider ||
+        state.source.metadata().nodes.empty() || std::ranges::all_of(patterns, is_visible))
+        return std::nullopt;
+    const auto acls = state.loop().wait(client::describe_acls(state.source.client(), client::AclQuery()));
+    if (!acls && acls.error().code == ErrorCode::security_disabled) return std::nullopt;
+    const auto warning = [](std::string_view cause) {
+        return fmt::format(
+            "The source is read as User:ANONYMOUS, which may not describe {}. Topics that it cannot describe "
+            "are not "
+            "copied. Allow it Read and DescribeConfigs on them, or use a context that authenticates.",
+            cause);
+    };
+    if (!acls && acls.error().code == ErrorCode::cluster_authorization_failed) return warning("the ACLs");
+    // Metadata omits denied topics from a full listing, but reports the denial if they are named. The
+    // checkpoint topic stands for the topics that only a wildcard ACL or the broker's default covers.
+    std::map<std::string, std::string> causes{{std::string(checkpoint_topic), "topics by default"}};
+    for (const client::Acl& acl : value_or_throw(acls, "read the ACLs of the source")) {
+        if (acl.resource != wire::ResourceType::topic || acl.name == "*") continue;
+        if (acl.pattern == wire::PatternType::prefixed)
+            causes[acl.name + '_'] = fmt::format("topics with the prefix '{}'", acl.name);
+        else if (is_selected(acl.name, patterns) && !is_visible(acl.name))
+            causes[acl.name] = "topic " + acl.name;
+    }
+    wire::MetadataRequest request;
+    request.allow_auto_topic_creation = false;
+    request.topics.emplace();
+    for (const auto& [name, cause] : causes) request.topics->emplace_back().name = name;
+    const auto response =
+        state.source.call<wire::MetadataResponse>(state.source.metadata().nodes[0].id, std::move(request));
+    constexpr std::size_t max_listed = 5;
+    std::vector<std::string> denied;
+    for (const auto& topic : response.topics)
+        if (const auto cause = causes.find(topic.name.value_or(""));
+            cause != causes.end() &&
+            static_cast<ErrorCode>(topic.error_code) == ErrorCode::topic_authorization_failed)
+            denied.push_back(cause->second);
+    if (denied.empty()) return std::nullopt;
+    if (denied.size() > max_listed) {
+        denied.resize(max_listed);
+        denied.emplace_back("and others");
+    }
+    return warning(fmt::format("{}", fmt::join(denied, ", ")));
+}
 
 void create_topics(CopyState& state, CheckpointStore& store) {
     bool changed = false;
