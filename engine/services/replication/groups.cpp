@@ -163,7 +163,11 @@ void GroupSync::sync_acls() {
         return state_.warn("No ACLs were copied, because the source has no authorizer.");
     std::set<std::string> topics;
     for (const auto& [name, topic] : state_.topics) topics.insert(name);
-    std::set<client::Acl> wanted;
+    const auto less = [](const client::Acl& a, const client::Acl& b) {
+        return std::tie(a.resource, a.name, a.pattern, a.principal, a.host, a.operation, a.permission) <
+               std::tie(b.resource, b.name, b.pattern, b.principal, b.host, b.operation, b.permission);
+    };
+    std::set<client::Acl, decltype(less)> wanted(less);
     for (const client::Acl& acl : value_or_throw(at_source, "read the ACLs of the source")) {
         api::ResourcePattern pattern;
         pattern.kind = static_cast<api::ResourceKind>(acl.resource);

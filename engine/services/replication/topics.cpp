@@ -182,7 +182,6 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
         state.source.metadata().nodes.empty() || std::ranges::all_of(patterns, is_visible))
         return std::nullopt;
     const auto acls = state.loop().wait(client::describe_acls(state.source.client(), client::AclQuery()));
-    if (!acls && acls.error().code == ErrorCode::security_disabled) return std::nullopt;
     const auto warning = [](std::string_view cause) {
         return fmt::format(
             "The source is read as User:ANONYMOUS, which may not describe {}. Topics that it cannot describe "
@@ -191,6 +190,7 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
             cause);
     };
     if (!acls && acls.error().code == ErrorCode::cluster_authorization_failed) return warning("the ACLs");
+    if (!acls && !kafka::retriable(acls.error().code)) return std::nullopt; // It has no authorizer.
     // Metadata omits denied topics from a full listing, but reports the denial if they are named. The
     // checkpoint topic stands for the topics that only a wildcard ACL or the broker's default covers.
     std::map<std::string, std::string> causes{{std::string(checkpoint_topic), "topics by default"}};
