@@ -13,7 +13,8 @@ namespace app {
 using PostToOwner = std::function<void(std::function<void()>)>;
 
 /// Runs `work` on a thread of its own. Destroying `owner` requests a stop, as does calling the returned
-/// function. Neither waits for the thread; the application does so before it exits.
+/// function. Neither waits for the thread. The application waits up to two seconds for it before it exits, so
+/// `work` must own everything that it uses, and its files must survive a crash.
 std::function<void()> runInBackground(QObject* owner,
                                       std::function<void(const std::stop_token&, const PostToOwner&)> work);
 
