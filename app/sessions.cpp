@@ -8,11 +8,9 @@
 #include "session/local/topology/addresses.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
+#include "ui/core/bridge/run_in_pool.h"
 
 #include <QFileInfo>
-#include <QFutureWatcher>
-#include <QPromise>
-#include <QThreadPool>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -44,24 +42,6 @@ std::unique_ptr<api::Session> makeSession(const api::ClusterLayout& layout, cons
     return std::make_unique<local::EmbeddedCluster>(layout, std::move(options));
 }
 
-/// Runs `work` on a pool thread, and passes its result to `done` if `context` still exists.
-template <class Work, class Done>
-void runInPool(Work work, QObject* context, Done done) {
-    using Result = std::invoke_result_t<Work>;
-    const auto promise = std::make_shared<QPromise<Result>>();
-    auto* watcher = new QFutureWatcher<Result>(context);
-    QObject::connect(watcher, &QFutureWatcherBase::finished, context, [watcher, done = std::move(done)] {
-        watcher->deleteLater();
-        done(watcher->result());
-    });
-    watcher->setFuture(promise->future());
-    promise->start();
-    QThreadPool::globalInstance()->start([promise, work = std::move(work)] {
-        promise->addResult(work());
-        promise->finish();
-    });
-}
-
 /// Walks the data folder on a pool thread, because it can hold tens of thousands of partitions.
 void listApprovals(const QString& document, const QString& dataDir, QObject* context,
                    ui::ApprovalPort::ListCallback done) {
@@ -69,7 +49,7 @@ void listApprovals(const QString& document, const QString& dataDir, QObject* con
     const auto scan = [file = pathOf(document), folder = pathOf(dataDir)] {
         return folder.empty() ? Scanned(ui::ApprovalPort::Statuses()) : local::scan_cluster(file, folder);
     };
-    runInPool(scan, context, std::move(done));
+    ui::runInPool(scan, context, std::move(done));
 }
 
 void removeCluster(const QString& document, const QString& dataDir, QObject* context,
@@ -77,7 +57,7 @@ void removeCluster(const QString& document, const QString& dataDir, QObject* con
     const auto remove = [file = pathOf(document), folder = pathOf(dataDir)] {
         return local::delete_cluster_files(file, folder);
     };
-    runInPool(remove, context, std::move(done));
+    ui::runInPool(remove, context, std::move(done));
 }
 
 } // namespace

@@ -40,6 +40,7 @@ void applyScene(WindowFixture& f, const QString& path) {
         {"clicks", 12, 3, {}, {}}};
     twoDifferentClusters(f).run(u"document.apply"_s);
     f.window().findChild<ui::ApplyDialog*>()->load(path);
+    settle(f);
     pressMigrationButton(f, "prune");
 }
 

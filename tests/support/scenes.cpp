@@ -16,6 +16,7 @@
 #include <QFile>
 #include <QTableView>
 #include <QTest>
+#include <QThreadPool>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -566,8 +567,9 @@ std::vector<Scene> dialogScenes() {
 const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
-        for (const auto& family : {homeScenes(), topicScenes(), pageScenes(), securityScenes(),
-                                   monitoringScenes(), accountScenes(), externalScenes(), migrationScenes(), dialogScenes()})
+        for (const auto& family :
+             {homeScenes(), topicScenes(), pageScenes(), securityScenes(), monitoringScenes(),
+              accountScenes(), externalScenes(), migrationScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();
@@ -576,6 +578,7 @@ const std::vector<Scene>& scenes() {
 
 void settle(WindowFixture& fixture) {
     for (int round = 0; round < 6; ++round) {
+        QThreadPool::globalInstance()->waitForDone();
         QCoreApplication::processEvents();
         for (const auto& cluster : fixture.window().openClusters().clusters()) {
             cluster->bridge().drainNow();

@@ -11,6 +11,8 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QThread>
+#include <atomic>
 
 using namespace Qt::StringLiterals;
 
@@ -85,6 +87,7 @@ private slots:
         f.run("document.apply");
         f.part<QLineEdit>("documentPath")->setText(u"shop.yaml"_s);
         QTest::keyClick(f.part<QLineEdit>("documentPath"), Qt::Key_Return);
+        support::settle(f);
         QVERIFY(f.dialog->isVisible());
         QVERIFY(f.banner().startsWith(u"shop.yaml:12: topics[1].partitions"_s));
         QVERIFY(!f.part("applyDocument")->isEnabled());
@@ -92,6 +95,21 @@ private slots:
         f.migration.documents[u"shop.yaml"_s].resources.topics = {{"new", 1, -1, {}, {}}};
         f.press("reload");
         QVERIFY(f.part("applyDocument")->isEnabled());
+    }
+    void a_document_is_read_in_the_background_and_dropped_if_the_path_changes() {
+        rig::MigrationFixture f;
+        std::atomic<bool> readInBackground = false;
+        ui::MigrationPort port;
+        port.loadDocument = [&readInBackground](const QString&) -> base::Result<api::ClusterDocument> {
+            readInBackground = QThread::currentThread() != qApp->thread();
+            return api::ClusterDocument();
+        };
+        ui::ApplyDialog dialog(f.cluster, port, nullptr);
+        dialog.load(u"shop.yaml"_s);
+        QTest::keyClick(dialog.findChild<QLineEdit*>(u"documentPath"_s), 'x');
+        support::settle(f);
+        QVERIFY(readInBackground);
+        QCOMPARE(f.lab.count<api::PlanResources>(), 0);
     }
     void apply_sends_the_plan_that_was_shown_and_deletes_nothing_by_default() {
         rig::MigrationFixture f;
@@ -181,13 +199,15 @@ private slots:
         QCOMPARE(f.contexts.sessions_opened, 0);
         f.part<ui::ClusterPicker>("left")->choose(u"context:live"_s);
         f.part<ui::ClusterPicker>("right")->selectDocument(u"live.yaml"_s);
+        support::settle(f);
         QCOMPARE(f.placeholder(), u"Reading live…"_s);
         f.contexts.session().connect();
         f.contexts.session().cluster.add_topic("remote", 2, 7);
         QTRY_COMPARE(f.placeholder(), u"No differences"_s);
         QVERIFY(f.notes().contains(u"live.yaml does not declare them: users, ACLs, quotas"_s));
         f.part<ui::ClusterPicker>("right")->selectDocument(u"broken.yaml"_s);
-        QCOMPARE(f.placeholder(), u"Could not read broken.yaml"_s);
+        QCOMPARE(f.placeholder(), u"Reading broken.yaml…"_s);
+        QTRY_COMPARE(f.placeholder(), u"Could not read broken.yaml"_s);
     }
     void compare_survives_the_closing_of_a_side() {
         rig::MigrationFixture f;

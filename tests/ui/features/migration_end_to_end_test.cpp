@@ -92,7 +92,9 @@ private slots:
         shop_->run(u"document.apply"_s);
         auto* apply = qobject_cast<ui::ApplyDialog*>(dialog());
         apply->load(write(u"more.yaml"_s, "topics:\n  - name: refunds\n    partitions: many\n"));
-        QVERIFY(apply->findChild<ui::Banner*>()->message().contains(u"more.yaml:3: topics[0].partitions"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            apply->findChild<ui::Banner*>()->message().contains(u"more.yaml:3: topics[0].partitions"_s),
+            timeoutMs);
         apply->load(write(u"more.yaml"_s, "topics:\n  - name: refunds\n    partitions: 2\n"));
         QVERIFY(press("applyDocument"));
         QTRY_COMPARE_WITH_TIMEOUT(recordsIn(*shop_, "refunds"), 0, timeoutMs);

@@ -124,13 +124,20 @@ void ApplyDialog::reload() {
     if (path_->text().trimmed().isEmpty())
         return table_->showPlaceholder(u"document"_s, tr("Choose a document"),
                                        tr("To get a first one, use Migration > Export document."));
-    auto document = port_.loadDocument(expandUserPath(path_->text()));
+    table_->showPlaceholder(u"clock"_s, tr("Reading the document…"));
+    loadDocumentInPool(port_, expandUserPath(path_->text()), this,
+                       [this, sequence = planSequence_](const base::Result<api::ClusterDocument>& document) {
+                           if (sequence == planSequence_) onDocumentLoaded(document);
+                       });
+}
+
+void ApplyDialog::onDocumentLoaded(const base::Result<api::ClusterDocument>& document) {
     if (!document) {
         banner_->showMessage(Banner::Kind::bad, qt(document.error().detail));
         return table_->showPlaceholder(u"warning"_s, tr("The document cannot be used"),
                                        tr("Nothing was changed. Correct the file, then reload it."));
     }
-    resources_ = std::move(document->resources);
+    resources_ = document->resources;
     plan();
 }
 

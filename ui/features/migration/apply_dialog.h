@@ -22,6 +22,7 @@ public:
 
 private:
     void reload();
+    void onDocumentLoaded(const base::Result<api::ClusterDocument>& document);
     void plan();
     void showPlan(std::vector<api::ResourceChange> changes);
     /// Forgets the plan, and ignores the response to a pending request for one.
@@ -35,7 +36,7 @@ private:
     const MigrationPort port_;
     std::optional<api::ClusterResources> resources_; ///< Unset unless a valid document is loaded.
     std::optional<std::vector<api::ResourceChange>> plan_;
-    int planSequence_ = 0; ///< Identifies the latest request for a plan.
+    int planSequence_ = 0; ///< Identifies the latest request for a document or a plan.
     bool applying_ = false;
     QLineEdit* path_ = nullptr;
     QWidget* inputs_ = nullptr;

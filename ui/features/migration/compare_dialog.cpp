@@ -112,11 +112,17 @@ void CompareDialog::restartReading(Side& side) {
 void CompareDialog::read(Side& side) {
     const QString name = side.picker->selectedName();
     if (const QString path = side.picker->document(); !path.isEmpty()) {
-        if (auto document = host_.migration.loadDocument(path))
-            side.contents = ComparedSide{name, true, std::move(document->resources), {}};
-        else
-            side.failure = qt(document.error().detail);
-        return;
+        side.requested = true;
+        const auto onLoaded = [this, &side, name,
+                               sequence = side.sequence](const base::Result<api::ClusterDocument>& document) {
+            if (sequence != side.sequence) return;
+            if (document)
+                side.contents = ComparedSide{name, true, document->resources, {}};
+            else
+                side.failure = qt(document.error().detail);
+            compare();
+        };
+        return loadDocumentInPool(host_.migration, path, this, onLoaded);
     }
     SessionBridge* bridge = side.picker->bridge();
     if (!bridge || !side.picker->problem().isEmpty()) return;

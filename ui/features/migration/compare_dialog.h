@@ -28,14 +28,14 @@ private:
         ClusterPicker* picker = nullptr;
         std::optional<ComparedSide> contents; ///< Unset until they have been read.
         QString failure;
-        bool requested = false; ///< DumpResources was submitted for the current selection.
+        bool requested = false; ///< Reading the current selection has begun.
         int sequence = 0;       ///< Identifies the latest request.
     };
 
     QLayout* makePickerRow();
     QLayout* makeFilterRow();
     void restartReading(Side& side);
-    /// Reads a document at once, and a cluster as soon as it is running.
+    /// Reads a document in the background, and a cluster as soon as it is running.
     void read(Side& side);
     void refresh();
     void compare();

@@ -1,5 +1,6 @@
 #include "ui/features/migration/dialog_parts.h"
 
+#include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/features/help/guide_window.h"
@@ -105,6 +106,11 @@ QStringList toStringList(const std::vector<std::string>& texts) {
 QStringList documentFilters() {
     return {DialogParts::tr("Cluster documents (*.riparium *.yaml *.yml *.json)"),
             DialogParts::tr("All files (*)")};
+}
+
+void loadDocumentInPool(const MigrationPort& port, const QString& path, QObject* owner,
+                        ResultCallback<api::ClusterDocument> done) {
+    runInPool([load = port.loadDocument, path] { return load(path); }, owner, std::move(done));
 }
 
 } // namespace ui

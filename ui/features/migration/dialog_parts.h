@@ -2,6 +2,7 @@
 // Building blocks of the document and migration dialogs. Their messages quote brokers and files, so nothing
 // here interprets markup. UI thread.
 
+#include "ui/core/bridge/migration_port.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/banner.h"
 
@@ -47,5 +48,8 @@ void showIndependentDialog(QDialog* dialog);
 QStringList toStringList(const std::vector<std::string>& texts);
 /// The name filters of a file dialog for cluster documents.
 QStringList documentFilters();
+/// Calls `port.loadDocument` on a pool thread, because it parses seed files of up to 64 MiB each.
+void loadDocumentInPool(const MigrationPort& port, const QString& path, QObject* owner,
+                        ResultCallback<api::ClusterDocument> done);
 
 } // namespace ui
