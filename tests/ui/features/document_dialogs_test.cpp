@@ -209,6 +209,21 @@ private slots:
         QCOMPARE(f.placeholder(), u"Reading broken.yaml…"_s);
         QTRY_COMPARE(f.placeholder(), u"Could not read broken.yaml"_s);
     }
+    void compare_shows_the_brokers_of_each_az() {
+        rig::MigrationFixture f;
+        api::ClusterLayout& layout = f.migration.documents[u"big.yaml"_s].layout.emplace(f.cluster.layout());
+        layout.azs.at(0).brokers.resize(5);
+        layout.azs.at(1).name = "z";
+        f.run("migration.compare");
+        f.part<ui::ClusterPicker>("right")->selectDocument(u"big.yaml"_s);
+        QTRY_COMPARE(f.placeholder(), u"Only the brokers differ"_s);
+        const QString shown = f.part<QPlainTextEdit>("brokerDifferences")->toPlainText();
+        QVERIFY2(shown.contains(u"Brokers in AZ a: 1 on the left, 5 on the right"_s), qPrintable(shown));
+        QVERIFY(shown.contains(u"Brokers in AZ z: 0 on the left, 1 on the right"_s));
+        QVERIFY(!shown.contains(u"AZ c"_s));
+        f.press("copyDifferences");
+        QVERIFY(QGuiApplication::clipboard()->text().contains(u"Brokers in AZ b: 1 on the left, 0"_s));
+    }
     void compare_survives_the_closing_of_a_side() {
         rig::MigrationFixture f;
         ui::ClusterContext& staging = f.openStaging();

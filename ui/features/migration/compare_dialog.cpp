@@ -31,13 +31,16 @@ CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidge
     : QDialog(parent), host_(std::move(host)) {
     setWindowTitle(tr("Compare"));
     QVBoxLayout* column = beginDialog(this, tr("Compare clusters and documents"),
-                                      tr("Topics with their configuration, users, ACLs and quotas are "
-                                         "compared. Records and passwords are not."));
+                                      tr("Brokers, topics with their configuration, users, ACLs and quotas "
+                                         "are compared. Records and passwords are not."));
     column->addLayout(makePickerRow());
     column->addLayout(makeFilterRow());
     column->addWidget(table_ = new ChangeTable(ChangeMode::comparison, this), 1);
     column->addWidget(summary_ = makePlainLabel("summary", style::Tone::normal, this));
     column->addWidget(notes_ = new NotesView(tr("What was not compared"), 3, this));
+    brokers_ = new NotesView(tr("Broker differences"), 3, this);
+    brokers_->setObjectName(u"brokerDifferences"_s);
+    column->insertWidget(column->indexOf(summary_), brokers_);
     copyButton_ =
         makeDialogButton(tr("Copy as text"), "copyDifferences", this, [this] { copyDifferences(); });
     addDialogButtons(this, tr("Close"), u"migration"_s)->addButton(copyButton_, QDialogButtonBox::ActionRole);
@@ -120,6 +123,7 @@ void CompareDialog::read(Side& side) {
                 side.contents = ComparedSide{name, true, document->resources, {}};
             else
                 side.failure = qt(document.error().detail);
+            if (document && document->layout) side.contents->brokers = api::brokers_of(*document->layout);
             compare();
         };
         return loadDocumentInPool(host_.migration, path, this, onLoaded);
@@ -130,7 +134,8 @@ void CompareDialog::read(Side& side) {
     const auto onResponse = [this, &side, name, sequence = side.sequence](const api::ResponseBody& response) {
         if (sequence != side.sequence) return;
         if (const auto* dump = response.get_if<api::ResourcesResponse>())
-            side.contents = ComparedSide{name, false, dump->resources, toStringList(dump->warnings)};
+            side.contents = ComparedSide{name, false, dump->resources, toStringList(dump->warnings),
+                                         api::brokers_of(*dump)};
         else if (const auto* failed = response.get_if<api::Failed>())
             side.failure = failureMessage(*failed);
         compare();
@@ -183,13 +188,24 @@ std::vector<api::ResourceChange> CompareDialog::filteredDifferences() const {
     return shown;
 }
 
+QStringList CompareDialog::filteredBrokerDifferences() const {
+    if (!differences_ || types_->checkedId() != allResourceTypes) return {};
+    return brokerDifferences(*sides_[0].contents, *sides_[1].contents)
+        .filter(filter_->text().trimmed(), Qt::CaseInsensitive);
+}
+
 void CompareDialog::showDifferences() {
     std::vector<api::ResourceChange> shown = filteredDifferences();
-    enableUnless(copyButton_, shown.empty() ? tr("There are no differences to copy.") : QString());
+    const QStringList brokers = filteredBrokerDifferences();
+    brokers_->setNotes(brokers);
+    enableUnless(copyButton_,
+                 shown.empty() && brokers.isEmpty() ? tr("There are no differences to copy.") : QString());
     if (!differences_) return;
     const ComparedSide &left = *sides_[0].contents, &right = *sides_[1].contents;
     const QString compared = resourceCountsText(comparedResources(left, right));
-    if (compared.isEmpty())
+    if (differences_->empty() && !brokerDifferences(left, right).isEmpty())
+        table_->showPlaceholder(u"info"_s, tr("Only the brokers differ"));
+    else if (compared.isEmpty())
         table_->showPlaceholder(u"info"_s, tr("Nothing to compare"),
                                 tr("No type of resource is available on both sides."));
     else if (differences_->empty())
@@ -206,7 +222,7 @@ void CompareDialog::copyDifferences() {
     QStringList lines{tr("Left: %1. Right: %2.").arg(left.name, right.name)};
     for (const api::ResourceChange& change : filteredDifferences())
         lines << changeText(change, ChangeMode::comparison);
-    lines << comparisonNotes(left, right);
+    lines << filteredBrokerDifferences() << comparisonNotes(left, right);
     QGuiApplication::clipboard()->setText(lines.join(u'\n') + u'\n');
 }
 

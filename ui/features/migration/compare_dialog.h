@@ -42,6 +42,7 @@ private:
     /// Shows why there is no comparison yet. Returns false if both sides have been read.
     bool showPendingSide();
     std::vector<api::ResourceChange> filteredDifferences() const;
+    QStringList filteredBrokerDifferences() const;
     void showDifferences();
     void copyDifferences();
 
@@ -52,6 +53,7 @@ private:
     QLineEdit* filter_ = nullptr;
     ChangeTable* table_ = nullptr;
     QLabel* summary_ = nullptr;
+    NotesView* brokers_ = nullptr;
     NotesView* notes_ = nullptr;
     QPushButton* copyButton_ = nullptr;
 };

@@ -156,6 +156,23 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
     return lines;
 }
 
+QStringList brokerDifferences(const ComparedSide& left, const ComparedSide& right) {
+    if (!left.brokers || !right.brokers) return {};
+    QStringList lines;
+    for (const api::FieldChange& change : api::compare_brokers(*left.brokers, *right.brokers)) {
+        const QString name = qt(change.field).section(u'.', 1);
+        const bool isSetting = change.field.starts_with(api::config_field_prefix);
+        const auto value = [isSetting](const std::optional<std::string>& text) {
+            return isSetting ? fieldValueText(text) : qt(text.value_or("0"));
+        };
+        const QString subject = isSetting ? ResourceText::tr("Broker setting %1").arg(name)
+                                          : ResourceText::tr("Brokers in AZ %1").arg(name);
+        lines << ResourceText::tr("%1: %2 on the left, %3 on the right")
+                     .arg(subject, value(change.before), value(change.after));
+    }
+    return lines;
+}
+
 QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right) {
     QStringList notes;
     for (const ComparedSide* side : {&left, &right}) {

@@ -2,6 +2,7 @@
 // Display text for the resources of clusters and documents, for plans and for differences. Pure functions; UI
 // thread.
 
+#include "api/analysis/resource_diff.h"
 #include "api/commands/resource_commands.h"
 #include "ui/core/models/lines_model.h"
 
@@ -34,7 +35,10 @@ struct ComparedSide {
     bool isDocument = false;
     api::ClusterResources resources;
     QStringList warnings;
+    std::optional<api::ComparedBrokers> brokers{}; ///< Unset for a document that declares no AZs.
 };
+/// One line for each AZ with another number of brokers, and for each broker setting that differs.
+QStringList brokerDifferences(const ComparedSide& left, const ComparedSide& right);
 /// Says which lists were not compared, and why.
 QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right);
 /// The resources of `left` whose type `right` also lists.
