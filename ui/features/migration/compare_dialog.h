@@ -28,20 +28,21 @@ private:
         ClusterPicker* picker = nullptr;
         std::optional<ComparedSide> contents; ///< Unset until they have been read.
         QString failure;
-        bool requested = false; ///< DumpResources was submitted for the current selection.
+        bool requested = false; ///< Reading the current selection has begun.
         int sequence = 0;       ///< Identifies the latest request.
     };
 
     QLayout* makePickerRow();
     QLayout* makeFilterRow();
     void restartReading(Side& side);
-    /// Reads a document at once, and a cluster as soon as it is running.
+    /// Reads a document in the background, and a cluster as soon as it is running.
     void read(Side& side);
     void refresh();
     void compare();
     /// Shows why there is no comparison yet. Returns false if both sides have been read.
     bool showPendingSide();
     std::vector<api::ResourceChange> filteredDifferences() const;
+    QStringList filteredBrokerDifferences() const;
     void showDifferences();
     void copyDifferences();
 
@@ -52,6 +53,7 @@ private:
     QLineEdit* filter_ = nullptr;
     ChangeTable* table_ = nullptr;
     QLabel* summary_ = nullptr;
+    NotesView* brokers_ = nullptr;
     NotesView* notes_ = nullptr;
     QPushButton* copyButton_ = nullptr;
 };
