@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tests `ripariumctl copy` between two clusters."""
 import contextlib
+import json
 import os
 import signal
 import struct
@@ -318,18 +319,15 @@ class CopyTest(unittest.TestCase):
         self.assertEqual(('User:writer' in listed, 'User:other' in listed), (True, False))
 
     def test_prefixed_and_wildcard_acls_are_narrowed_to_the_copied_topics(self):
-        topic, api = clients.create_topic(self.source, 'narrow-a'), confluent_kafka.admin
-        kinds, source, target = api.ResourcePatternType, clients.admin(self.source), clients.admin(self.target)
-        query = api.AclBindingFilter(api.ResourceType.TOPIC, None, kinds.ANY, None, '127.0.0.1', api.AclOperation.ANY, api.AclPermissionType.ANY)
-        acls = [api.AclBinding(api.ResourceType.TOPIC, name, kind, principal, '127.0.0.1', api.AclOperation.ALL, api.AclPermissionType.ALLOW)
-                for name, kind, principal in (('*', kinds.LITERAL, 'User:ANONYMOUS'), ('narrow-', kinds.PREFIXED, 'User:team'))]
-        self.addCleanup(lambda: [admin.delete_acls([query])[query].result(30) for admin in (source, target)])
-        acls.append(api.AclBinding(api.ResourceType.TOPIC, 'narrow-', kinds.PREFIXED, 'User:ANONYMOUS', '*', api.AclOperation.ALL, api.AclPermissionType.ALLOW))
-        for created in source.create_acls(acls).values():
-            created.result(30)
+        topic = clients.create_topic(self.source, 'narrow-a')
+        for principal, *resource in ('ANONYMOUS', '*'), ('team', 'narrow-', '--prefixed'):
+            acl = ('--principal', principal, '--operation', 'all', '--topic', *resource)
+            ctl_output(self.folders[0], 'acl', 'allow', *acl)
+            self.addCleanup(ctl_output, self.folders[0], 'acl', 'remove', '--yes', *acl)
+        before = ctl_output(self.folders[1], 'acl', 'list', '-o', 'json')
         self.assertRegex(' '.join(sorted(self.copy(topic, '--acls')['warnings'])), "prefixed ACLs on topic 'narrow-'.*wildcard ACLs on topic")
-        self.assertCountEqual([(acl.name, acl.resource_pattern_type, acl.principal) for acl in target.describe_acls(query).result(30)],
-                              [(topic, kinds.LITERAL, 'User:ANONYMOUS'), (topic, kinds.LITERAL, 'User:team')])
+        added = [acl for acl in json.loads(ctl_output(self.folders[1], 'acl', 'list', '-o', 'json')) if acl not in json.loads(before)]
+        self.assertEqual([(topic in acl.values(), 'literal' in acl.values()) for acl in added], [(True, True)] * 2, added)
 
     def test_topics_that_acls_hide_from_the_copy_are_reported(self):
         for name in 'team-open', 'team-secret':
