@@ -12,7 +12,7 @@ namespace {
 
 /// Opens "staging" and then "orders-lab", whose topics differ. Both are running.
 ui::ClusterContext& twoDifferentClusters(WindowFixture& f) {
-    f.open("ha", u"staging"_s).start();
+    f.open("ha6", u"staging"_s).start();
     f.session().replicate();
     f.session().add_topic("orders", 3, 1200);
     f.session().add_topic("scratch", 1, 40);

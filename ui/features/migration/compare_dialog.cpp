@@ -36,11 +36,10 @@ CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidge
     column->addLayout(makePickerRow());
     column->addLayout(makeFilterRow());
     column->addWidget(table_ = new ChangeTable(ChangeMode::comparison, this), 1);
+    column->addWidget(brokers_ = new NotesView(tr("Broker differences"), 3, this));
+    brokers_->setObjectName(u"brokerDifferences"_s);
     column->addWidget(summary_ = makePlainLabel("summary", style::Tone::normal, this));
     column->addWidget(notes_ = new NotesView(tr("What was not compared"), 3, this));
-    brokers_ = new NotesView(tr("Broker differences"), 3, this);
-    brokers_->setObjectName(u"brokerDifferences"_s);
-    column->insertWidget(column->indexOf(summary_), brokers_);
     copyButton_ =
         makeDialogButton(tr("Copy as text"), "copyDifferences", this, [this] { copyDifferences(); });
     addDialogButtons(this, tr("Close"), u"migration"_s)->addButton(copyButton_, QDialogButtonBox::ActionRole);
