@@ -10,6 +10,7 @@
 #include "app/ctl/table.h"
 
 #include <fmt/format.h>
+#include <iostream>
 
 namespace ctl {
 
@@ -125,6 +126,28 @@ int elect_leaders(const Invocation& call) {
                            "Ran an unclean leader election.");
 }
 
+/// An external cluster continues the reassignment without this process, and so keeps the throttle.
+void print_throttle_removal(const api::RowStore& rows, const std::string& topic) {
+    const auto& external = rows.cluster.external;
+    if (!external || external->read_only) return;
+    const std::string target =
+        external->context.empty() ? "-b " + rows.cluster.bootstrap : "--context " + external->context;
+    std::string brokers;
+    for (const auto& [key, broker] : rows.brokers) brokers += fmt::format(" {}", broker.id);
+    std::cerr << "If you interrupt this command, the reassignment continues and its throttle stays. To "
+                 "remove it, run:\n"
+              << printable(fmt::format(
+                     "  for id in{}; do ripariumctl config unset broker $id "
+                     "leader.replication.throttled.rate follower.replication.throttled.rate {}; done",
+                     brokers, target))
+              << '\n'
+              << printable(
+                     fmt::format("  ripariumctl config unset topic {} leader.replication.throttled.replicas "
+                                 "follower.replication.throttled.replicas {}",
+                                 topic, target))
+              << '\n';
+}
+
 int reassign_partition(const Invocation& call) {
     const auto replicas = parse_id_list(call.arguments[2]);
     if (!replicas) return usage_error("Replicas must be comma-separated broker IDs, e.g. 1,2,3.");
@@ -134,9 +157,11 @@ int reassign_partition(const Invocation& call) {
     if (!values.ok()) return exit_usage;
     const std::string what =
         fmt::format("{}-{} to brokers {}", move.topic, move.partition, call.arguments[2]);
-    return BlockingSession(call, subscribe_to_rows)
-        .execute_with_progress(command, "Reassigning " + what, reassignment_progress,
-                               "Reassigned " + what + '.');
+    BlockingSession cluster(call, subscribe_to_rows);
+    if (!cluster) return cluster.exit_code();
+    if (command.throttle > 0) print_throttle_removal(cluster.rows(), move.topic);
+    return cluster.execute_with_progress(command, "Reassigning " + what, reassignment_progress,
+                                         "Reassigned " + what + '.');
 }
 
 } // namespace

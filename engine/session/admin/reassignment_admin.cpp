@@ -75,6 +75,8 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
         const auto metadata = co_await client.metadata(no_topics);
         if (!metadata) co_return connection->fail(request_id, metadata.error());
         for (const client::Node& node : metadata->nodes) throttle.brokers.push_back(node.id);
+        result = co_await check_unthrottled(client, throttle);
+        if (!result) co_return connection->fail(request_id, result.error());
         throttle.bytes_per_second = bytes_per_second;
         result = co_await set_throttle(client, throttle);
     }
@@ -89,10 +91,10 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
         throttle.bytes_per_second = 0;
         const auto removed = co_await set_throttle(client, throttle);
         if (!removed) {
-            const std::string message = fmt::format(
-                "The replication throttle could not be removed: {}. Repeat the reassignment, or delete the "
-                "*.replication.throttled.* configs of the brokers and topics.",
-                removed.error().detail);
+            const std::string message =
+                fmt::format("The replication throttle could not be removed: {}. Delete the "
+                            "*.replication.throttled.* configs of the brokers and topics.",
+                            removed.error().detail);
             base::log::warn("cluster", "{}", message);
             if (result) result = base::Error(removed.error().code, message);
         }

@@ -8,6 +8,7 @@
 namespace admin {
 
 /// The throttle is removed when the reassignment has ended. It stays if the connection is closed before.
+/// A throttled reassignment is refused if the cluster already has a throttle.
 void reassign_partitions(const ConnectionPtr& connection, api::RequestId request_id,
                          api::ReassignPartitions command);
 

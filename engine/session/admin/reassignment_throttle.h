@@ -16,6 +16,11 @@ struct ReassignmentThrottle {
     ReassignmentThrottle() = default;
 };
 
+/// Fails with INVALID_REQUEST if one of the brokers or topics has a throttle, which set_throttle() would
+/// replace and later remove.
+client::Awaitable<base::Result<>> check_unthrottled(client::ClusterClient& client,
+                                                    ReassignmentThrottle wanted);
+
 /// Continues after an error, and returns the first one.
 client::Awaitable<base::Result<>> set_throttle(client::ClusterClient& client, ReassignmentThrottle throttled);
 
