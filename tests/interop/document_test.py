@@ -55,6 +55,9 @@ class InvalidFiles(DocumentTest):
                 (cluster + topic + '  config:\n    retention.ms: soon', ':6: topics[0].config.retention.ms: '),
                 (cluster + 'broker_config:\n  num.partitions: 1\n  nonsense: 1', ':5: broker_config: ', 'nonsense'),
                 ('users:\n- name: a\n  password: hunter2', ':3: users[0].password: ', 'password_env'),
+                ('users:\n- name: a\n  password_env: AWS_SECRET_ACCESS_KEY', ':3: users[0].password_env: ', 'another service'),
+                ('users:\n- name: a\n  password_env: HF_TOKEN', ':3: users[0].password_env: ', 'another service'),
+                (topic + '  seed: ' + self.write('key.json', '{"a": 1}'), ':3: topics[0].seed: ', '.jsonl or .ndjson'),
                 ('acls:\n- principal: User:a\n  topic: t\n  operations:\n  - READ', ':5: acls[0].operations[0]: ', 'Did you mean read?'),
                 ('quotas:\n- user: a', ':2: quotas[0]: '),
                 ('topics:\n- name: [\n', 'bad.yaml:', 'not valid YAML'),
@@ -171,11 +174,13 @@ class Starting(DocumentTest):
                               'users': [{'name': name, 'password_env': 'CHECKOUT_PASSWORD'} for name in ('a.b', 'a-b')]})
         done = self.ctl('run', '--preset', 'single', '--file', 'a.json', '--', CTL, 'dump', '-o', 'json')
         self.assertIn('ignores these topic configs: message.format.version', done.stderr)
+        self.assertIn('reads a password from $CHECKOUT_PASSWORD', done.stderr)
         self.assertEqual(len({user['password_env'] for user in json.loads(done.stdout)['users']}), 2)
 
     def test_a_missing_password_fails_the_start(self):
         self.write('a.yaml', 'name: a\npreset: single\nusers:\n- name: u\n  password_env: NOT_SET_ANYWHERE\n')
         done = self.ctl('serve', 'a.yaml', code=1)
+        self.assertIn('reads a password from $NOT_SET_ANYWHERE', done.stderr)
         self.assertIn('a.yaml:5: users[0].password_env: ', done.stderr)
         self.assertEqual(done.stdout, '')
 

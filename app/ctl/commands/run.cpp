@@ -76,6 +76,9 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     if (!layout) return layout.error();
     if (const std::string ignored = api::drop_foreign_configs(declared->resources); !ignored.empty())
         std::cerr << "Warning: " << ignored << '\n';
+    if (declared->resources.users)
+        for (const api::UserSpec& user : *declared->resources.users)
+            std::cerr << "Note: The cluster file reads a password from $" << user.password_env << ".\n";
     if (const auto fits = local::check_local_resources(declared->resources, *layout); !fits)
         return fits.error();
     if (document && !call.has("--reach"))

@@ -94,6 +94,20 @@ bool is_variable_name(std::string_view name) {
     return !name.empty() && (name[0] < '0' || name[0] > '9') && std::ranges::all_of(name, is_valid);
 }
 
+/// A stranger's document must not turn the user's credentials for other services into a Kafka password.
+bool is_credential_variable(std::string_view variable) {
+    constexpr std::string_view prefixes[] = {
+        "aws_",    "azure_",   "arm_client_", "google_",      "gcp_",       "github_", "gh_",
+        "gitlab_", "actions_", "ci_job_",     "ci_registry_", "ci_deploy_", "docker_", "npm_",
+        "twine_",  "vault_",   "ssh_",        "pgpassword",   "mysql_pwd"};
+    constexpr std::string_view suffixes[] = {"_token", "_api_key", "_access_key", "_secret_key",
+                                             "_private_key"};
+    const std::string name = base::lower_case(variable);
+    if (name.starts_with("kafka_password")) return false; // A dump appends any user name to this.
+    return std::ranges::any_of(prefixes, [&](std::string_view it) { return name.starts_with(it); }) ||
+           std::ranges::any_of(suffixes, [&](std::string_view it) { return name.ends_with(it); });
+}
+
 void read_users(const DocumentField& section, ClusterResources& resources) {
     using api::ScramMechanism;
     auto& users = resources.users.emplace();
@@ -112,6 +126,11 @@ void read_users(const DocumentField& section, ClusterResources& resources) {
         if (!is_variable_name(user.password_env))
             item["password_env"].fail("the name of an environment variable is expected here, such as "
                                       "APP_PASSWORD, without a $.");
+        else if (is_credential_variable(user.password_env))
+            item["password_env"].fail(
+                fmt::format("{} usually holds a credential of another service, so a cluster "
+                            "file may not read it. Use a variable such as APP_PASSWORD.",
+                            user.password_env));
         if (const auto field = item["mechanism"])
             if (field.choice({scram_mechanism_name(ScramMechanism::sha_512),
                               scram_mechanism_name(ScramMechanism::sha_256)}) == 1)

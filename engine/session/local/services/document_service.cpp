@@ -33,6 +33,9 @@ base::Result<> DocumentService::prepare() {
     resources_ = std::move(document->resources);
     if (const std::string ignored = api::drop_foreign_configs(resources_); !ignored.empty())
         base::log::warn("cluster", "{}", ignored);
+    if (resources_.users)
+        for (const api::UserSpec& user : *resources_.users)
+            base::log::info("cluster", "the cluster file reads a password from ${}", user.password_env);
     // The user may have removed a broker, and the existing topics then keep their lower replication factor.
     const bool has_shrunk =
         document->layout && document->layout->broker_count() > cluster_.layout.broker_count();

@@ -80,8 +80,8 @@ Result<std::string> resolve_seed(const fs::path& document, const std::string& se
         return invalid(
             "a seed must be in the cluster file's folder or below it, also after following symbolic "
             "links, and not be hidden. Copy it there.");
-    if (file.extension() != ".jsonl" && file.extension() != ".ndjson" && file.extension() != ".json")
-        return invalid("a seed must be a JSON Lines file that ends in .jsonl, .ndjson or .json.");
+    if (file.extension() != ".jsonl" && file.extension() != ".ndjson")
+        return invalid("a seed must be a JSON Lines file that ends in .jsonl or .ndjson.");
     if (const auto records = admin::read_seed_file(file.string()); !records) return records.error();
     return file.string();
 }
