@@ -58,6 +58,13 @@ class WithoutCluster(ContextTest):
             self.assertIn(message, self.ctl(line, code=code).stderr, line)
         self.assertEqual([context['name'] for context in self.json('context ls')], ['a'])
 
+    def test_iam_with_a_host_outside_msk_gets_a_warning(self):
+        iam, warning = '-X security.protocol=SASL_SSL -X sasl.mechanism=AWS_MSK_IAM -X aws.region=us-east-1', 'not an Amazon MSK address'
+        for index, (host, warns) in enumerate((('127.0.0.1.example.com', True), ('ec2-1-2-3-4.compute-1.amazonaws.com', True),
+                                               ('b-1.a.c2.kafka.us-east-1.amazonaws.com', False), ('127.10.1.1', False))):
+            self.assertEqual(warning in self.ctl(f'context add c{index} -b {host}:9098 {iam}').stderr, warns, host)
+        self.assertIn(warning, self.ctl('context test c0 --socks-proxy 127.0.0.1:1', code=1).stdout)
+
     def test_an_error_does_not_pass_control_characters_of_a_file_to_the_terminal(self):
         hostile = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'client.properties')
         hostile.write_text('security.protocol=\\u001b]0;x\\u0007\n')

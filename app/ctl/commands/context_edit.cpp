@@ -9,11 +9,13 @@
 #include "base/text.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
+#include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/properties_file.h"
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <iostream>
 
 namespace ctl {
 
@@ -122,6 +124,8 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
         if (!complete) return report_failure(complete.error().detail);
         if (const auto valid = contexts::client_options(*complete); !valid)
             return report_failure(valid.error().detail);
+        if (const std::string warning = contexts::iam_host_warning(*complete); !warning.empty())
+            std::cerr << "Warning: " << warning << '\n';
     }
     if (const auto saved = store.save(context); !saved) return report_failure(saved.error().detail);
     return report_done(confirmation);

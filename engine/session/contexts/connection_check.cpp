@@ -1,5 +1,6 @@
 #include "session/contexts/connection_check.h"
 
+#include "aws/sdk/msk_client.h"
 #include "io/http/client.h"
 #include "kafka/security/certificates.h"
 #include "kafka/wire/messages/admin/cluster.h"
@@ -11,6 +12,7 @@
 #include "session/contexts/tls_material.h"
 
 #include <algorithm>
+#include <boost/asio/ip/address.hpp>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -99,6 +101,11 @@ api::ConnectionStepResult check_settings(const api::Context& context, const Clie
     auto result = step_passed(ConnectionStep::settings,
                               security_protocol_of(context) +
                                   (settings.mechanism.empty() ? "" : " with " + settings.mechanism) + ".");
+    if (const std::string warning = iam_host_warning(context); !warning.empty()) {
+        result.outcome = StepOutcome::warning;
+        result.detail += ' ' + warning;
+        result.fix = "Use this context only if you trust that host.";
+    }
     if (!settings.tls || settings.tls->key.property.empty()) return result;
     const auto pem = load_tls_material(*settings.tls);
     const auto certificate = security::describe(pem ? pem->certificates : "");
@@ -335,6 +342,23 @@ private:
 };
 
 } // namespace
+
+std::string iam_host_warning(const api::Context& context) {
+    const auto settings = client_settings(context);
+    if (!settings || !std::holds_alternative<IamLogin>(settings->login)) return {};
+    for (const net::Endpoint& server : settings->bootstrap) {
+        boost::system::error_code not_an_address;
+        const auto address = boost::asio::ip::make_address(server.host, not_an_address);
+        const bool is_loopback = not_an_address ? server.host == "localhost" : address.is_loopback();
+        // Other names under amazonaws.com, such as those of EC2 instances, can belong to anyone.
+        if (!is_loopback && sdk::region_of_broker(server.host).empty())
+            return fmt::format(
+                "{} is not an Amazon MSK address. IAM authentication sends it a token that is "
+                "signed with your AWS credentials, with which it may be able to connect to your clusters.",
+                displayable(server.host));
+    }
+    return {};
+}
 
 std::vector<api::ConnectionStepResult>
 test_connection(const api::Context& context, const std::stop_token& stop, const StepCallback& on_step) {

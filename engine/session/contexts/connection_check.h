@@ -15,4 +15,8 @@ std::vector<api::ConnectionStepResult>
 test_connection(const api::Context& context, const std::stop_token& stop = {},
                 const std::function<void(const api::ConnectionStepResult&)>& on_step = {});
 
+/// Returns a warning if IAM authentication would send a signed token to a bootstrap server that is neither
+/// loopback nor an MSK broker, and otherwise an empty string. REQUIRES: `context` includes its secrets.
+std::string iam_host_warning(const api::Context& context);
+
 } // namespace contexts
