@@ -67,6 +67,94 @@ std::string unencrypted_pem(EVP_PKEY& key) {
     return stream_text(*stream);
 }
 
+/// Adds up the key derivation work that a store asks for, because OpenSSL cannot be interrupted during it.
+/// Source: RFC 7292, RFC 8018 and RFC 7914.
+class IterationBudget {
+public:
+    bool exceeded() const { return total_ > max_iterations; }
+    static base::Error error() {
+        return unreadable_store(fmt::format(
+            "its encryption needs more than {} iterations, which would take too long", max_iterations));
+    }
+
+    void add_key(const X509_SIG* key) {
+        const X509_ALGOR* algorithm = nullptr;
+        if (key) X509_SIG_get0(key, &algorithm, nullptr);
+        add_algorithm(algorithm);
+    }
+
+    void add_store(const PKCS12& store, const std::string& password) {
+        const ASN1_INTEGER* mac_iterations = nullptr;
+        PKCS12_get0_mac(nullptr, nullptr, nullptr, &mac_iterations, &store);
+        total_ += count(mac_iterations);
+        STACK_OF(PKCS7)* const safes = PKCS12_unpack_authsafes(&store);
+        for (int i = 0; i < sk_PKCS7_num(safes) && !exceeded(); ++i)
+            add_safe(sk_PKCS7_value(safes, i), password);
+        sk_PKCS7_pop_free(safes, PKCS7_free);
+    }
+
+private:
+    static constexpr std::int64_t max_iterations = 3'000'000;
+
+    /// Returns a double, so that sums and products cannot overflow.
+    static double count(const ASN1_INTEGER* number) {
+        const long value = number ? ASN1_INTEGER_get(number) : 1; // -1 if it is too large.
+        return static_cast<double>(value < 0 ? max_iterations + 1 : value);
+    }
+
+    template <class T, auto release>
+    static Owned<T, release> parameters(const X509_ALGOR& algorithm, const ASN1_ITEM* type) {
+        return Owned<T, release>(static_cast<T*>(ASN1_TYPE_unpack_sequence(type, algorithm.parameter)));
+    }
+
+    void add_algorithm(const X509_ALGOR* algorithm) {
+        if (!algorithm) return;
+        if (OBJ_obj2nid(algorithm->algorithm) != NID_pbes2) {
+            if (const auto pbe = parameters<PBEPARAM, PBEPARAM_free>(*algorithm, ASN1_ITEM_rptr(PBEPARAM)))
+                total_ += count(pbe->iter);
+            return;
+        }
+        const auto pbes2 = parameters<PBE2PARAM, PBE2PARAM_free>(*algorithm, ASN1_ITEM_rptr(PBE2PARAM));
+        if (!pbes2) return;
+        const X509_ALGOR& function = *pbes2->keyfunc;
+        if (OBJ_obj2nid(function.algorithm) == NID_id_scrypt) {
+            if (const auto scrypt =
+                    parameters<SCRYPT_PARAMS, SCRYPT_PARAMS_free>(function, ASN1_ITEM_rptr(SCRYPT_PARAMS)))
+                total_ += count(scrypt->costParameter) * count(scrypt->blockSize) *
+                          count(scrypt->parallelizationParameter);
+        } else if (const auto pbkdf2 =
+                       parameters<PBKDF2PARAM, PBKDF2PARAM_free>(function, ASN1_ITEM_rptr(PBKDF2PARAM))) {
+            total_ += count(pbkdf2->iter);
+        }
+    }
+
+    void add_bags(const STACK_OF(PKCS12_SAFEBAG) * bags) {
+        for (int i = 0; i < sk_PKCS12_SAFEBAG_num(bags); ++i) {
+            const PKCS12_SAFEBAG* const bag = sk_PKCS12_SAFEBAG_value(bags, i);
+            add_key(PKCS12_SAFEBAG_get0_pkcs8(bag));
+            add_bags(PKCS12_SAFEBAG_get0_safes(bag));
+        }
+    }
+
+    /// An encrypted safe can hold encrypted keys, so it must be opened.
+    void add_safe(PKCS7* safe, const std::string& password) {
+        if (!safe->d.ptr) return;
+        STACK_OF(PKCS12_SAFEBAG)* bags = nullptr;
+        if (PKCS7_type_is_encrypted(safe)) {
+            add_algorithm(safe->d.encrypted->enc_data->algorithm);
+            if (exceeded() || !safe->d.encrypted->enc_data->enc_data) return;
+            bags = PKCS12_unpack_p7encdata(safe, password.c_str(), -1);
+            if (!bags && password.empty()) bags = PKCS12_unpack_p7encdata(safe, nullptr, 0);
+        } else {
+            bags = PKCS12_unpack_p7data(safe);
+        }
+        add_bags(bags);
+        sk_PKCS12_SAFEBAG_pop_free(bags, PKCS12_SAFEBAG_free);
+    }
+
+    double total_ = 0;
+};
+
 base::Result<Identity> read_pkcs12(std::string_view bytes, const std::string& password) {
     const auto store = from_der<PKCS12, PKCS12_free, d2i_PKCS12>(bytes);
     EVP_PKEY* raw_key = nullptr;
@@ -77,6 +165,9 @@ base::Result<Identity> read_pkcs12(std::string_view bytes, const std::string& pa
     };
     // The cacerts file of Java 18 and later has no password, but its users still configure one.
     const bool has_password = PKCS12_mac_present(store.get()) == 1;
+    IterationBudget budget;
+    budget.add_store(*store, has_password ? password : "");
+    if (budget.exceeded()) return IterationBudget::error();
     if (!parse(has_password ? password.c_str() : "")) {
         if (has_password && PKCS12_verify_mac(store.get(), password.c_str(), -1) != 1)
             return store_password_error(password);
@@ -187,6 +278,12 @@ base::Result<Identity> read_pem_store(std::string_view text, const std::string& 
         const std::string block = rewrapped_pem(label, text.substr(body_at, at - body_at));
         if (label.ends_with("CERTIFICATE")) content.certificates += block;
         if (!label.ends_with("PRIVATE KEY") || !content.key.empty()) continue;
+        const Owned<X509_SIG, X509_SIG_free> encrypted(PEM_read_bio_PKCS8(
+            input_stream(block).get(), nullptr, supply_password, const_cast<std::string*>(&password)));
+        ERR_clear_error();
+        IterationBudget budget;
+        budget.add_key(encrypted.get());
+        if (budget.exceeded()) return IterationBudget::error();
         const Stream stream = input_stream(block);
         const Key key(PEM_read_bio_PrivateKey(stream.get(), nullptr, supply_password,
                                               const_cast<std::string*>(&password)));

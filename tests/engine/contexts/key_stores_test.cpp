@@ -71,6 +71,21 @@ private slots:
         VERIFY_CONTAINS(error_of(load({{"ssl.ca.location", "/missing.pem"}})), "no such file");
     }
 
+    void a_huge_iteration_count_is_refused() {
+        const std::string original = TestAuthority::read(store("keystore.p12"));
+        // keytool writes an OCTET STRING of 20 bytes as the salt, and then the INTEGER 10000.
+        const std::string count = "\x02\x02\x27\x10";
+        int changed = 0;
+        for (std::size_t at = 0; (at = original.find(count, at + 1)) != std::string::npos; ++changed) {
+            // The count grows into the salt, so that all enclosing lengths stay valid.
+            std::string hostile = original;
+            hostile[at - 21] = 18;
+            hostile.replace(at - 2, 6, "\x02\x04\x7F\xFF\xFF\xFF");
+            VERIFY_CONTAINS(error_of(security::read_store(hostile, "changeit")), "iterations");
+        }
+        QCOMPARE(changed, 3); // The key, the certificates and the MAC.
+    }
+
     void a_truncated_jks_file_is_an_error() {
         constexpr std::size_t digest_size = 20;
         const std::string whole = TestAuthority::read(store("truststore.jks"));
