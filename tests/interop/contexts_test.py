@@ -88,6 +88,7 @@ class ReplacedCluster(ContextTest):
         with Server('--data-dir', new, '--preset', 'ha'):
             self.ctl(f'cluster use-default-port -d {new}')
             self.ctl(f'topic create other -d {new}')
+            self.assertIn('INCONSISTENT_CLUSTER_ID', self.ctl('context test moved', code=1).stdout)
             for line in ('topic ls --context moved', f'copy --from moved --to {new} --topic other'):
                 self.assertIn('context set moved --accept-cluster-id', self.ctl(line, code=1).stderr)
             self.assertTrue(any('different cluster' in line for line in events.stdout))

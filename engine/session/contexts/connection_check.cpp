@@ -7,6 +7,7 @@
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/metadata.h"
 #include "session/contexts/client_options.h"
+#include "session/contexts/cluster_identity.h"
 #include "session/contexts/diagnosis.h"
 #include "session/contexts/permission_check.h"
 #include "session/contexts/tls_material.h"
@@ -120,9 +121,11 @@ api::ConnectionStepResult check_settings(const api::Context& context, const Clie
 
 class ConnectionCheck {
 public:
-    ConnectionCheck(const ClientSettings& settings, client::ConnectionOptions options,
-                    const std::stop_token& stop, base::Instant deadline, StepLog& log)
-        : settings_(settings), options_(std::move(options)), stop_(stop), log_(log), probe_(stop, deadline) {}
+    ConnectionCheck(const api::Context& context, const ClientSettings& settings,
+                    client::ConnectionOptions options, const std::stop_token& stop, base::Instant deadline,
+                    StepLog& log)
+        : context_(context), settings_(settings), options_(std::move(options)), stop_(stop), log_(log),
+          probe_(stop, deadline) {}
 
     void run() {
         const auto attempts =
@@ -255,6 +258,8 @@ private:
         else if (const auto done = probe_.call(*attempt.connection, request, metadata, later_step_timeout);
                  !done)
             failure = diagnose_metadata_error(attempt, done.error());
+        else if (const auto same = check_cluster_id(context_, metadata.cluster_id.value_or("")); !same)
+            failure = {ConnectionStep::api_versions, StepOutcome::failed, same.error().detail, "", 0};
         if (failure) {
             report_failure(attempt, *failure);
             return false;
@@ -334,6 +339,7 @@ private:
         return result.outcome != StepOutcome::failed;
     }
 
+    const api::Context& context_;
     const ClientSettings& settings_;
     const client::ConnectionOptions options_;
     const std::stop_token stop_;
@@ -372,7 +378,7 @@ test_connection(const api::Context& context, const std::stop_token& stop, const 
     }
     const ClientSettings settings = client_settings(context).value();
     log.add(check_settings(context, settings));
-    ConnectionCheck(settings, options->connection, stop, deadline, log).run();
+    ConnectionCheck(context, settings, options->connection, stop, deadline, log).run();
     return log.finish();
 }
 
