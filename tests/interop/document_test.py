@@ -177,6 +177,15 @@ class Starting(DocumentTest):
         self.assertIn('reads a password from $CHECKOUT_PASSWORD', done.stderr)
         self.assertEqual(len({user['password_env'] for user in json.loads(done.stdout)['users']}), 2)
 
+    def test_two_files_do_not_share_a_data_folder(self):
+        first, second = (self.folder / self.write(name, 'name: shop\npreset: single\n') for name in ('shop.yaml', 'shop.riparium'))
+        with Server(str(first)):
+            pass
+        self.assertIn(f'holds the cluster of {first}', self.ctl('serve', second, code=1).stderr)
+        first.unlink()
+        with Server(str(second)):
+            pass
+
     def test_a_missing_password_fails_the_start(self):
         self.write('a.yaml', 'name: a\npreset: single\nusers:\n- name: u\n  password_env: NOT_SET_ANYWHERE\n')
         done = self.ctl('serve', 'a.yaml', code=1)

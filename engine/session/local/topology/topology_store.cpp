@@ -55,6 +55,15 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
     // A file from an older version does not record the layout.
     if (same_name && (document.empty() || !left.layout)) return {};
     if (!document.empty()) {
+        const fs::path owner = left.document_file;
+        if (!owner.empty() && !same_file(document, owner) && disk_.exists(owner) &&
+            same_file(default_data_dir(document), data_dir) && same_file(default_data_dir(owner), data_dir))
+            return base::Error(
+                kafka::ErrorCode::invalid_request,
+                fmt::format(
+                    "{0} holds the cluster of {1}, and {2} would use the same folder. Rename {2} "
+                    "to start another cluster, or remove {1} if {2} replaces it. Nothing was changed.",
+                    data_dir.string(), owner.string(), document));
         if (same_file(document, left.document_file) || same_file(default_data_dir(document), data_dir))
             return {};
         const bool has_its_own = disk_.exists(default_data_dir(document) / node_list_name);
