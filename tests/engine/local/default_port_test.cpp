@@ -60,7 +60,9 @@ private slots:
         QVERIFY(local::takes_default_port(owner, created));
         QVERIFY(!local::takes_default_port(owner, {true, true, false}));
         QVERIFY(!local::takes_default_port(local::DefaultPortOwner(), created));
-        QVERIFY(local::takes_default_port(temporary, {false, true, false}));
+        QVERIFY(!local::takes_default_port(temporary, existing));
+        QVERIFY(!local::takes_default_port(temporary, {false, true, false}));
+        QVERIFY(local::takes_default_port(temporary, {true, true, false}));
         QVERIFY(!local::takes_default_port(temporary, {true, true, true}));
     }
 

@@ -34,9 +34,9 @@ bool takes_default_port(const std::optional<DefaultPortOwner>& owner, const Defa
     if (!owner) return true;
     if (owner->data_dir.empty()) return false;
     // A temporary cluster that was killed leaves its folder behind.
-    if (owner->temporary) return !candidate.owner_exists || !candidate.port_in_use;
-    // After the owner's deletion, its applications must not reach the data of another existing cluster.
-    return !candidate.owner_exists && candidate.first_start;
+    const bool is_gone = !candidate.owner_exists || (owner->temporary && !candidate.port_in_use);
+    // The applications of an owner that is gone must not reach the data of another existing cluster.
+    return is_gone && candidate.first_start;
 }
 
 DefaultPortFile::DefaultPortFile() : DefaultPortFile(AddressRegistry::default_path().parent_path()) {}
