@@ -1,5 +1,7 @@
 #include "app/ctl/blocking_session.h"
 
+#include "api/commands/context_commands.h"
+#include "api/commands/resource_commands.h"
 #include "api/commands/session_commands.h"
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
@@ -107,6 +109,7 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
         if (const auto writable = check_writable(*context_); !writable) return writable.error();
         if (call_) announce_context(*call_);
     }
+    const bool follows_safety = context_ && !context_->name.empty() && command.is<api::ApplyResources>();
     const auto start = std::chrono::steady_clock::now();
     for (const api::RequestId request_id = session_->submit(std::move(command));; wait_for_update()) {
         for (api::Response& response : drain()) {
@@ -117,6 +120,12 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
         }
         if (timeout_ && std::chrono::steady_clock::now() - start > *timeout_)
             return base::Error(kafka::ErrorCode::request_timed_out, "The cluster did not respond in time.");
+        // The window or another command may make the context read-only meanwhile.
+        if (follows_safety && !context_->read_only)
+            if (const auto saved = find_context(context_->name); saved && saved->read_only) {
+                context_->read_only = true;
+                session_->submit(api::SetSafety{true, saved->production});
+            }
         if (on_update) on_update();
     }
 }

@@ -175,7 +175,15 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_action<api::AlterConfig>(router, alter_config);
     add_query<api::DumpResources>(router, dump_resources);
     add_query<api::PlanResources>(router, plan_resources);
-    add_query<api::ApplyResources>(router, apply_resources);
+    add_handler<api::ApplyResources>(router, [](const ConnectionPtr& connection, api::RequestId request_id,
+                                                api::ApplyResources command) {
+        // CancelScan finishes the request.
+        const auto is_cancelled = [connection, request_id] {
+            return !connection->unfinished.contains(request_id);
+        };
+        connection->spawn(respond_with(
+            connection, request_id, apply_resources(connection->client, std::move(command), is_cancelled)));
+    });
 }
 
 void AdminService::register_record_commands(router::CommandRouter& router) {

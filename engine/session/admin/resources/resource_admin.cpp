@@ -32,11 +32,17 @@ std::string with_error_name(const base::Error& error) {
     return fmt::format("{} ({}).", detail, kafka::name(error.code));
 }
 
+base::Error apply_cancelled() {
+    return {kafka::ErrorCode::operation_not_attempted, "The apply was cancelled."};
+}
+
 /// Plans one command, and carries out that plan.
 class ResourceReconciler {
 public:
-    ResourceReconciler(client::ClusterClient& client, api::ApplyResources& command)
-        : client_(client), command_(command), desired_(command.resources) {}
+    ResourceReconciler(client::ClusterClient& client, api::ApplyResources& command,
+                       std::function<bool()> is_cancelled)
+        : client_(client), command_(command), desired_(command.resources),
+          is_cancelled_(std::move(is_cancelled)) {}
 
     Awaitable<base::Result<>> plan();
     /// Fails if a step is impossible, or deletes something that was not confirmed.
@@ -60,6 +66,7 @@ private:
     client::ClusterClient& client_;
     const api::ApplyResources& command_;
     api::ClusterResources& desired_;
+    const std::function<bool()> is_cancelled_;
     ResourceSnapshot current_;
     std::vector<api::ResourceChange> changes_;
     std::map<std::pair<api::ResourceType, std::string>, api::ResourceChange*> steps_;
@@ -153,13 +160,17 @@ base::Result<> ResourceReconciler::reject_topics(const base::Result<client::Reje
 
 Awaitable<base::Result<>> ResourceReconciler::send_validatable(const ResourceRequests& requests,
                                                                bool validate_only) {
+    if (is_cancelled_()) co_return apply_cancelled();
     const auto created = co_await client::create_topics(client_, requests.new_topics, validate_only);
     if (const auto sent = reject_topics(created); !sent) co_return sent;
+    if (is_cancelled_()) co_return apply_cancelled();
     const auto grown = co_await client::grow_topics(client_, requests.partition_counts, validate_only);
     if (const auto sent = reject_topics(grown); !sent) co_return sent;
+    if (is_cancelled_()) co_return apply_cancelled();
     const auto altered =
         co_await client::alter_topic_configs(client_, requests.config_changes, validate_only);
     if (const auto sent = reject_topics(altered); !sent) co_return sent;
+    if (is_cancelled_()) co_return apply_cancelled();
     const auto quotas = co_await client::alter_quotas(client_, requests.quota_changes, validate_only);
     if (!quotas) co_return quotas.error();
     for (const auto& [entity, error] : *quotas)
@@ -240,16 +251,20 @@ Awaitable<base::Result<>> ResourceReconciler::apply_security(const ResourceReque
     };
     for (const api::UserSpec* user : requests.new_credentials) {
         const auto mechanism = static_cast<security::ScramMechanism>(user->mechanism);
+        if (is_cancelled_()) co_return apply_cancelled();
         const auto done = co_await client::set_password(client_, user->name, *user->password, mechanism);
         if (!done) co_return about("create user " + user->name, done.error());
     }
     for (const api::UserSpec* user : requests.deleted_credentials) {
         const auto mechanism = static_cast<security::ScramMechanism>(user->mechanism);
+        if (is_cancelled_()) co_return apply_cancelled();
         const auto done = co_await client::delete_credential(client_, user->name, mechanism);
         if (!done) co_return about("delete user " + user->name, done.error());
     }
+    if (is_cancelled_()) co_return apply_cancelled();
     const auto created = co_await client::create_many_acls(client_, requests.new_acls);
     if (!created) co_return about("create the ACLs", created.error());
+    if (is_cancelled_()) co_return apply_cancelled();
     const auto deleted = co_await client::delete_exact_acls(client_, requests.deleted_acls);
     if (!deleted) co_return about("delete the ACLs", deleted.error());
     co_return base::Result<>();
@@ -263,12 +278,14 @@ Awaitable<base::Result<>> ResourceReconciler::apply() {
     if (!done) co_return done;
     for (const api::TopicSpec* topic : requests.seeded_topics) {
         done = co_await client::await_topic(client_, topic->name);
+        if (is_cancelled_()) co_return apply_cancelled();
         if (done) done = co_await write_seed(client_, *topic);
         if (done) continue;
         reject(api::ResourceType::topic, topic->name, "seed",
                fmt::format("Cannot seed topic {}: {}", topic->name, with_error_name(done.error())));
         co_return first_impossible();
     }
+    if (is_cancelled_()) co_return apply_cancelled();
     const auto deleted = co_await client::delete_topics(client_, requests.deleted_topics);
     done = reject_topics(deleted);
     if (done) done = first_impossible();
@@ -284,7 +301,7 @@ Awaitable<base::Result<api::PlanResponse>> plan_resources(client::ClusterClient&
     api::ApplyResources request;
     request.resources = std::move(command.resources);
     request.prune = command.prune;
-    ResourceReconciler reconciler(client, request);
+    ResourceReconciler reconciler(client, request, [] { return false; });
     const auto planned = co_await reconciler.plan();
     if (!planned) co_return planned.error();
     api::PlanResponse response;
@@ -293,8 +310,9 @@ Awaitable<base::Result<api::PlanResponse>> plan_resources(client::ClusterClient&
 }
 
 Awaitable<base::Result<api::PlanResponse>> apply_resources(client::ClusterClient& client,
-                                                           api::ApplyResources command) {
-    ResourceReconciler reconciler(client, command);
+                                                           api::ApplyResources command,
+                                                           std::function<bool()> is_cancelled) {
+    ResourceReconciler reconciler(client, command, std::move(is_cancelled));
     base::Result<> done = co_await reconciler.plan();
     if (done) done = reconciler.check_applicable();
     if (!done) co_return done.error();

@@ -11,7 +11,9 @@ namespace admin {
 client::Awaitable<base::Result<api::PlanResponse>> plan_resources(client::ClusterClient& client,
                                                                   api::PlanResources command);
 /// Returns when every reachable broker has the changes. After a failure, the same command does the rest.
+/// `is_cancelled` is asked before each request that changes the cluster.
 client::Awaitable<base::Result<api::PlanResponse>> apply_resources(client::ClusterClient& client,
-                                                                   api::ApplyResources command);
+                                                                   api::ApplyResources command,
+                                                                   std::function<bool()> is_cancelled);
 
 } // namespace admin
