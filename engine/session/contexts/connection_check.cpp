@@ -13,7 +13,7 @@
 #include "session/contexts/tls_material.h"
 
 #include <algorithm>
-#include <boost/asio/ip/address.hpp>
+#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -353,9 +353,10 @@ std::string iam_host_warning(const api::Context& context) {
     const auto settings = client_settings(context);
     if (!settings || !std::holds_alternative<IamLogin>(settings->login)) return {};
     for (const net::Endpoint& server : settings->bootstrap) {
-        boost::system::error_code not_an_address;
-        const auto address = boost::asio::ip::make_address(server.host, not_an_address);
-        const bool is_loopback = not_an_address ? server.host == "localhost" : address.is_loopback();
+        in_addr address{};
+        const bool is_loopback = ::inet_pton(AF_INET, server.host.c_str(), &address) == 1
+                                     ? server.host.starts_with("127.")
+                                     : server.host == "localhost" || server.host == "::1";
         // Other names under amazonaws.com, such as those of EC2 instances, can belong to anyone.
         if (!is_loopback && sdk::region_of_broker(server.host).empty())
             return fmt::format(
