@@ -288,14 +288,20 @@ class OnOneCluster(CtlTest):
             self.ctl(f'group reset billing {scope} --to-latest', code=2)
         self.assertEqual(offsets(), [0, 3, 0])
 
-    def test_a_static_config_needs_rolling_which_shows_progress(self):
+    def test_a_static_config_needs_rolling(self):
         def value():
             return self.json('config describe broker 1 auto.create.topics.enable')[0]['value']
         self.assertIn('--rolling', self.ctl('config set cluster auto.create.topics.enable=true', code=1).stderr)
         self.assertEqual(value(), 'false')
         code, shown = self.on_terminal('config set --rolling auto.create.topics.enable=true', '')
         self.assertEqual((code, value()), (0, 'true'))
-        self.assertRegex(shown, r'(?s)(Restarting broker \d \(\d of 3\)|\d of 3 brokers restarted).*\r\x1b\[KUpdated 1 config')
+        self.assertRegex(shown, r'(?s)Applying the configs.*\r\x1b\[KUpdated 1 config')
+
+    def test_a_rolling_restart_shows_progress_on_a_terminal(self):
+        # Without --hold, all three restarts can end before the progress line is redrawn.
+        code, shown = self.on_terminal('maintenance --hold 1s', '')
+        self.assertEqual(code, 0)
+        self.assertRegex(shown, r'(?s)Keeping broker \d down \(\d of 3\).*\r\x1b\[KRestarted all brokers')
 
     def test_progress_in_a_script_is_plain_lines_on_standard_error(self):
         self.ctl('topic create moved:1:1')
