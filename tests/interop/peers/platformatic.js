@@ -10,7 +10,7 @@ const common = { clientId: 'platformatic', bootstrapBrokers: process.argv[2].spl
 const anew = { producerId: -1n, producerEpoch: -1 }
 const admin = new Admin(common)
 const producers = {}
-let seen, members
+let seen, members, positions
 
 function adminSteps (name) {
   const extra = `${name}-extra`
@@ -59,17 +59,27 @@ answer({
     seen = new Seen()
     const into = seen
     members = []
+    positions = new Map()
     for (let index = 0; index < count; ++index) {
       const classic = groupProtocol === 'classic' ? { sessionTimeout: 6000, heartbeatInterval: 500 } : {}
       const member = new Consumer({ ...common, groupId, groupProtocol, maxWaitTime: 500, deserializers: stringDeserializers, ...classic })
       members.push(member)
       const stream = await member.consume({ topics: [topic], mode: 'committed', fallbackMode: 'earliest', autocommit: true })
-      stream.on('data', message => into.add(message.key, message.value, message.headers.get('by')))
+      stream.on('autocommit', error => error && console.error(`autocommit failed: ${error.message}`))
+      stream.on('data', ({ partition, offset, key, value, headers }) => {
+        if (offset >= (positions.get(partition)?.offset ?? 0n)) positions.set(partition, { topic, partition, offset: offset + 1n, leaderEpoch: -1 })
+        into.add(key, value, headers.get('by'))
+      })
     }
   },
 
   read: count => seen.until(count),
-  leave: async () => { for (const member of members) await member.close(true) },
+
+  async leave () {
+    // The client drops an automatic commit that fails during a rebalance, so commit the final positions explicitly.
+    if (positions.size > 0) await members[0].commit({ offsets: [...positions.values()] })
+    for (const member of members) await member.close(true)
+  },
 
   async transact (topic, transactionalId, rounds) {
     const writer = new Producer({ ...common, serializers: stringSerializers, transactionalId, idempotent: true })
