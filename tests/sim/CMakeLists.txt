@@ -30,10 +30,11 @@ riparium_simulation(cluster 250)
 riparium_simulation(shares 75)
 
 # The simulation must find every planted bug, which shows that its faults are harsh enough. README.md lists the bugs.
+# These tests check the simulator and not the product, so they are labelled slow.
 function(riparium_planted model)
     foreach(bug ${ARGN})
         add_test(NAME sim/planted_${bug} COMMAND riparium_sim --model ${model} --bug ${bug} --seeds 2000)
-        set_tests_properties(sim/planted_${bug} PROPERTIES LABELS sim TIMEOUT 1200)
+        set_tests_properties(sim/planted_${bug} PROPERTIES LABELS slow TIMEOUT 1200)
     endforeach()
 endfunction()
 riparium_planted(raft vote_without_log_check vote_twice vote_not_persisted epoch_forgotten restart_leads_on
