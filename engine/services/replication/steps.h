@@ -11,6 +11,9 @@
 namespace replication {
 
 // ---- topics.cpp
+/// Returns a warning if the source is read as User:ANONYMOUS and its ACLs may hide topics that the patterns
+/// match.
+std::optional<std::string> hidden_topics_warning(CopyState& state);
 /// Creates the missing topics and partitions on the target.
 void create_topics(CopyState& state, CheckpointStore& store);
 /// Adjusts the target's configs so that it accepts and keeps the records as they are.
@@ -23,6 +26,10 @@ void restore_configs(CopyState& state, CheckpointStore& store);
 void check_target_partitions(const CopyState& state);
 /// Sets each partition's checkpoint and end. Fails if the target's log cannot be continued.
 void resume_partitions(CopyState& state, CheckpointStore& store);
+/// Saves each checkpoint under this run's number. That fixes the start of the copy, and tells an earlier run
+/// to stop. For a compacted topic, it also waits until that run has stopped writing.
+/// REQUIRES: resume_partitions() and configure_topics() have run.
+void claim_partitions(CopyState& state, CheckpointStore& store);
 
 // ---- groups.cpp
 class GroupSync {
@@ -31,7 +38,8 @@ public:
     /// Commits the translated offsets of the groups that consume the copied topics. Offsets only move
     /// forward, and only while the group has no members on the target.
     void sync_offsets();
-    /// Copies the ACLs that apply to the copied topics and to the groups that sync_offsets() has found.
+    /// Copies the ACLs that apply to the copied topics and to the groups that sync_offsets() has found, as
+    /// literal ACLs.
     void sync_acls();
 
 private:
