@@ -255,6 +255,53 @@ class CopyTest(unittest.TestCase):
               all(record[1] != b'deleted' for record in self.contents(self.source, topic)), 'the tombstone is removed')
         self.assertEqual(self.copy(topic, code=1)['topics'][0]['verification'], 'differs')
 
+    def test_group_offsets_that_are_counted_in_a_compacted_log_give_a_warning(self):
+        clients.enable_eager_compaction(self.source)
+        topic = clients.create_topic(self.source, 'sparse', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0)
+        producer = self.producer(self.source)
+        for number in range(400):  # Compaction leaves more gaps than there are offset syncs.
+            producer.produce(topic, b'value', 'roll' if number % 2 else str(number))
+        self.assertEqual(producer.flush(60), 0)
+        until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
+              all(item.offset() != 1 for item in copying.records(self.source.bootstrap, topic, 1)), 'compaction')
+        commit(self.source.bootstrap, 'behind', topic, {0: 10})
+        self.assertIn('too early, because compaction', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings']))
+        self.assertEqual(committed(self.target.bootstrap, 'behind', topic, 1), {0: 5})
+
+    def test_newest_is_kept_if_the_copy_was_killed_between_its_first_checkpoints(self):
+        topic = clients.create_topic(self.source, 'halfway', 2)
+        for partition in range(2):
+            self.write(self.source, topic, [b'1', b'2', b'3'], partition=partition)
+        self.copy(topic, '--newest', 0)
+        saved = [record for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')]
+        # Only the first checkpoint remains, as after a kill.
+        with Consumer(self.target.bootstrap) as consumer:
+            end = total_end_offset(consumer, '__riparium_copy', 1)
+        kept = [record for record in self.contents(self.target, '__riparium_copy') if record not in saved[1:]]
+        admin, api = clients.admin(self.target), confluent_kafka.admin
+        resource = api.ConfigResource('topic', '__riparium_copy', {'cleanup.policy': 'compact,delete'})
+        admin.alter_configs([resource])[resource].result(30)
+        until(lambda: self.target_config('__riparium_copy', 'cleanup.policy') == 'compact,delete', 'records can be deleted')
+        with RawConnection(self.target.bootstrap) as connection:  # DeleteRecords
+            connection.call(21, 0, struct.pack('>i', 1) + encode_string(b'__riparium_copy') + struct.pack('>iiqi', 1, 0, end, 30_000))
+        producer = self.producer(self.target)
+        for _, key, value, _, _ in kept:
+            producer.produce('__riparium_copy', value, key)
+        self.assertEqual(producer.flush(60), 0)
+        self.assertEqual([record[1] for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')], [saved[0][1]])
+        self.assertEqual(self.copy(topic, '--newest', 0)['records'], 0)
+
+    def test_a_second_copy_of_a_compacted_topic_writes_only_after_the_first_has_stopped(self):
+        topic = clients.create_topic(self.source, 'contended', cleanup_policy='compact')
+        self.write(self.source, topic, [os.urandom(1000) for _ in range(500)], key='key')
+        first = self.start_copy(topic, '--throttle', '10KB/s')
+        self.await_records(topic, 1)
+        second = self.start_copy(topic)
+        self.assertIn('Another copy', first.finish(1)['error'])
+        self.assertLess(len(self.contents(self.target, topic)), 500)
+        self.assertGreaterEqual(second.finish()['duration_ms'], 5000)
+        self.assert_copied(topic, 500)
+
     def test_the_checkpoint_topic_cannot_make_the_copy_alter_other_configs(self):
         topic = clients.create_topic(self.source, 'injected', retention_ms=-1)
         self.copy(topic)
@@ -269,6 +316,29 @@ class CopyTest(unittest.TestCase):
         self.assertEqual(self.copy(topic, '--acls')['acls'], 2)
         listed = ctl_output(self.folders[1], 'acl', 'list')
         self.assertEqual(('User:writer' in listed, 'User:other' in listed), (True, False))
+
+    def test_prefixed_and_wildcard_acls_are_narrowed_to_the_copied_topics(self):
+        topic, api = clients.create_topic(self.source, 'narrow-a'), confluent_kafka.admin
+        kinds, source, target = api.ResourcePatternType, clients.admin(self.source), clients.admin(self.target)
+        query = api.AclBindingFilter(api.ResourceType.TOPIC, None, kinds.ANY, None, '127.0.0.1', api.AclOperation.ANY, api.AclPermissionType.ANY)
+        acls = [api.AclBinding(api.ResourceType.TOPIC, name, kind, principal, '127.0.0.1', api.AclOperation.ALL, api.AclPermissionType.ALLOW)
+                for name, kind, principal in (('*', kinds.LITERAL, 'User:ANONYMOUS'), ('narrow-', kinds.PREFIXED, 'User:team'))]
+        self.addCleanup(lambda: [admin.delete_acls([query])[query].result(30) for admin in (source, target)])
+        acls.append(api.AclBinding(api.ResourceType.TOPIC, 'narrow-', kinds.PREFIXED, 'User:ANONYMOUS', '*', api.AclOperation.ALL, api.AclPermissionType.ALLOW))
+        for created in source.create_acls(acls).values():
+            created.result(30)
+        self.assertRegex(' '.join(sorted(self.copy(topic, '--acls')['warnings'])), "prefixed ACLs on topic 'narrow-'.*wildcard ACLs on topic")
+        self.assertCountEqual([(acl.name, acl.resource_pattern_type, acl.principal) for acl in target.describe_acls(query).result(30)],
+                              [(topic, kinds.LITERAL, 'User:ANONYMOUS'), (topic, kinds.LITERAL, 'User:team')])
+
+    def test_topics_that_acls_hide_from_the_copy_are_reported(self):
+        for name in 'team-open', 'team-secret':
+            clients.create_topic(self.source, name)
+        self.assertEqual(self.copy('team-o.*')['warnings'], [])
+        ctl_output(self.folders[0], 'acl', 'allow', '--principal', 'owner', '--operation', 'all', '--topic', 'team-secret')
+        self.assertIn('may not describe topic team-secret', ' '.join(self.copy('team-.*')['warnings']))
+        self.assertIn('may not describe topic team-secret', self.copy('team-secret', code=1)['error'])
+        self.assertEqual(self.copy('team-o.*')['warnings'], [])
 
 
 if __name__ == '__main__':

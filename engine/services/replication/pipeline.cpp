@@ -9,7 +9,6 @@ namespace {
 
 constexpr std::size_t queue_limit = 32 << 20, lane_queue_limit = 4 << 20;
 constexpr std::size_t max_produce_bytes = 2 << 20, max_produce_partitions = 500, links_per_broker = 3;
-constexpr std::size_t max_checkpoint_bytes = 512 << 10;
 /// A process that was suspended for longer may have been superseded, and the target may have forgotten the
 /// sequence numbers that would reject its batches.
 constexpr base::TimestampMs max_pause_ms = 30'000;
@@ -32,6 +31,7 @@ Pipeline::Pipeline(CopyState& state, CheckpointStore& store)
         [&](const std::string& name, TopicCopy& topic, std::size_t index, PartitionCopy& copy) {
             Lane& lane = lanes_.emplace_back();
             lane.topic = &topic;
+            needs_lease_ = needs_lease_ || topic.compacted;
             lane.copy = &copy;
             lane.target = state.target.locate(name, index);
             Writer& writer = writers_[lane.target.leader];
@@ -51,8 +51,6 @@ void Pipeline::start() {
         range.position = lane.copy->checkpoint.acknowledged().source;
         if (!state_.options.follow) range.end = lane.copy->end;
         names.insert(lane.target.name());
-        // Saving each checkpoint once fixes the start of the copy, and tells an earlier run to stop.
-        if (std::exchange(lane.copy->checkpoint.run, store_.run()) != store_.run()) mark_unsaved(i);
     }
     watcher_ =
         store_.watch([names, run = store_.run()](const std::string& partition, const Checkpoint& saved) {
@@ -68,7 +66,6 @@ void Pipeline::start() {
     callbacks.on_response = [this] { save_checkpoints(); };
     fetcher_ = Fetcher::start(state_.source, std::move(ranges), std::move(callbacks));
     state_.loop().add(weak_from_this());
-    save_checkpoints();
 }
 
 bool Pipeline::done() const {
@@ -95,9 +92,10 @@ void Pipeline::poll() {
     const base::TimestampMs now_ms = state_.loop().clock().wall_ms();
     if (now_ms - std::exchange(last_poll_ms_, now_ms) > max_pause_ms)
         throw CopyError{"The copy was suspended.", true};
+    save_checkpoints();
     for (auto& [id, writer] : writers_)
         for (const auto& link : writer.links)
-            if (!link->busy && !writer.ready.empty() && throttle_.allows(state_.loop().now()))
+            if (!link->busy && !writer.ready.empty() && throttle_.allows(state_.loop().now()) && may_write())
                 produce(writer, link);
     update_progress();
 }
@@ -131,12 +129,18 @@ std::size_t Pipeline::enqueue(std::size_t index, const std::vector<FetchedBatch>
     return used;
 }
 
+bool Pipeline::may_write() const {
+    if (halted_) return false;
+    return !needs_lease_ ||
+           state_.loop().clock().wall_ms() - watcher_->range(0).caught_up_ms < write_lease.count();
+}
+
 void Pipeline::mark_unsaved(std::size_t index) {
     if (!std::exchange(lanes_[index].unsaved, true)) unsaved_.push_back(index);
 }
 
 void Pipeline::save_checkpoints() {
-    if (halted_ || store_link_->busy || unsaved_.empty()) return;
+    if (store_link_->busy || unsaved_.empty() || !may_write()) return;
     std::vector<records::KeyValue> records;
     std::vector<std::pair<std::size_t, std::int64_t>> announced;
     for (std::size_t bytes = 0; !unsaved_.empty() && bytes < max_checkpoint_bytes; unsaved_.pop_front()) {
@@ -151,7 +155,6 @@ void Pipeline::save_checkpoints() {
             lanes_[index].announced = offset;
             schedule(index);
         }
-        save_checkpoints();
         poll();
     });
 }
