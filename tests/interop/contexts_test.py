@@ -58,6 +58,13 @@ class WithoutCluster(ContextTest):
             self.assertIn(message, self.ctl(line, code=code).stderr, line)
         self.assertEqual([context['name'] for context in self.json('context ls')], ['a'])
 
+    def test_iam_with_a_host_outside_msk_gets_a_warning(self):
+        iam, warning = '-X security.protocol=SASL_SSL -X sasl.mechanism=AWS_MSK_IAM -X aws.region=us-east-1', 'not an Amazon MSK address'
+        for index, (host, warns) in enumerate((('127.0.0.1.example.com', True), ('ec2-1-2-3-4.compute-1.amazonaws.com', True),
+                                               ('b-1.a.c2.kafka.us-east-1.amazonaws.com', False), ('127.10.1.1', False))):
+            self.assertEqual(warning in self.ctl(f'context add c{index} -b {host}:9098 {iam}').stderr, warns, host)
+        self.assertIn(warning, self.ctl('context test c0 --socks-proxy 127.0.0.1:1', code=1).stdout)
+
     def test_an_error_does_not_pass_control_characters_of_a_file_to_the_terminal(self):
         hostile = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'client.properties')
         hostile.write_text('security.protocol=\\u001b]0;x\\u0007\n')
@@ -81,6 +88,7 @@ class ReplacedCluster(ContextTest):
         with Server('--data-dir', new, '--preset', 'ha'):
             self.ctl(f'cluster use-default-port -d {new}')
             self.ctl(f'topic create other -d {new}')
+            self.assertIn('INCONSISTENT_CLUSTER_ID', self.ctl('context test moved', code=1).stdout)
             for line in ('topic ls --context moved', f'copy --from moved --to {new} --topic other'):
                 self.assertIn('context set moved --accept-cluster-id', self.ctl(line, code=1).stderr)
             self.assertTrue(any('different cluster' in line for line in events.stdout))
@@ -127,6 +135,17 @@ class WithCluster(ContextTest):
         self.ctl('context set remote --read-write')
         self.ctl('produce seen --context remote', stdin='allowed\n')
         self.assertIn('allowed', self.ctl('consume seen --context remote').stdout)
+
+    def test_a_reassignment_keeps_another_throttle_and_tells_how_to_remove_its_own(self):
+        self.add('--read-write')
+        self.ctl('topic create moved:1:1')
+        self.ctl('config set broker 2 leader.replication.throttled.rate=12345678')
+        error = self.ctl('reassign moved 0 1 --throttle 10MB/s --context remote', code=1).stderr
+        self.assertIn('broker 2 already has a replication throttle', error)
+        self.assertIn('12345678', self.ctl('config describe broker 2').stdout)
+        removal = [line.replace('ripariumctl', str(CTL)) for line in error.splitlines() if line.startswith('  ') and 'config unset' in line]
+        subprocess.run(['sh', '-ec', '\n'.join(removal)], capture_output=True, check=True, timeout=60)
+        self.assertNotIn('12345678', self.ctl('config describe broker 2').stdout)
 
     def test_production_requires_the_name_for_every_deletion(self):
         self.add('--read-write --production')
