@@ -1,16 +1,19 @@
 #include "session/contexts/connection_check.h"
 
+#include "aws/sdk/msk_client.h"
 #include "io/http/client.h"
 #include "kafka/security/certificates.h"
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/metadata.h"
 #include "session/contexts/client_options.h"
+#include "session/contexts/cluster_identity.h"
 #include "session/contexts/diagnosis.h"
 #include "session/contexts/permission_check.h"
 #include "session/contexts/tls_material.h"
 
 #include <algorithm>
+#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -99,6 +102,11 @@ api::ConnectionStepResult check_settings(const api::Context& context, const Clie
     auto result = step_passed(ConnectionStep::settings,
                               security_protocol_of(context) +
                                   (settings.mechanism.empty() ? "" : " with " + settings.mechanism) + ".");
+    if (const std::string warning = iam_host_warning(context); !warning.empty()) {
+        result.outcome = StepOutcome::warning;
+        result.detail += ' ' + warning;
+        result.fix = "Use this context only if you trust that host.";
+    }
     if (!settings.tls || settings.tls->key.property.empty()) return result;
     const auto pem = load_tls_material(*settings.tls);
     const auto certificate = security::describe(pem ? pem->certificates : "");
@@ -113,9 +121,11 @@ api::ConnectionStepResult check_settings(const api::Context& context, const Clie
 
 class ConnectionCheck {
 public:
-    ConnectionCheck(const ClientSettings& settings, client::ConnectionOptions options,
-                    const std::stop_token& stop, base::Instant deadline, StepLog& log)
-        : settings_(settings), options_(std::move(options)), stop_(stop), log_(log), probe_(stop, deadline) {}
+    ConnectionCheck(const api::Context& context, const ClientSettings& settings,
+                    client::ConnectionOptions options, const std::stop_token& stop, base::Instant deadline,
+                    StepLog& log)
+        : context_(context), settings_(settings), options_(std::move(options)), stop_(stop), log_(log),
+          probe_(stop, deadline) {}
 
     void run() {
         const auto attempts =
@@ -248,6 +258,8 @@ private:
         else if (const auto done = probe_.call(*attempt.connection, request, metadata, later_step_timeout);
                  !done)
             failure = diagnose_metadata_error(attempt, done.error());
+        else if (const auto same = check_cluster_id(context_, metadata.cluster_id.value_or("")); !same)
+            failure = {ConnectionStep::api_versions, StepOutcome::failed, same.error().detail, "", 0};
         if (failure) {
             report_failure(attempt, *failure);
             return false;
@@ -327,6 +339,7 @@ private:
         return result.outcome != StepOutcome::failed;
     }
 
+    const api::Context& context_;
     const ClientSettings& settings_;
     const client::ConnectionOptions options_;
     const std::stop_token stop_;
@@ -335,6 +348,24 @@ private:
 };
 
 } // namespace
+
+std::string iam_host_warning(const api::Context& context) {
+    const auto settings = client_settings(context);
+    if (!settings || !std::holds_alternative<IamLogin>(settings->login)) return {};
+    for (const net::Endpoint& server : settings->bootstrap) {
+        in_addr address{};
+        const bool is_loopback = ::inet_pton(AF_INET, server.host.c_str(), &address) == 1
+                                     ? server.host.starts_with("127.")
+                                     : server.host == "localhost" || server.host == "::1";
+        // Other names under amazonaws.com, such as those of EC2 instances, can belong to anyone.
+        if (!is_loopback && sdk::region_of_broker(server.host).empty())
+            return fmt::format(
+                "{} is not an Amazon MSK address. IAM authentication sends it a token that is "
+                "signed with your AWS credentials, with which it may be able to connect to your clusters.",
+                displayable(server.host));
+    }
+    return {};
+}
 
 std::vector<api::ConnectionStepResult>
 test_connection(const api::Context& context, const std::stop_token& stop, const StepCallback& on_step) {
@@ -348,7 +379,7 @@ test_connection(const api::Context& context, const std::stop_token& stop, const 
     }
     const ClientSettings settings = client_settings(context).value();
     log.add(check_settings(context, settings));
-    ConnectionCheck(settings, options->connection, stop, deadline, log).run();
+    ConnectionCheck(context, settings, options->connection, stop, deadline, log).run();
     return log.finish();
 }
 
