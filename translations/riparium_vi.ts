@@ -1744,6 +1744,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Changing a topic’s retention or cleanup policy can delete records permanently.</source>
         <translation>Thay đổi chế độ lưu giữ hoặc chính sách dọn dẹp của topic có thể xóa vĩnh viễn các bản ghi.</translation>
     </message>
+    <message>
+        <source>Reading the document…</source>
+        <translation>Đang đọc tài liệu…</translation>
+    </message>
 </context>
 <context>
     <name>ui::ApprovalBanner</name>
@@ -3108,10 +3112,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>So sánh cụm và tài liệu</translation>
     </message>
     <message>
-        <source>Topics with their configuration, users, ACLs and quotas are compared. Records and passwords are not.</source>
-        <translation>So sánh topic cùng cấu hình, người dùng, ACL và quota. Không so sánh bản ghi và mật khẩu.</translation>
-    </message>
-    <message>
         <source>What was not compared</source>
         <translation>Những gì không được so sánh</translation>
     </message>
@@ -3214,6 +3214,18 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Left: %1. Right: %2.</source>
         <translation>Bên trái: %1. Bên phải: %2.</translation>
+    </message>
+    <message>
+        <source>Brokers, topics with their configuration, users, ACLs and quotas are compared. Records and passwords are not.</source>
+        <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL và quota. Không so sánh bản ghi và mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Broker differences</source>
+        <translation>Khác biệt về broker</translation>
+    </message>
+    <message>
+        <source>Only the brokers differ</source>
+        <translation>Chỉ các broker khác nhau</translation>
     </message>
 </context>
 <context>
@@ -4126,6 +4138,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Remove external cluster…</source>
         <translation>Gỡ cụm bên ngoài…</translation>
+    </message>
+    <message>
+        <source>The context was removed, or its file is damaged.</source>
+        <translation>Context đã bị xóa hoặc tệp của nó bị hỏng.</translation>
     </message>
 </context>
 <context>
@@ -13201,6 +13217,18 @@ phút vừa qua</translation>
     <message>
         <source>Not compared, because they could not be read from %1: %2.</source>
         <translation>Không so sánh vì không đọc được từ %1: %2.</translation>
+    </message>
+    <message>
+        <source>Broker setting %1</source>
+        <translation>Thiết lập broker %1</translation>
+    </message>
+    <message>
+        <source>Brokers in AZ %1</source>
+        <translation>Broker trong AZ %1</translation>
+    </message>
+    <message>
+        <source>%1: %2 on the left, %3 on the right</source>
+        <translation>%1: %2 ở bên trái, %3 ở bên phải</translation>
     </message>
 </context>
 <context>

@@ -13,6 +13,7 @@ namespace ui {
 
 struct MigrationPort {
     /// Also reads the users' passwords from the environment. An error names the file, the line and the field.
+    /// Any thread.
     std::function<base::Result<api::ClusterDocument>(const QString& path)> loadDocument;
     /// Writes YAML or JSON, by the file's extension.
     std::function<base::Result<>(const QString& path, const api::ClusterDocument& document)> saveDocument;
