@@ -138,9 +138,9 @@ class WithCluster(ContextTest):
 
     def test_a_reassignment_keeps_another_throttle_and_tells_how_to_remove_its_own(self):
         self.add('--read-write')
-        self.ctl('topic create moved:1:1')
+        self.ctl('topic create throttled:1:1')
         self.ctl('config set broker 2 leader.replication.throttled.rate=12345678')
-        error = self.ctl('reassign moved 0 1 --throttle 10MB/s --context remote', code=1).stderr
+        error = self.ctl('reassign throttled 0 1 --throttle 10MB/s --context remote', code=1).stderr
         self.assertIn('broker 2 already has a replication throttle', error)
         self.assertIn('12345678', self.ctl('config describe broker 2').stdout)
         removal = [line.replace('ripariumctl', str(CTL)) for line in error.splitlines() if line.startswith('  ') and 'config unset' in line]
