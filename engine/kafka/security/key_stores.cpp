@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstring>
 #include <fmt/format.h>
+#include <openssl/decoder.h>
 #include <openssl/err.h>
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
@@ -265,6 +266,19 @@ int supply_password(char* buffer, int size, int, void* data) {
     return static_cast<int>(password.size());
 }
 
+/// PEM_read_bio_PrivateKey() is not used, because it leaks its callback under LegacyAlgorithms.
+Key decode_pem_key(const std::string& block, const std::string& password) {
+    EVP_PKEY* key = nullptr;
+    const Owned<OSSL_DECODER_CTX, OSSL_DECODER_CTX_free> decoder(
+        OSSL_DECODER_CTX_new_for_pkey(&key, "PEM", nullptr, nullptr, EVP_PKEY_KEYPAIR, nullptr, nullptr));
+    if (!decoder) return {};
+    OSSL_DECODER_CTX_set_passphrase(decoder.get(), reinterpret_cast<const unsigned char*>(password.data()),
+                                    password.size());
+    OSSL_DECODER_from_bio(decoder.get(), input_stream(block).get());
+    ERR_clear_error();
+    return Key(key);
+}
+
 base::Result<Identity> read_pem_store(std::string_view text, const std::string& password) {
     Identity content;
     for (std::size_t at = 0; (at = text.find(pem_begin, at)) != std::string_view::npos;) {
@@ -284,10 +298,7 @@ base::Result<Identity> read_pem_store(std::string_view text, const std::string& 
         IterationBudget budget;
         budget.add_key(encrypted.get());
         if (budget.exceeded()) return IterationBudget::error();
-        const Stream stream = input_stream(block);
-        const Key key(PEM_read_bio_PrivateKey(stream.get(), nullptr, supply_password,
-                                              const_cast<std::string*>(&password)));
-        if (key)
+        if (const Key key = decode_pem_key(block, password))
             content.key = unencrypted_pem(*key);
         else if (block.find("ENCRYPTED") != std::string::npos)
             return store_password_error(password);
