@@ -61,4 +61,10 @@ void append_utf8(std::string& out, char32_t c) {
     }
 }
 
+std::string as_utf8(std::string_view bytes) {
+    std::string text;
+    while (!bytes.empty()) append_utf8(text, take_utf8(bytes));
+    return text;
+}
+
 } // namespace base

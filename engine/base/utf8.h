@@ -15,4 +15,7 @@ char32_t take_utf8(std::string_view& text);
 /// Appends `c`. REQUIRES: a Unicode scalar value.
 void append_utf8(std::string& out, char32_t c);
 
+/// Replaces invalid UTF-8 with U+FFFD.
+std::string as_utf8(std::string_view bytes);
+
 } // namespace base

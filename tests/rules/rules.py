@@ -23,7 +23,7 @@ LIBRARIES = [
     (r're2/', ('groups',), True, 'RE2 stays behind groups/topic_pattern.h'),
     (r'zlib\.h|lz4|snappy|zstd', ('records',), True, 'codecs live in records'),
     (r'isa-l|crc\.h', ('base',), True, 'ISA-L is behind base/crc32c.h'),
-    (r'librdkafka/', ('workload', 'tests'), False, 'librdkafka is a client: workload and tests'),
+    (r'librdkafka/', ('workload', 'pipelines', 'tests'), False, 'librdkafka is a client: workload, pipelines and tests'),
     (r'Q[A-Z]|Qt[A-Z]', ('ui', 'app', 'tests'), False, 'no Qt in engine'),
 ]
 LIMITS = {'.h': 300, '.cpp': 700}

@@ -3,10 +3,13 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
+#include "aws/gateway/pipelines/firehose_reconciler.h"
+#include "aws/gateway/pipelines/mapping_reconciler.h"
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/replicator.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/shape.h"
+#include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
 #include "base/assert.h"
 #include "base/log.h"
@@ -33,6 +36,9 @@ AwsGateway::AwsGateway(AccountOptions options) : options_(std::move(options)) {}
 AwsGateway::~AwsGateway() {
     loop_.stop();
     if (unsaved_) (void)save();
+    // The pipelines stop before the clusters, so that they can commit their offsets.
+    mappings_.reset();
+    firehose_.reset();
     // Stop all clusters in parallel.
     for (const auto& [arn, reconciler] : reconcilers_) reconciler->request_stop();
 }
@@ -52,6 +58,9 @@ base::Result<> AwsGateway::open() {
     lock_ = std::move(*lock);
     if (const auto read = load_store(); !read) return read;
     if (const auto ready = local::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
+    upstream_ = std::make_unique<Upstream>(*this);
+    mappings_ = std::make_unique<MappingReconciler>(*this);
+    firehose_ = std::make_unique<FirehoseReconciler>(*this);
     if (const auto listens = set_listening(options_.listen); !listens) return listens;
     if (const auto saved = save(); !saved) return saved;
     RIPARIUM_ASSERT(!store_.iam.root_keys.empty(), "load_store() gives the root a key");
@@ -270,11 +279,12 @@ void AwsGateway::reconcile() {
     follow(replicators_, store_.msk.replicators);
     for (const auto& [arn, reconciler] : reconcilers_) reconciler->run_next_step();
     for (const auto& [arn, replicator] : replicators_) replicator->run_next_step();
+    mappings_->reconcile();
+    firehose_->reconcile();
     if (on_started_ &&
         std::ranges::none_of(reconcilers_, [](const auto& one) { return one.second->is_starting(); }))
         std::exchange(on_started_, {})();
-    if (!tick_timer_.armed() && !reconcilers_.empty())
-        tick_timer_.set_after(std::chrono::seconds(1), [this] { on_tick(); });
+    if (!tick_timer_.armed()) tick_timer_.set_after(std::chrono::seconds(1), [this] { on_tick(); });
 }
 
 void AwsGateway::on_tick() {

@@ -13,7 +13,10 @@
 
 namespace gateway {
 
+class FirehoseReconciler;
+class MappingReconciler;
 class Replicator;
+class Upstream;
 
 class AwsGateway {
 public:
@@ -46,6 +49,9 @@ public:
     /// Returns null if there is no such cluster.
     ClusterReconciler* reconciler(const std::string& arn);
     const Replicator* replicator(const std::string& arn) const;
+    Upstream& upstream() { return *upstream_; }
+    MappingReconciler& mappings() { return *mappings_; }
+    FirehoseReconciler& firehose() { return *firehose_; }
     /// Runs one step of a call and responds, unless the step is waiting for a cluster.
     void run(const std::shared_ptr<Call>& call, const std::function<JsonObject(Call&)>& step);
     void call_as_owner(const std::string& service, const std::string& operation, const std::string& json,
@@ -76,9 +82,12 @@ private:
     std::function<void()> on_started_;
     net::Loop loop_{"gateway"}; // Declared before the objects that use it.
     net::Timer tick_timer_{loop_};
+    std::unique_ptr<Upstream> upstream_; // Declared before its users.
     std::unique_ptr<http::Server> server_;
     std::map<std::string, std::shared_ptr<ClusterReconciler>> reconcilers_; ///< Keyed by ARN.
     std::map<std::string, std::shared_ptr<Replicator>> replicators_;
+    std::unique_ptr<MappingReconciler> mappings_;
+    std::unique_ptr<FirehoseReconciler> firehose_;
 };
 
 } // namespace gateway

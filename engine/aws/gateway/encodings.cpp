@@ -11,12 +11,6 @@ namespace gateway {
 using base::Json;
 using base::JsonObject;
 
-std::string as_utf8(std::string_view bytes) {
-    std::string text;
-    while (!bytes.empty()) base::append_utf8(text, base::take_utf8(bytes));
-    return text;
-}
-
 bool matches_route(std::string_view route, std::string_view line, JsonObject& labels) {
     const std::size_t open = route.find('{');
     if (open == route.npos) return route == line;
@@ -29,7 +23,8 @@ bool matches_route(std::string_view route, std::string_view line, JsonObject& la
              slashes > 0; --slashes)
             end = std::min(line.find('/', end + 1), line.size());
     const std::size_t close = route.find('}');
-    labels[route.substr(open + 1, close - open - 1)] = as_utf8(iam::percent_decoded(line.substr(0, end)));
+    labels[route.substr(open + 1, close - open - 1)] =
+        base::as_utf8(iam::percent_decoded(line.substr(0, end)));
     return end > 0 && matches_route(route.substr(close + 1), line.substr(end), labels);
 }
 
@@ -37,7 +32,7 @@ JsonObject parse_form(std::string_view form) {
     constexpr int max_depth = 16;
     JsonObject given;
     for (const auto& [name, value] : iam::parse_query_string(form))
-        if (std::ranges::count(name, '.') < max_depth) base::make_at(given, name) = as_utf8(value);
+        if (std::ranges::count(name, '.') < max_depth) base::make_at(given, name) = base::as_utf8(value);
     return given;
 }
 

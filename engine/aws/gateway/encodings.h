@@ -10,9 +10,6 @@
 
 namespace gateway {
 
-/// Replaces invalid UTF-8 with U+FFFD, because percent-decoding can produce any byte and JSON must be UTF-8.
-std::string as_utf8(std::string_view bytes);
-
 /// Matches "METHOD /path" against a route such as "GET /v1/clusters/{clusterArn}", and adds its labels to
 /// `labels`. SDKs send an ARN as one encoded segment; an ARN with plain slashes is accepted too.
 bool matches_route(std::string_view route, std::string_view line, base::JsonObject& labels);

@@ -6,6 +6,7 @@
 #include "aws/gateway/shape.h"
 #include "aws/iam/sigv4.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "io/http/server.h"
 
 #include <algorithm>
@@ -35,17 +36,17 @@ JsonObject parse_rest_request(const HttpRequest& request, Call& call) {
              iam::parse_query_string(request.target.substr(std::min(mark + 1, request.target.size()))))
             if (const Shape* member = operation.model->input.member(name);
                 member && member->type == Shape::Type::list)
-                make_array_at(given, name).emplace_back(as_utf8(value));
+                make_array_at(given, name).emplace_back(base::as_utf8(value));
             else
-                given[name] = as_utf8(value);
+                given[name] = base::as_utf8(value);
         base::merge(given, labels);
         return given;
     }
-    throw ApiError{
-        404,
-        "UnknownOperationException",
-        fmt::format("Riparium does not support the operation {} of {}.", as_utf8(line), call.service->name),
-        {}};
+    throw ApiError{404,
+                   "UnknownOperationException",
+                   fmt::format("Riparium does not support the operation {} of {}.", base::as_utf8(line),
+                               call.service->name),
+                   {}};
 }
 
 JsonObject parse_query_request(const HttpRequest& request, Call& call) {
@@ -70,7 +71,7 @@ JsonObject read_parameters(const HttpRequest& request, Call& call) {
         given = parse_query_request(request, call);
     } else {
         call.numeric_times = true;
-        call.operation = &call.service->operation(as_utf8(target.substr(target.rfind('.') + 1)));
+        call.operation = &call.service->operation(base::as_utf8(target.substr(target.rfind('.') + 1)));
         given = json_body(request, call);
     }
     if (!includes(call.operation->protocols, used))
@@ -125,7 +126,8 @@ void parse_call(const HttpRequest& request, Call& call) {
         const std::string_view name = member.key();
         const bool of_protocol = name == "Action" || name == "Version" || name.ends_with("Token");
         if (!of_protocol && !call.in.contains(name) && !member.value().is_null() && room-- > 0)
-            call.add_note(fmt::format("The parameter {} has no effect here.", as_utf8(name.substr(0, 64))));
+            call.add_note(
+                fmt::format("The parameter {} has no effect here.", base::as_utf8(name.substr(0, 64))));
     }
 }
 
@@ -143,7 +145,7 @@ http::Response build_http_response(const HttpRequest& request, const Call& call,
         page.status = call.operation->model->status;
         if (page.status != 204) page.body = base::json_text(out);
     } else {
-        JsonObject error_body{{"__type", error->type}, {"message", as_utf8(error->message)}};
+        JsonObject error_body{{"__type", error->type}, {"message", base::as_utf8(error->message)}};
         if (!error->parameter.empty() && !call.numeric_times)
             error_body["invalidParameter"] = error->parameter;
         page.body = base::json_text(error_body);

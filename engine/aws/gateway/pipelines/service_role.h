@@ -1,0 +1,19 @@
+// The IAM role that an AWS service assumes to act for the user, such as a function's execution role. An empty
+// role ARN stands for the root's permissions. Thread: gateway. Private to engine/aws/gateway.
+#pragma once
+
+#include "aws/gateway/call.h"
+
+namespace gateway {
+
+/// Checks a role that a request passes to `service_principal`, such as "firehose.amazonaws.com", and returns
+/// its ARN without a path. For a role that exists only on AWS, it adds a note and returns an empty string;
+/// only the root may name one, and not in strict mode. An error is the service's for an invalid parameter.
+std::string check_service_role(const Call& call, const std::string& role_arn,
+                               std::string_view service_principal, const std::string& source_arn);
+
+/// Returns why the role may not perform `action` on `resource`, or an empty string if it may.
+std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::string_view action,
+                        const std::string& resource);
+
+} // namespace gateway

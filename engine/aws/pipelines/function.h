@@ -1,0 +1,33 @@
+// Invokes a Lambda function, which runs in the AWS emulator, as a local command or behind a local URL. Any
+// thread that may block. Source: the Lambda API reference, "Invoke".
+#pragma once
+
+#include "aws/pipelines/aws_client.h"
+
+namespace pipelines {
+
+/// The limit of a synchronous invocation's request, and of its response.
+inline constexpr std::size_t max_payload_bytes = 6 << 20;
+
+/// With neither `command` nor `url`, the function runs in the emulator.
+struct FunctionTarget {
+    std::string arn;
+    std::string command; ///< A shell command. It reads the event from standard input and prints the result.
+    std::string url;     ///< The event is POSTed to it.
+    base::Duration timeout = std::chrono::minutes(15);
+
+    bool operator==(const FunctionTarget&) const = default;
+};
+
+struct Invocation {
+    std::string request_id;
+    std::string payload;        ///< The result, or the error document.
+    std::string function_error; ///< "Unhandled" if the function failed or timed out, and otherwise empty.
+    std::string log;            ///< The end of the function's output.
+};
+
+/// An error means that the function was not run.
+AwsResult<Invocation> invoke_function(const AwsClient& aws, const FunctionTarget& target, std::string event,
+                                      const std::stop_token& stop);
+
+} // namespace pipelines

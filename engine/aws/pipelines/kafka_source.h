@@ -1,0 +1,92 @@
+// The Kafka consumer of a pipeline: a member of a consumer group that commits only when it is told to. It
+// keeps its membership while the caller is busy, and reconnects by itself. One thread, which may block.
+#pragma once
+
+#include "base/clock.h"
+#include "base/result.h"
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace pipelines {
+
+struct SourceConnection {
+    std::string bootstrap_servers;
+    std::map<std::string, std::string> properties; ///< librdkafka's. They can contain secrets.
+    /// For IAM authentication: returns a new OAUTHBEARER token that is valid for 15 minutes. Any thread.
+    std::function<std::string()> iam_token;
+    std::string principal; ///< For whom `iam_token` signs.
+
+    bool operator==(const SourceConnection& other) const {
+        return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&
+               principal == other.principal;
+    }
+};
+
+struct SourceOptions {
+    SourceConnection connection;
+    std::string client_id, group;
+    std::vector<std::string> topics;
+    /// A partition without a committed offset starts at its first record with this timestamp or a later one,
+    /// or at its end if there is none. 0 is the earliest offset.
+    base::TimestampMs start_ms = 0;
+};
+
+struct TopicPartition {
+    std::string topic;
+    std::int32_t partition = 0;
+    auto operator<=>(const TopicPartition&) const = default;
+};
+/// The next offset to read in each partition.
+using Offsets = std::map<TopicPartition, std::int64_t>;
+
+struct SourceRecord {
+    TopicPartition partition;
+    std::int64_t offset = 0;
+    base::TimestampMs timestamp = 0;
+    bool has_log_append_time = false;
+    std::optional<std::string> key, value;
+    std::vector<std::pair<std::string, std::string>> headers;
+};
+
+struct SourceProblem {
+    enum class Kind { connection, authentication, authorization, missing_topic, other };
+    Kind kind = Kind::other;
+    std::string message;
+};
+
+struct PollResult {
+    /// Partitions that this member lost before `records` were read. The caller must drop their uncommitted
+    /// records, because their next owner reads them again.
+    std::vector<TopicPartition> revoked;
+    std::vector<SourceRecord> records; ///< Committed records only, in offset order within each partition.
+};
+
+class KafkaSource {
+public:
+    /// Does not wait for a connection. Fails only on an invalid property.
+    static base::Result<std::unique_ptr<KafkaSource>> open(SourceOptions options);
+    /// Leaves the group without committing.
+    virtual ~KafkaSource() = default;
+
+    /// Waits up to `timeout` for the first record, and then takes what has been fetched. It must be called
+    /// at least every 20 minutes. With `max_records` 0, it only serves the group and the connection.
+    virtual PollResult poll(base::Duration timeout, std::size_t max_records) = 0;
+    /// Commits in the background, and repeats a failed commit during later polls. A crash can lose the
+    /// latest commit, which only causes duplicates.
+    virtual void commit(const Offsets& offsets) = 0;
+    /// Writes a record to a topic of the same cluster, and waits until it is acknowledged.
+    virtual base::Result<> produce(const std::string& topic, const std::optional<std::string>& key,
+                                   const std::string& value) = 0;
+
+    /// The number of offsets after the committed ones in the assigned partitions. Does not block.
+    virtual std::int64_t lag() const = 0;
+    /// Why records cannot be read now, if that is known.
+    virtual std::optional<SourceProblem> problem() const = 0;
+};
+
+} // namespace pipelines

@@ -1,0 +1,2 @@
+riparium_library(components ASIO LINKS riparium_base PRIVATE_LINKS riparium_storage riparium_security riparium_http)
+riparium_cold(riparium_components -Og)
