@@ -1,6 +1,7 @@
 #include "aws/gateway/protocols.h"
 
 #include "aws/gateway/authorization.h"
+#include "aws/gateway/cloudwatch/cbor_protocol.h"
 #include "aws/gateway/encodings.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/shape.h"
@@ -62,6 +63,7 @@ JsonObject parse_query_request(const HttpRequest& request, Call& call) {
 
 /// Finds the operation and returns its unvalidated parameters.
 JsonObject read_parameters(const HttpRequest& request, Call& call) {
+    if (is_cbor_protocol(request)) return parse_cbor_request(request, call);
     if (call.service->accepts(Protocols::rest_json)) return parse_rest_request(request, call);
     const std::string target = iam::value_of(request.headers, "x-amz-target");
     Protocols used = Protocols::aws_json;
@@ -113,11 +115,6 @@ void parse_call(const HttpRequest& request, Call& call) {
                        fmt::format("Request must be smaller than {} bytes.", http::default_max_body_bytes),
                        {}};
     authenticate(request, call);
-    if (!iam::value_of(request.headers, "smithy-protocol").empty())
-        throw ApiError{415,
-                       "UnsupportedMediaTypeException",
-                       "Riparium supports the JSON and Query protocols, but not CBOR.",
-                       {}};
     const JsonObject given = read_parameters(request, call);
     call.in = validate_input(given, call.operation->model->input, call.service->invalid);
     authorize(call);
@@ -135,6 +132,7 @@ http::Response build_http_response(const HttpRequest& request, const Call& call,
                                    const ApiError* error) {
     http::Response page{error ? error->status : 200, "application/json", {}, {{"x-amzn-RequestId", call.id}}};
     if (error) page.headers.emplace_back("x-amzn-ErrorType", error->type);
+    if (is_cbor_protocol(request)) return cbor_response(std::move(page), out, error);
     if (is_query_protocol(request)) {
         page.content_type = "text/xml";
         page.body = xml_response(call, out, error);
