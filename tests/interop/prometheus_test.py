@@ -68,7 +68,11 @@ class Prometheus(unittest.TestCase):
         self.assertEqual(values(r'kafka_consumer_group_ConsumerLagMetrics_Value{name="SumOffsetLag",groupId="a \"quoted\\ group"}'), [600])
         for panel in json.loads(ctl_output(self.data_dir, 'metrics', 'export', 'grafana'))['panels']:
             until(lambda: values(panel['targets'][0]['expr']), panel['title'])
+        self.assertGreater(values('sum(kafka_log_LogFlushStats_Count{name="LogFlushRateAndTimeMs"})')[0], 0)
+        self.assertEqual(len(values('kafka_network_RequestChannel_Value{name="RequestQueueSize"}')), 3)
+        self.assertEqual(len(values('kafka_server_ReplicaManager_Count{name="FailedIsrUpdatesPerSec"}')), 3)
         ctl_output(self.data_dir, 'broker', 'kill', 1)
+        until(lambda: values('sum by (name) (kafka_controller_KafkaController_Value{name="FencedBrokerCount"})') == [1], 'it is fenced')
         until(lambda: values('sum(up)') == [4], 'its exporters are down')
         until(lambda: values('sum(kafka_cluster_Partition_Value{name="UnderReplicated",topic="orders"})') == [6], 'the others miss it')
         until(lambda: values('sum(kafka_controller_KafkaController_Value{name="ActiveControllerCount"})') == [1], 'another broker reports the controller')

@@ -87,7 +87,7 @@ base::Result<> Broker::start() {
     delayed_metadata_ = std::make_unique<DelayedMetadata>(*this);
     coordinators_ = std::make_unique<Coordinators>(*this);
     reporter_ = std::make_unique<Reporter>(*this, services_.observer);
-    alter_partition_manager_ = std::make_unique<AlterPartitionManager>(*this);
+    alter_partition_manager_ = std::make_unique<AlterPartitionManager>(*this, *meter_);
     fetchers_ = std::make_unique<ReplicaFetchers>(*this);
     log_creator_ = std::make_unique<LogCreator>(services_.loop, services_.disk_pool,
                                                 [this](Partition& p) { on_directory_created(p); });

@@ -112,6 +112,8 @@ void Meter::read_resources() {
     count(Counter::written_bytes, disk_.writes.bytes.exchange(0));
     count(Counter::writes, disk_.writes.operations.exchange(0));
     count(Counter::write_ns, disk_.writes.ns.exchange(0));
+    count(Counter::syncs, disk_.syncs.operations.exchange(0));
+    count(Counter::sync_ns, disk_.syncs.ns.exchange(0));
 }
 
 void Meter::read() {

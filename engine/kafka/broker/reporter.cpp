@@ -107,6 +107,7 @@ void Reporter::on_assignment(Partition& partition, const metadata::PartitionInfo
 
 void Reporter::publish_leader_change(const Partition& partition, base::BrokerId before,
                                      const metadata::PartitionInfo& info) {
+    if (info.recovering) broker_.meter().count(metrics::Counter::unclean_elections);
     observer_.event(api::LeaderChanged{partition.name().topic, partition.name().partition.value, before.value,
                                        info.leader.value, info.leader_epoch.value,
                                        leader_change_reason(broker_.image(), before, info)});

@@ -115,6 +115,15 @@ void expose_requests(MetricFamilies& out, const BrokerMetrics& broker) {
                 out.add(bean + attribute, labels, times.percentile(share) / 1e6);
         }
     }
+    // By Little's law, the mean length of a queue is the time spent in it per second.
+    for (const auto& [name, part] : {std::pair("RequestQueueSize", RequestTimes::queue),
+                                     {"ResponseQueueSize", RequestTimes::response_queue}}) {
+        double waited_ns = 0;
+        for (const auto& [kind, times] : broker.last.requests)
+            waited_ns += times.parts[part].mean() * static_cast<double>(times.parts[part].count());
+        out.add("kafka_network_RequestChannel_Value", name_label(name),
+                waited_ns / 1e9 / broker.last.seconds);
+    }
     out.add("kafka_server_KafkaRequestHandlerPool_OneMinuteRate", name_label("RequestHandlerAvgIdlePercent"),
             broker.handler_idle());
     out.add("kafka_server_FetchSessionCache_Value", name_label("NumIncrementalFetchSessions"),
@@ -136,6 +145,17 @@ void expose_replicas(MetricFamilies& out, const BrokerMetrics& broker) {
             broker.last.log_dir_offline ? broker.replicas.size() : 0);
     out.add_meter(bean, name_label("IsrShrinksPerSec"), broker[Counter::isr_shrinks]);
     out.add_meter(bean, name_label("IsrExpandsPerSec"), broker[Counter::isr_expands]);
+    out.add_meter(bean, name_label("FailedIsrUpdatesPerSec"), broker[Counter::failed_isr_updates]);
+    // Kafka counts this on the controller. The new leader counts it here, so the sum over brokers is the
+    // same.
+    out.add_meter("kafka_controller_ControllerStats", name_label("UncleanLeaderElectionsPerSec"),
+                  broker[Counter::unclean_elections]);
+    const std::string flushes = name_label("LogFlushRateAndTimeMs");
+    out.add_meter("kafka_log_LogFlushStats", flushes, broker[Counter::syncs]);
+    out.add("kafka_log_LogFlushStats_Mean", flushes,
+            static_cast<double>(broker[Counter::sync_ns].count /
+                                std::max<std::int64_t>(1, broker[Counter::syncs].count)) /
+                1e6);
     out.add("kafka_log_LogManager_Value", name_label("OfflineLogDirectoryCount"),
             int{broker.last.log_dir_offline});
     std::string labels;
@@ -156,6 +176,19 @@ void expose_replicas(MetricFamilies& out, const BrokerMetrics& broker) {
     }
 }
 
+/// The series of one broker that need the state of the others.
+void expose_replication(MetricFamilies& out, const MetricsAggregator& aggregator, std::int32_t id) {
+    std::int64_t max_lag = 0;
+    for (const auto& [key, replica] : aggregator.brokers().at(id).replicas)
+        if (!replica.leads)
+            max_lag = std::max(max_lag, aggregator.high_watermark(key).value_or(0) - replica.log_end);
+    out.add("kafka_server_ReplicaFetcherManager_Value",
+            name_label("MaxLag") + ',' + label("clientId", "Replica"), max_lag);
+    const auto& reassigning = aggregator.snapshot().reassigning;
+    out.add("kafka_server_ReplicaManager_Value", name_label("ReassigningPartitions"),
+            reassigning.contains(id) ? reassigning.at(id) : 0);
+}
+
 void expose_cluster(MetricFamilies& out, const ClusterSnapshot& snapshot) {
     constexpr std::string_view controller = "kafka_controller_KafkaController_Value",
                                groups = "kafka_coordinator_group_GroupMetadataManager_Value";
@@ -166,6 +199,10 @@ void expose_cluster(MetricFamilies& out, const ClusterSnapshot& snapshot) {
     out.add(controller, name_label("GlobalTopicCount"), active * snapshot.topics);
     out.add(controller, name_label("PreferredReplicaImbalanceCount"),
             active * snapshot.non_preferred_leaders);
+    const std::int64_t online =
+        std::ranges::count(snapshot.brokers, api::NodeState::online, &api::BrokerRow::state);
+    out.add(controller, name_label("ActiveBrokerCount"), active * online);
+    out.add(controller, name_label("FencedBrokerCount"), active * (std::ssize(snapshot.brokers) - online));
     out.add(groups, name_label("NumGroups"), snapshot.groups.size());
     for (const std::string state : {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance", "Dead"})
         out.add(groups, name_label("NumGroups" + state),
@@ -202,6 +239,7 @@ std::string jmx_exposition(const MetricsAggregator& aggregator, const api::Broke
     expose_traffic(out, broker);
     expose_requests(out, broker);
     expose_replicas(out, broker);
+    expose_replication(out, aggregator, row.id);
     const ClusterSnapshot empty_snapshot;
     expose_cluster(out, for_cluster ? aggregator.snapshot() : empty_snapshot);
     for (const auto& [series, value] : aggregator.points()) {

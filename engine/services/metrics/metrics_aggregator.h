@@ -30,6 +30,7 @@ struct ClusterSnapshot {
     std::vector<api::BrokerRow> brokers;
     std::vector<api::GroupRow> groups;
     std::vector<std::string> cut_azs;
+    std::map<std::int32_t, std::int64_t> reassigning; ///< Partitions that are being reassigned, by leader.
 };
 
 struct BrokerMetrics {
@@ -66,6 +67,8 @@ public:
     const std::map<std::int32_t, BrokerMetrics>& brokers() const { return brokers_; }
     const ClusterSnapshot& snapshot() const { return snapshot_; }
     const MachineStats& machine() const { return machine_; }
+    /// Returns nullopt if no broker has reported that it leads the partition.
+    std::optional<std::int64_t> high_watermark(const api::PartitionKey& key) const;
 
 private:
     /// A group's consumption rate on one partition.
@@ -75,7 +78,6 @@ private:
         std::int64_t seconds_since_commit = 0;        ///< Seconds since the last commit.
     };
     void add_lags();
-    std::optional<std::int64_t> high_watermark(const api::PartitionKey& key) const;
 
     std::map<std::int32_t, BrokerMetrics> brokers_;
     ClusterSnapshot snapshot_;

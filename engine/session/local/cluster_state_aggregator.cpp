@@ -327,6 +327,7 @@ metrics::ClusterSnapshot ClusterStateAggregator::snapshot() const {
             ++result.partitions;
             result.offline += row.leader < 0;
             result.non_preferred_leaders += row.leader >= 0 && row.leader != row.replicas.front();
+            if (!row.adding.empty() || !row.removing.empty()) ++result.reassigning[row.leader];
         }
     }
     for (const auto& [id, broker] : brokers_) result.brokers.push_back(broker.row);

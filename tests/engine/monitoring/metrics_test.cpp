@@ -3,6 +3,7 @@
 #include "services/metrics/catalogue.h"
 #include "services/metrics/client_registry.h"
 #include "services/metrics/documents.h"
+#include "services/metrics/exposition.h"
 #include "services/metrics/metrics_aggregator.h"
 #include "support/test_program.h"
 
@@ -69,6 +70,33 @@ private slots:
         aggregator.tick(committed_to(5), {});
         for (const metrics::Metric& metric : metrics::catalogue())
             QVERIFY2(metric.is_local == (value_of(aggregator, metric.name) >= 0), metric.name.data());
+    }
+
+    void the_jmx_page_has_the_series_that_public_alert_rules_read() {
+        metrics::MetricsAggregator aggregator;
+        aggregator.take(partition_leader_sample(50, 100));
+        metrics::Sample follower{.broker = 2};
+        follower.replicas.emplace_back(api::PartitionKey{"orders", 0}, metrics::ReplicaSample{.log_end = 8});
+        follower.counters[metrics::Counter::syncs] = 4;
+        follower.counters[metrics::Counter::sync_ns] = 8'000'000;
+        follower.counters[metrics::Counter::unclean_elections] = 1;
+        follower.counters[metrics::Counter::failed_isr_updates] = 3;
+        aggregator.take(follower);
+        const api::BrokerRow row{.id = 2, .state = api::NodeState::online};
+        aggregator.tick(
+            {.controller_is_active = true, .brokers = {{.id = 1}, row, {.id = 3}}, .reassigning = {{2, 5}}},
+            {});
+        const std::string page = metrics::jmx_exposition(aggregator, row, true);
+        for (const std::string line :
+             {R"(server_ReplicaFetcherManager_Value{name="MaxLag",clientId="Replica"} 42)",
+              R"(server_ReplicaManager_Value{name="ReassigningPartitions"} 5)",
+              R"(server_ReplicaManager_Count{name="FailedIsrUpdatesPerSec"} 3)",
+              R"(controller_ControllerStats_Count{name="UncleanLeaderElectionsPerSec"} 1)",
+              R"(controller_KafkaController_Value{name="ActiveBrokerCount"} 1)",
+              R"(controller_KafkaController_Value{name="FencedBrokerCount"} 2)",
+              R"(log_LogFlushStats_Count{name="LogFlushRateAndTimeMs"} 4)",
+              R"(log_LogFlushStats_Mean{name="LogFlushRateAndTimeMs"} 2)"})
+            QVERIFY2(page.find("\nkafka_" + line + '\n') != page.npos, line.c_str());
     }
 
     void a_broker_without_samples_has_no_points_and_counters_reset_on_restart() {

@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/controller_channel/controller_channel.h"
+#include "kafka/broker/meter.h"
 #include "kafka/broker/replication/replica_manager.h"
 
 #include <map>
@@ -32,8 +33,8 @@ void add_proposal(wire::AlterPartitionRequest::TopicData& topic, std::int32_t in
 
 } // namespace
 
-AlterPartitionManager::AlterPartitionManager(BrokerContext& broker)
-    : broker_(broker), retry_timer_(broker.loop()), isr_check_timer_(broker.loop()),
+AlterPartitionManager::AlterPartitionManager(BrokerContext& broker, Meter& meter)
+    : broker_(broker), meter_(meter), retry_timer_(broker.loop()), isr_check_timer_(broker.loop()),
       alive_(std::make_shared<AlterPartitionManager*>(this)) {}
 
 AlterPartitionManager::~AlterPartitionManager() {
@@ -119,6 +120,7 @@ void AlterPartitionManager::apply_partition_result(
 void AlterPartitionManager::refuse(const Key& key, const replica::Proposal& proposal, ErrorCode code) {
     Partition* partition = broker_.replicas().partition(key.topic, key.partition);
     if (!partition || !partition->leads()) return;
+    meter_.count(metrics::Counter::failed_isr_updates);
     base::log::debug("broker", "ISR of {}: {}", partition->name().text(), kafka::name(code));
     broker_.replicas().apply_effects(*partition, partition->proposal_failed(proposal.id, code));
 }

@@ -16,10 +16,11 @@
 namespace broker {
 
 class BrokerContext;
+class Meter;
 
 class AlterPartitionManager {
 public:
-    explicit AlterPartitionManager(BrokerContext& broker);
+    AlterPartitionManager(BrokerContext& broker, Meter& meter);
     ~AlterPartitionManager();
 
     /// Starts checking followers every half of `lag_max`.
@@ -43,6 +44,7 @@ private:
     void check_later();
 
     BrokerContext& broker_;
+    Meter& meter_;
     Proposals unsent_;
     Proposals in_flight_;
     bool send_scheduled_ = false;  ///< send() runs at the end of this turn

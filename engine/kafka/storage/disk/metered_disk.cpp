@@ -27,6 +27,7 @@ public:
         const base::Instant begun = std::chrono::steady_clock::now();
         auto synced = file_->fdatasync();
         count(counters_->writes, 0, begun);
+        count(counters_->syncs, 0, begun);
         return synced;
     }
     void preallocate(std::uint64_t at, std::uint64_t length) override { file_->preallocate(at, length); }

@@ -13,7 +13,7 @@ public:
         std::atomic<std::int64_t> bytes{0}, operations{0}, ns{0};
     };
     struct Uses {
-        Use reads, writes; ///< A sync counts as a write.
+        Use reads, writes, syncs; ///< A sync also counts as a write.
     };
 
     /// `inner` must outlive this object.
