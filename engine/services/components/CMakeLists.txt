@@ -1,2 +1,8 @@
-riparium_library(components ASIO LINKS riparium_base PRIVATE_LINKS riparium_storage riparium_security riparium_http)
+riparium_library(components LINKS riparium_base PRIVATE_LINKS riparium_storage riparium_security)
 riparium_cold(riparium_components -Og)
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS aws_emulator/requirements.txt aws_emulator/launcher.py)
+file(READ aws_emulator/requirements.txt requirements)
+file(READ aws_emulator/launcher.py launcher)
+configure_file(embedded_files.cpp.in embedded_files.cpp @ONLY)
+target_sources(riparium_components PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")

@@ -6,14 +6,15 @@
 namespace components {
 
 struct AwsEmulatorOptions {
-    std::filesystem::path cache;        ///< Where the component is installed.
-    std::filesystem::path state_folder; ///< Holds its objects and other state.
-    std::string gateway_url;            ///< AWS_ENDPOINT_URL for its Lambda functions. May be empty.
+    std::filesystem::path cache;             ///< Where the component is installed.
+    std::filesystem::path state_folder;      ///< Holds its objects and other state.
+    std::string gateway_url;                 ///< AWS_ENDPOINT_URL for its Lambda functions. May be empty.
+    std::string account_id = "000000000000"; ///< The default is iam::account_id.
 };
 
 struct AwsEmulatorLaunch {
     SupervisedProgram program;
-    std::filesystem::path socket; ///< In a folder that only this user can enter.
+    std::filesystem::path socket; ///< In a private folder. The path may be valid only in this process.
 };
 
 /// Creates the folders. Fails if the component is not installed, with a message that names the command.

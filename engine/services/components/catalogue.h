@@ -15,6 +15,8 @@ struct Component {
     std::string_view program; ///< The program's own name, such as "MiniStack".
     std::string_view version, licence, summary;
     std::int64_t download_bytes = 0, installed_bytes = 0; ///< Approximate.
+    /// A pip requirements file. Each line is `name==version`, its `--hash` options, and `# SIZE` in bytes.
+    std::string_view requirements;
 };
 
 std::span<const Component> catalogue();

@@ -15,7 +15,7 @@ namespace components {
 
 struct CommandLine {
     std::vector<std::string> arguments;             ///< The first is looked up in PATH.
-    std::map<std::string, std::string> environment; ///< The child's whole environment.
+    std::map<std::string, std::string> environment; ///< Nothing is inherited.
     std::filesystem::path folder;                   ///< Its working directory. Empty keeps the current one.
 };
 
@@ -31,7 +31,7 @@ struct ProcessResult {
 };
 
 /// Runs a program to its end, with `input` as its standard input. The program is killed after `timeout`.
-/// Fails if it cannot be started or `stop` is requested.
+/// Its descendants are killed when it ends. Fails if it cannot be started or `stop` is requested.
 base::Result<ProcessResult> run_process(const CommandLine& command, std::string_view input,
                                         base::Duration timeout, std::size_t max_output_bytes,
                                         const std::stop_token& stop);

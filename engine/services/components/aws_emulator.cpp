@@ -1,0 +1,105 @@
+#include "services/components/aws_emulator.h"
+
+#include "kafka/storage/disk/private_files.h"
+#include "services/components/cache_layout.h"
+#include "services/components/descriptor.h"
+#include "services/components/embedded_files.h"
+#include "services/components/installer.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <mutex>
+#include <sys/socket.h>
+#include <sys/un.h>
+
+namespace components {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Returns a path that fits in a socket address. A long one goes through a descriptor of the folder, which
+/// stays open because clients may keep the path.
+fs::path socket_path(const fs::path& folder, const std::string& name) {
+    if ((folder / name).native().size() < sizeof(sockaddr_un::sun_path)) return folder / name;
+    static std::mutex mutex;
+    static std::map<fs::path, int> descriptors;
+    const std::lock_guard lock(mutex);
+    const int opened = ::open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC);
+    if (opened < 0) return folder / name;
+    const auto [entry, is_new] = descriptors.emplace(folder, opened);
+    if (!is_new) ::dup3(Descriptor(opened).get(), entry->second, O_CLOEXEC); // The folder may be a new one.
+    return fmt::format("/proc/self/fd/{}/{}", entry->second, name);
+}
+
+bool accepts_connections(const fs::path& path) {
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    path.native().copy(address.sun_path, sizeof address.sun_path - 1);
+    const Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+    return ::connect(probe.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
+}
+
+/// Lambda functions inherit this. It has none of the user's AWS settings, and HOME hides ~/.aws.
+std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions& options,
+                                                        const CacheLayout& layout, const fs::path& state) {
+    std::map<std::string, std::string> variables{
+        {"HOME", state / "run/tmp"},
+        {"TMPDIR", state / "run/tmp"},
+        {"PYTHONPATH", layout.packages},
+        {"PYTHONUNBUFFERED", "1"},
+        {"PYTHONUTF8", "1"},
+        {"PERSIST_STATE", "1"},
+        {"STATE_DIR", state / "state"},
+        {"S3_PERSIST", "1"},
+        {"S3_DATA_DIR", state / "s3"},
+        {"MINISTACK_ACCOUNT_ID", options.account_id},
+        {"LAMBDA_EXECUTOR", "local"},
+        {"DOCKER_HOST", "unix:///nonexistent"},
+        {"SFTP_ENABLED", "0"},
+        {"IOT_MTLS_ENABLED", "0"},
+        {"AWS_EC2_METADATA_DISABLED", "true"},
+    };
+    for (const char* const name : {"PATH", "LANG", "LD_LIBRARY_PATH", "SSL_CERT_FILE", "SSL_CERT_DIR"})
+        if (const char* const value = std::getenv(name)) variables[name] = value;
+    if (!options.gateway_url.empty()) variables["AWS_ENDPOINT_URL"] = options.gateway_url;
+    return variables;
+}
+
+} // namespace
+
+base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& options) {
+    const Component& component = *find_component(aws_emulator);
+    if (!is_installed(component, options.cache))
+        return base::Error(kafka::ErrorCode::resource_not_found,
+                           "The component aws-emulator is not installed. Run 'ripariumctl components install "
+                           "aws-emulator'.");
+    std::error_code ignored;
+    const CacheLayout layout(component, fs::absolute(options.cache, ignored));
+    const fs::path state = fs::absolute(options.state_folder, ignored), run = state / "run";
+    fs::create_directories(state, ignored);
+    for (const fs::path& folder : {state, run})
+        if (const auto made = storage::make_private_folder(folder); !made) return made.error();
+    // An unchanged file is not written again, so that the emulator starts on a full disk.
+    if (const auto old = storage::read_private_file(run / "launcher.py");
+        !old || *old != aws_emulator_launcher)
+        if (const auto written = storage::write_private_file(run / "launcher.py", aws_emulator_launcher);
+            !written)
+            return written.error();
+    const auto python = storage::read_private_file(layout.python_file);
+    const bool python_exists = python && ::access(python->c_str(), X_OK) == 0;
+
+    // The name is new, so that the readiness check cannot reach the emulator of a Riparium that was killed.
+    const std::string name = fmt::format("{:x}.sock", base::SystemClock().now().time_since_epoch().count());
+    AwsEmulatorLaunch launch;
+    launch.socket = socket_path(run, name);
+    launch.program.name = aws_emulator;
+    launch.program.command = {
+        {python_exists ? *python : "python3", run / "launcher.py", layout.use_lock, name},
+        emulator_environment(options, layout, state),
+        run};
+    launch.program.is_ready = [path = launch.socket] { return accepts_connections(path); };
+    launch.program.stop_timeout = std::chrono::seconds(30);
+    return launch;
+}
+
+} // namespace components

@@ -1,0 +1,43 @@
+#include "services/components/child_process.h"
+
+#include "services/components/process_group.h"
+
+namespace components {
+
+std::map<std::string, std::string> current_environment() {
+    std::map<std::string, std::string> variables;
+    for (char** entry = environ; *entry; ++entry) {
+        const std::string_view text = *entry;
+        if (const auto equals = text.find('='); equals != text.npos)
+            variables.emplace(text.substr(0, equals), text.substr(equals + 1));
+    }
+    return variables;
+}
+
+base::Result<ProcessResult> run_process(const CommandLine& command, std::string_view input,
+                                        base::Duration timeout, std::size_t max_output_bytes,
+                                        const std::stop_token& stop) {
+    constexpr std::size_t max_error_bytes = 64 << 10;
+    constexpr base::Duration stop_check_interval = std::chrono::milliseconds(20);
+    constexpr int killed = 128 + 9;
+    const base::SystemClock clock;
+    const base::Instant started = clock.now();
+    ProcessGroup group;
+    if (const auto running = group.start(command, {.input = input}); !running) return running.error();
+    ProcessResult result;
+    while (!stop.stop_requested()) {
+        const auto exit_code = group.poll(stop_check_interval, result.output, result.error_output);
+        if (result.output.size() > max_output_bytes) {
+            result.output.resize(max_output_bytes);
+            result.output_truncated = true;
+        }
+        if (result.error_output.size() > max_error_bytes)
+            result.error_output.erase(0, result.error_output.size() - max_error_bytes);
+        result.timed_out = !exit_code && clock.now() - started >= timeout;
+        result.exit_code = exit_code.value_or(killed);
+        if (exit_code || result.timed_out) return result;
+    }
+    return base::Error(kafka::ErrorCode::unknown_server_error, command.arguments.front() + " was cancelled.");
+}
+
+} // namespace components

@@ -1,0 +1,222 @@
+#include "services/components/process_group.h"
+
+#include "base/text.h"
+
+#include <csignal>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fstream>
+#include <poll.h>
+#include <spawn.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+namespace components {
+namespace {
+
+/// The first line of input describes the program. A second line requests the cleanup. The end of input
+/// without it means that the parent died: the program then gets SIGTERM, and its output (descriptor 3) is
+/// discarded so that it does not get SIGPIPE. Descendants that left the group are found by `marker` in their
+/// environment.
+constexpr const char* watchdog_script = R"sh(
+trap '' HUP INT TERM TSTP TTIN TTOU
+read program tenths marker || kill -KILL 0
+if ! read cleanup; then
+    cat <&3 &
+    kill -TERM $program
+    while [ $((tenths -= 1)) -ge 0 ] && [ -e /proc/$program/exe ]; do sleep 0.1; done
+fi
+for file in $(grep -lsxzF "$marker" /proc/[0-9]*/environ); do
+    file=${file#/proc/}
+    kill -KILL ${file%/environ}
+done
+kill -KILL 0
+)sh";
+
+base::Error start_error(const std::string& program, const std::string& cause) {
+    return {kafka::ErrorCode::unknown_server_error, fmt::format("Cannot start {}: {}.", program, cause)};
+}
+
+/// Returns the process id, or a negated errno. `descriptors` become the child's 0, 1, 2 and so on; -1 stands
+/// for /dev/null. A `group` of 0 creates a process group.
+int spawn(const CommandLine& command, std::initializer_list<int> descriptors, int group) {
+    posix_spawn_file_actions_t files;
+    posix_spawn_file_actions_init(&files);
+    int target = 0;
+    for (const int descriptor : descriptors) {
+        if (descriptor >= 0)
+            posix_spawn_file_actions_adddup2(&files, descriptor, target++);
+        else
+            posix_spawn_file_actions_addopen(&files, target++, "/dev/null", O_RDWR, 0);
+    }
+    posix_spawn_file_actions_addclosefrom_np(&files, target);
+    if (!command.folder.empty()) posix_spawn_file_actions_addchdir_np(&files, command.folder.c_str());
+
+    posix_spawnattr_t attributes;
+    posix_spawnattr_init(&attributes);
+    sigset_t all_signals;
+    sigfillset(&all_signals);
+    posix_spawnattr_setsigdefault(&attributes, &all_signals);
+    posix_spawnattr_setpgroup(&attributes, group);
+    posix_spawnattr_setflags(&attributes,
+                             POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
+
+    std::vector<std::string> variables;
+    for (const auto& [name, value] : command.environment) variables.push_back(name + '=' + value);
+    const auto pointers = [](const std::vector<std::string>& texts) {
+        std::vector<char*> list;
+        for (const std::string& text : texts) list.push_back(const_cast<char*>(text.c_str()));
+        list.push_back(nullptr);
+        return list;
+    };
+    pid_t child = 0;
+    const int error = posix_spawnp(&child, command.arguments.front().c_str(), &files, &attributes,
+                                   pointers(command.arguments).data(), pointers(variables).data());
+    posix_spawnattr_destroy(&attributes);
+    posix_spawn_file_actions_destroy(&files);
+    return error == 0 ? child : -error;
+}
+
+/// Unlike a pipe, a file in memory needs no writer while the program runs, and cannot raise SIGPIPE.
+Descriptor memory_file(std::string_view content) {
+    Descriptor file(::memfd_create("input", MFD_CLOEXEC));
+    for (std::size_t done = 0; file && done < content.size();) {
+        const ssize_t count =
+            ::pwrite(file.get(), content.data() + done, content.size() - done, static_cast<off_t>(done));
+        if (count <= 0) return Descriptor();
+        done += static_cast<std::size_t>(count);
+    }
+    return file;
+}
+
+/// Returns the write end, which is empty after a failure.
+Descriptor open_pipe(Descriptor& read_end) {
+    int ends[2] = {-1, -1};
+    if (::pipe2(ends, O_CLOEXEC) != 0) return Descriptor();
+    read_end = Descriptor(ends[0]);
+    return Descriptor(ends[1]);
+}
+
+/// Appends what the pipe holds now, and closes it at its end.
+void read_pipe(Descriptor& pipe, short events, std::string& text) {
+    int available = 0;
+    if (!pipe || ::ioctl(pipe.get(), FIONREAD, &available) != 0) return;
+    if (available == 0) {
+        if (events & POLLHUP) pipe = Descriptor();
+        return;
+    }
+    const std::size_t size = text.size();
+    text.resize(size + static_cast<std::size_t>(available));
+    const ssize_t count = ::read(pipe.get(), text.data() + size, text.size() - size);
+    text.resize(size + static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
+}
+
+void send_line(const Descriptor& socket, std::string_view line) {
+    ::send(socket.get(), line.data(), line.size(), MSG_NOSIGNAL);
+}
+
+void reap(int pid) {
+    while (::waitpid(pid, nullptr, 0) < 0 && errno == EINTR) {
+    }
+}
+
+} // namespace
+
+base::Result<> ProcessGroup::start(const CommandLine& command, const Options& options) {
+    if (command.arguments.empty()) return start_error("a program", "the command is empty");
+    const std::string& name = command.arguments.front();
+    const auto failure = [&](int error) { return start_error(name, std::generic_category().message(error)); };
+    std::error_code ignored;
+    if (!command.folder.empty() && !std::filesystem::is_directory(command.folder, ignored))
+        return start_error(name, fmt::format("the folder {} does not exist", command.folder.string()));
+
+    int ends[2] = {-1, -1};
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return failure(errno);
+    lifeline_ = Descriptor(ends[0]);
+    const Descriptor watchdog_input(ends[1]), input = memory_file(options.input);
+    const Descriptor output = open_pipe(output_), errors = open_pipe(error_output_);
+    if (!input || !output || !errors) return failure(errno);
+
+    // The watchdog starts first, so that the program is never without one.
+    CommandLine watchdog;
+    watchdog.arguments = {"/bin/sh", "-c", watchdog_script, "watchdog"};
+    const char* const path = std::getenv("PATH");
+    watchdog.environment["PATH"] = fmt::format("/usr/bin:/bin:{}", path ? path : "/usr/local/bin");
+    watchdog.folder = "/";
+    const int group = spawn(watchdog, {watchdog_input.get(), -1, -1, output_.get()}, 0);
+    if (group < 0) return start_error("/bin/sh", std::generic_category().message(-group));
+    watchdog_ = group;
+
+    CommandLine marked = command;
+    const std::string id = fmt::format("{}-{}", group, base::SystemClock().now().time_since_epoch().count());
+    marked.environment["RIPARIUM_PROCESS_GROUP"] = id;
+    const int program =
+        spawn(marked, {input.get(), output.get(), options.merge_output ? output.get() : errors.get()}, group);
+    if (program < 0) return failure(-program);
+    program_ = program;
+    send_line(lifeline_, fmt::format("{} {} RIPARIUM_PROCESS_GROUP={}\n", program,
+                                     options.stop_timeout / std::chrono::milliseconds(100), id));
+    // Without pidfd_open (Linux 5.3), poll() notices the end only at its timeout.
+    exit_event_ = Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, program, 0)));
+    return {};
+}
+
+ProcessGroup::~ProcessGroup() {
+    if (watchdog_ == 0) return;
+    if (program_ != 0) {
+        if (!exit_code_) {
+            ::kill(program_, SIGKILL);
+            reap(program_);
+        }
+        send_line(lifeline_, "\n");
+        siginfo_t info{};
+        while (::waitid(P_PID, static_cast<id_t>(watchdog_), &info, WEXITED | WSTOPPED | WNOWAIT) < 0 &&
+               errno == EINTR) {
+        }
+    }
+    // The watchdog may have been killed or stopped. Its id cannot be reused before it is reaped.
+    ::kill(-watchdog_, SIGKILL);
+    reap(watchdog_);
+}
+
+std::optional<int> ProcessGroup::poll(base::Duration timeout, std::string& output,
+                                      std::string& error_output) {
+    pollfd events[] = {
+        {output_.get(), POLLIN, 0}, {error_output_.get(), POLLIN, 0}, {exit_event_.get(), POLLIN, 0}};
+    const auto milliseconds = std::chrono::ceil<std::chrono::milliseconds>(timeout).count();
+    ::poll(events, 3, std::max(0, static_cast<int>(milliseconds)));
+    if (int status = 0; !exit_code_ && ::waitpid(program_, &status, WNOHANG) != 0)
+        exit_code_ = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+    read_pipe(output_, events[0].revents, output);
+    read_pipe(error_output_, events[1].revents, error_output);
+    return exit_code_;
+}
+
+void ProcessGroup::terminate() {
+    if (!exit_code_) ::kill(program_, SIGTERM);
+}
+
+ResourceUsage ProcessGroup::usage() const {
+    // The positions of fields in /proc/PID/stat after the program's name. See proc_pid_stat(5).
+    constexpr std::size_t first_time = 11, last_time = 14, resident_pages = 21;
+    ResourceUsage total;
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry("/proc", error), end; !error && entry != end;
+         entry.increment(error)) {
+        const int process = std::atoi(entry->path().filename().c_str());
+        if (process <= 0 || process == watchdog_ || ::getpgid(process) != watchdog_) continue;
+        std::string line;
+        std::getline(std::ifstream(entry->path() / "stat"), line);
+        const auto fields = base::split(base::trimmed(line.substr(line.rfind(')') + 1)), ' ');
+        if (fields.size() <= resident_pages) continue;
+        total.resident_bytes += std::atoll(fields[resident_pages].c_str()) * ::sysconf(_SC_PAGESIZE);
+        for (std::size_t i = first_time; i <= last_time; ++i)
+            total.cpu_seconds += std::atof(fields[i].c_str()) / static_cast<double>(::sysconf(_SC_CLK_TCK));
+    }
+    return total;
+}
+
+} // namespace components

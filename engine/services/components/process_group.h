@@ -1,0 +1,51 @@
+// A program and its descendants, in a process group with a watchdog that ends them when this process ends
+// (decision 0075). One thread at a time. Private to engine/services/components.
+#pragma once
+
+#include "services/components/child_process.h"
+#include "services/components/descriptor.h"
+
+#include <optional>
+
+namespace components {
+
+struct ResourceUsage {
+    std::int64_t resident_bytes = 0;
+    double cpu_seconds = 0;
+};
+
+class ProcessGroup {
+public:
+    struct Options {
+        std::string_view input;
+        bool merge_output = false; ///< Standard error goes to standard output.
+        /// If this process dies, the time between SIGTERM and SIGKILL.
+        base::Duration stop_timeout{};
+    };
+
+    ProcessGroup() = default;
+    /// Kills the program and its descendants.
+    ~ProcessGroup();
+    ProcessGroup(const ProcessGroup&) = delete;
+    ProcessGroup& operator=(const ProcessGroup&) = delete;
+
+    /// Call it once. The other methods require that it succeeded.
+    base::Result<> start(const CommandLine& command, const Options& options);
+    /// Waits up to `timeout` for output or the program's end, and appends the output. Returns the exit code
+    /// after the end, or 128 plus the signal's number.
+    std::optional<int> poll(base::Duration timeout, std::string& output, std::string& error_output);
+    /// Sends SIGTERM to the program only.
+    void terminate();
+
+    int pid() const { return program_; }
+    /// Reads /proc, which takes milliseconds.
+    ResourceUsage usage() const;
+
+private:
+    int watchdog_ = 0, program_ = 0;
+    std::optional<int> exit_code_;
+    Descriptor lifeline_; ///< The watchdog's standard input.
+    Descriptor output_, error_output_, exit_event_;
+};
+
+} // namespace components

@@ -1,0 +1,18 @@
+"""Installs the component aws-emulator into the build folder, for slow tests that need the real emulator."""
+import functools
+import os
+import subprocess
+
+from server import BIN, CTL
+
+
+@functools.cache
+def cache_home():
+    """Returns the value for XDG_CACHE_HOME. The first call in a build folder needs pip's package index."""
+    folder = BIN.parent / 'interop' / 'cache'
+    folder.mkdir(parents=True, exist_ok=True)
+    result = subprocess.run([CTL, 'components', 'install', 'aws-emulator'], env={**os.environ, 'XDG_CACHE_HOME': str(folder)},
+                            stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    if result.returncode != 0:
+        raise AssertionError(f'aws-emulator cannot be installed: {result.stderr}')
+    return str(folder)
