@@ -2,6 +2,7 @@
 
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
+#include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
 #include "aws/iam/cluster_access.h"
 
@@ -37,16 +38,6 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
         return call.arn("logs", fmt::format("log-group:{}:*", id));
     }
     return id.starts_with("arn:") ? id : "*";
-}
-
-std::string denial_message(std::string_view caller, std::string_view action, std::string_view resource,
-                           const iam::Decision& decision) {
-    return fmt::format(
-        "User: {} is not authorized to perform: {} on resource: {} {}", caller, action, resource,
-        !decision.denied ? fmt::format("because no identity-based policy allows the {} action", action)
-        : decision.deciding_statement.starts_with("cluster policy:")
-            ? "with an explicit deny in a resource-based policy"
-            : "with an explicit deny in an identity-based policy");
 }
 
 [[noreturn]] void deny_access(const Call& call, std::string message) {
@@ -103,6 +94,16 @@ void require_topic_actions(const Call& call, const std::vector<TopicAction>& act
 
 } // namespace
 
+std::string denial_message(std::string_view caller, std::string_view action, std::string_view resource,
+                           const iam::Decision& decision) {
+    return fmt::format(
+        "User: {} is not authorized to perform: {} on resource: {} {}", caller, action, resource,
+        !decision.denied ? fmt::format("because no identity-based policy allows the {} action", action)
+        : decision.deciding_statement.starts_with("cluster policy:")
+            ? "with an explicit deny in a resource-based policy"
+            : "with an explicit deny in an identity-based policy");
+}
+
 void authorize(const Call& call) {
     const Permission& permission = call.operation->permission;
     if (permission.kind == Permission::Kind::none) return;
@@ -144,15 +145,14 @@ bool may_describe(const Call& call, std::string_view topic) {
         .empty();
 }
 
-void require_pass_role(const Call& call, const std::string& role_arn) {
-    require_action(call, "iam:PassRole", role_arn, msk_service_principal);
+void require_pass_role(const Call& call, const std::string& role_arn, std::string_view service_principal) {
+    require_action(call, "iam:PassRole", role_arn, service_principal);
 }
 
 std::string replicator_denial(AwsGateway& gateway, const std::string& role_arn,
                               const std::string& cluster_arn, ResourceType type, AclOperation operation,
                               std::string_view name) {
-    const std::string session = fmt::format("arn:aws:sts::{}:assumed-role/{}/replicator", iam::account_id,
-                                            role_arn.substr(role_arn.rfind('/') + 1));
+    const std::string session = role_session_arn(role_arn, "replicator");
     return cluster_denial(*gateway.cluster_access(cluster_arn),
                           {{std::string(iam::principal_type), session}, "127.0.0.1"},
                           *iam::action_for(type, operation), name, gateway.now(), true);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "aws/gateway/call.h"
+#include "aws/iam/identity_store.h"
 #include "kafka/wire/acl_codes.h"
 
 namespace gateway {
@@ -27,8 +28,12 @@ void require_action_in(const Call& call, const std::string& cluster_arn, wire::R
 void require_api_action(const Call& call, const std::string& action);
 /// Whether the caller may describe a topic of the cluster that the call names.
 bool may_describe(const Call& call, std::string_view topic);
-/// Throws AccessDenied unless the caller may pass the role to MSK (iam:PassRole).
-void require_pass_role(const Call& call, const std::string& role_arn);
+/// Throws AccessDenied unless the caller may pass the role to the service (iam:PassRole).
+void require_pass_role(const Call& call, const std::string& role_arn, std::string_view service_principal);
+
+/// Returns AWS's message for a decision that does not allow the action.
+std::string denial_message(std::string_view caller, std::string_view action, std::string_view resource,
+                           const iam::Decision& decision);
 
 /// Returns why a replicator that runs as `role_arn` may not perform `operation` in a cluster, or an empty
 /// string if it may.

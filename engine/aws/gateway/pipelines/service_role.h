@@ -10,7 +10,11 @@ namespace gateway {
 /// its ARN without a path. For a role that exists only on AWS, it adds a note and returns an empty string;
 /// only the root may name one, and not in strict mode. An error is the service's for an invalid parameter.
 std::string check_service_role(const Call& call, const std::string& role_arn,
-                               std::string_view service_principal, const std::string& source_arn);
+                               std::string_view service_principal, const std::string& source_arn,
+                               std::string_view parameter = {});
+
+/// Returns the ARN of the role's session, which is the caller that policies are evaluated for.
+std::string role_session_arn(const std::string& role_arn, std::string_view session_name);
 
 /// Returns why the role may not perform `action` on `resource`, or an empty string if it may.
 std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::string_view action,

@@ -33,41 +33,6 @@ void check_patterns(const ReplicationInfo& replication) {
         throw_bad_request("replicationInfo", valid.error().detail);
 }
 
-/// Checks the service execution role and returns its ARN. Returns an empty string for a role that exists only
-/// on AWS, which the root may name unless the account is strict: the replicator then has the root's rights.
-std::string execution_role(const Call& call, const std::string& replicator_arn) {
-    constexpr const char* parameter = "serviceExecutionRoleArn";
-    const std::string named = call.text(parameter);
-    if (!named.starts_with("arn:aws:iam::") || named.find(":role/") == std::string::npos)
-        throw_bad_request(parameter, fmt::format("{} is not the ARN of an IAM role.", named));
-    // Roles have no paths here, so role/service-role/NAME is role/NAME.
-    const std::string role = named.substr(0, named.find('/')) + named.substr(named.rfind('/'));
-    require_pass_role(call, role);
-    const iam::IdentityStore& directory = call.gateway.identity_store();
-    if (!directory.contains(role)) {
-        if (call.caller != iam::root_arn || call.is_strict())
-            throw_bad_request(
-                parameter, fmt::format("The role {} does not exist. Create it with iam:CreateRole.", named));
-        call.add_note(fmt::format(
-            "The role {} does not exist in this account, so the replicator runs with root permissions.",
-            named));
-        return {};
-    }
-    if (!directory.trusts_service({.caller = msk_service_principal,
-                                   .action = "sts:AssumeRole",
-                                   .resource = role,
-                                   .now = call.now,
-                                   .region = call.region,
-                                   .secure_transport = true,
-                                   .source_arn = replicator_arn}))
-        throw_bad_request(
-            parameter,
-            fmt::format("MSK cannot assume the role {}. Allow sts:AssumeRole for the service {} in "
-                        "its trust policy.",
-                        named, msk_service_principal));
-    return role;
-}
-
 /// Reads the two clusters and the direction between them.
 void read_replication(const Call& call, ReplicatorEntry& replicator) {
     std::vector<ReplicationInfo> replications;
@@ -108,7 +73,8 @@ JsonObject create_replicator(Call& call) {
     read_replication(call, replicator);
     replicator.arn = call.arn("kafka", fmt::format("replicator/{}/{}-1", replicator.name, random_uuid()));
     replicator.requested_role_arn = call.text("serviceExecutionRoleArn");
-    replicator.role_arn = execution_role(call, replicator.arn);
+    replicator.role_arn = check_service_role(call, replicator.requested_role_arn, msk_service_principal,
+                                             replicator.arn, "serviceExecutionRoleArn");
     replicator.description = call.text("description");
     replicator.creation_time = iam::iso_time(call.now);
     replicator.current_version = 'K' + random_id(13);

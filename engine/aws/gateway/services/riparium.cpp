@@ -10,6 +10,8 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
+#include "aws/gateway/pipelines/firehose_reconciler.h"
+#include "aws/gateway/pipelines/mapping_reconciler.h"
 #include "aws/gateway/service.h"
 #include "aws/iam/cluster_access.h"
 #include "aws/iam/policy_lint.h"
@@ -311,6 +313,14 @@ JsonObject import_cluster(Call& call) {
             {"guesses", base::array_of(imported->warnings)}};
 }
 
+JsonObject describe_pipelines(Call& call) {
+    JsonArray all;
+    for (const auto& statuses : {call.gateway.mappings().statuses(), call.gateway.firehose().statuses()})
+        for (const pipelines::PipelineStatus& status : statuses)
+            if (call.is_in_region(status.arn)) all.push_back(to_json(status));
+    return {{"pipelines", std::move(all)}};
+}
+
 } // namespace
 
 Service riparium_service() {
@@ -326,6 +336,8 @@ Service riparium_service() {
          {"ForgetCluster", aws_json, writes, needs("riparium:ForgetCluster", any_resource), forget_cluster},
          {"ListIdentities", aws_json, reads, needs("riparium:ListIdentities", any_resource),
           list_all_identities},
+         {"DescribePipelines", aws_json, reads, needs("riparium:DescribePipelines", any_resource),
+          describe_pipelines},
          {"CheckPolicy", aws_json, reads, needs("riparium:CheckPolicy", any_resource), check_policy},
          {"GetPolicyTemplate", aws_json, reads, needs("riparium:GetPolicyTemplate", cluster_resource),
           policy_template},

@@ -1,0 +1,64 @@
+#include "aws/gateway/pipelines/service_role.h"
+
+#include "aws/gateway/authorization.h"
+#include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/service.h"
+
+#include <fmt/format.h>
+
+namespace gateway {
+
+std::string check_service_role(const Call& call, const std::string& role_arn,
+                               std::string_view service_principal, const std::string& source_arn,
+                               std::string_view parameter) {
+    const auto refuse = [&](std::string message) {
+        return ApiError{400, std::string(call.service->invalid), std::move(message), std::string(parameter)};
+    };
+    if (!role_arn.starts_with("arn:aws:iam::") || role_arn.find(":role/") == std::string::npos)
+        throw refuse(fmt::format("{} is not the ARN of an IAM role.", role_arn));
+    // Policies are evaluated without paths, so role/service-role/NAME is role/NAME.
+    const std::string role = role_arn.substr(0, role_arn.find('/')) + role_arn.substr(role_arn.rfind('/'));
+    require_pass_role(call, role, service_principal);
+    const iam::IdentityStore& identities = call.gateway.identity_store();
+    if (!identities.contains(role)) {
+        if (call.caller != iam::root_arn || call.is_strict())
+            throw refuse(fmt::format("The role {} does not exist. Create it with iam:CreateRole.", role_arn));
+        call.add_note(
+            fmt::format("The role {} does not exist in this account, so {} acts with root permissions.",
+                        role_arn, service_principal));
+        return {};
+    }
+    if (!identities.trusts_service({.caller = service_principal,
+                                    .action = "sts:AssumeRole",
+                                    .resource = role,
+                                    .now = call.now,
+                                    .region = call.region,
+                                    .secure_transport = true,
+                                    .source_arn = source_arn}))
+        throw refuse(fmt::format(
+            "The service cannot assume the role {}. Allow sts:AssumeRole for {} in its trust policy.",
+            role_arn, service_principal));
+    return role;
+}
+
+std::string role_session_arn(const std::string& role_arn, std::string_view session_name) {
+    if (role_arn.empty()) return std::string(iam::root_arn);
+    return fmt::format("arn:aws:sts::{}:assumed-role/{}/{}", iam::account_id,
+                       role_arn.substr(role_arn.rfind('/') + 1), session_name);
+}
+
+std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::string_view action,
+                        const std::string& resource) {
+    if (role_arn.empty()) return {};
+    const std::string session = role_session_arn(role_arn, "pipeline");
+    const std::string region(iam::region_of(resource));
+    const iam::Decision decision = gateway.identity_store().decide({.caller = session,
+                                                                    .action = action,
+                                                                    .resource = resource,
+                                                                    .now = gateway.now(),
+                                                                    .region = region,
+                                                                    .secure_transport = true});
+    return decision.allowed ? std::string() : denial_message(session, action, resource, decision);
+}
+
+} // namespace gateway

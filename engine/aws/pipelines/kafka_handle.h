@@ -1,0 +1,58 @@
+// A librdkafka client for a SourceConnection, and owning wrappers of librdkafka's types. Any one thread.
+// Private to engine/aws/pipelines.
+#pragma once
+
+#include "aws/pipelines/kafka_source.h"
+
+#include <librdkafka/rdkafka.h>
+
+namespace pipelines {
+
+struct KafkaDeleter {
+    void operator()(rd_kafka_t* client) const {
+        rd_kafka_destroy_flags(client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
+    }
+    void operator()(rd_kafka_conf_t* conf) const { rd_kafka_conf_destroy(conf); }
+    void operator()(rd_kafka_queue_t* queue) const { rd_kafka_queue_destroy(queue); }
+    void operator()(rd_kafka_topic_t* topic) const { rd_kafka_topic_destroy(topic); }
+    void operator()(rd_kafka_message_t* message) const { rd_kafka_message_destroy(message); }
+    void operator()(rd_kafka_topic_partition_list_t* list) const {
+        rd_kafka_topic_partition_list_destroy(list);
+    }
+};
+template <class T>
+using KafkaPtr = std::unique_ptr<T, KafkaDeleter>;
+
+KafkaPtr<rd_kafka_topic_partition_list_t> partition_list(const Offsets& offsets);
+/// Leaves out the entries that have an error.
+Offsets offsets_of(const rd_kafka_topic_partition_list_t& list);
+
+class KafkaHandle {
+public:
+    /// The callbacks run inside rd_kafka_poll() or rd_kafka_consumer_poll(). A consumer needs all but the
+    /// last.
+    struct Callbacks {
+        std::function<void(rd_kafka_resp_err_t, std::string_view reason)> on_error;
+        std::function<void(bool assigned, const Offsets& partitions)> on_rebalance;
+        std::function<void(rd_kafka_resp_err_t, const Offsets& committed)> on_commit;
+        std::function<void(rd_kafka_resp_err_t)> on_delivery;
+    };
+
+    KafkaHandle(SourceConnection connection, Callbacks callbacks);
+    KafkaHandle(const KafkaHandle&) = delete;
+    KafkaHandle& operator=(const KafkaHandle&) = delete;
+
+    /// Creates the client. `properties` are added to the connection's.
+    base::Result<> open(rd_kafka_type_t type, std::map<std::string, std::string> properties);
+    /// Null until open() has succeeded.
+    rd_kafka_t* get() const { return client_.get(); }
+
+private:
+    void install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type);
+
+    const SourceConnection connection_;
+    const Callbacks callbacks_;
+    KafkaPtr<rd_kafka_t> client_; // Declared last, because its threads use the other members.
+};
+
+} // namespace pipelines

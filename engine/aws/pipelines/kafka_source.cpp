@@ -1,0 +1,348 @@
+#include "aws/pipelines/kafka_source.h"
+
+#include "aws/pipelines/kafka_handle.h"
+
+#include <algorithm>
+
+namespace pipelines {
+namespace {
+
+using SourceClock = std::chrono::steady_clock;
+
+/// The timeouts of the few blocking requests are short, because they delay a stop.
+constexpr int offset_lookup_timeout_ms = 1000;
+constexpr auto offset_lookup_interval = std::chrono::seconds(1);
+constexpr auto group_close_timeout = std::chrono::seconds(1);
+constexpr std::size_t max_poll_bytes = 16 << 20;
+
+std::optional<SourceProblem::Kind> source_problem_kind(rd_kafka_resp_err_t error) {
+    using enum SourceProblem::Kind;
+    switch (error) {
+    case RD_KAFKA_RESP_ERR__TRANSPORT: // One broker is down, and its partitions move to the others.
+    case RD_KAFKA_RESP_ERR__TIMED_OUT:
+    case RD_KAFKA_RESP_ERR__MAX_POLL_EXCEEDED:
+        return std::nullopt;
+    case RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN:
+    case RD_KAFKA_RESP_ERR__RESOLVE:
+        return connection;
+    case RD_KAFKA_RESP_ERR__AUTHENTICATION:
+    case RD_KAFKA_RESP_ERR__SSL:
+        return authentication;
+    case RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED:
+    case RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED:
+    case RD_KAFKA_RESP_ERR_CLUSTER_AUTHORIZATION_FAILED:
+        return authorization;
+    case RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART:
+    case RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC:
+    case RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION:
+        return missing_topic;
+    default:
+        return other;
+    }
+}
+
+std::optional<std::string> nullable_bytes(const void* data, std::size_t size) {
+    if (!data) return std::nullopt;
+    return std::string(static_cast<const char*>(data), size);
+}
+
+SourceRecord source_record(TopicPartition partition, const rd_kafka_message_t& message) {
+    rd_kafka_timestamp_type_t type{};
+    SourceRecord record{.partition = std::move(partition),
+                        .offset = message.offset,
+                        .timestamp = rd_kafka_message_timestamp(&message, &type),
+                        .has_log_append_time = type == RD_KAFKA_TIMESTAMP_LOG_APPEND_TIME,
+                        .key = nullable_bytes(message.key, message.key_len),
+                        .value = nullable_bytes(message.payload, message.len)};
+    rd_kafka_headers_t* headers = nullptr;
+    if (rd_kafka_message_headers(&message, &headers)) return record;
+    const char* name = nullptr;
+    const void* value = nullptr;
+    std::size_t size = 0;
+    for (std::size_t i = 0; !rd_kafka_header_get_all(headers, i, &name, &value, &size); ++i)
+        record.headers.emplace_back(name, nullable_bytes(value, size).value_or(""));
+    return record;
+}
+
+/// Each member is the offset of the next record, or negative if it is unknown.
+struct PartitionProgress {
+    std::int64_t committed = -1; ///< Acknowledged by the coordinator.
+    std::int64_t processed = -1; ///< What the caller asked to commit.
+    std::int64_t returned = -1;  ///< What poll() has returned.
+    std::int64_t scanned = -1;   ///< The end when it was last reached, including transaction markers.
+    std::int64_t log_end = -1;
+};
+
+/// Records arrive in their own queue, so that the group can be served without taking any.
+class GroupSource final : public KafkaSource {
+public:
+    explicit GroupSource(SourceOptions options)
+        : options_(std::move(options)),
+          consumer_(options_.connection, {.on_error = std::bind_front(&GroupSource::on_error, this),
+                                          .on_rebalance = std::bind_front(&GroupSource::on_rebalance, this),
+                                          .on_commit = std::bind_front(&GroupSource::on_commit, this)}),
+          producer_(options_.connection,
+                    {.on_delivery = [this](rd_kafka_resp_err_t error) { delivery_ = error; }}) {}
+
+    ~GroupSource() override {
+        if (!consumer_.get()) return;
+        send_commit();
+        closing_ = true;
+        if (unstarted_) rd_kafka_assign(consumer_.get(), nullptr);
+        const KafkaPtr<rd_kafka_queue_t> group(rd_kafka_queue_get_consumer(consumer_.get()));
+        rd_kafka_error_destroy(rd_kafka_consumer_close_queue(consumer_.get(), group.get()));
+        const auto deadline = SourceClock::now() + group_close_timeout;
+        while (!rd_kafka_consumer_closed(consumer_.get()) && SourceClock::now() < deadline) serve_group(10);
+    }
+
+    base::Result<> subscribe() {
+        const auto opened = consumer_.open(RD_KAFKA_CONSUMER, {{"client.id", options_.client_id},
+                                                               {"group.id", options_.group},
+                                                               {"enable.auto.commit", "false"},
+                                                               {"enable.auto.offset.store", "false"},
+                                                               {"enable.partition.eof", "true"},
+                                                               {"auto.offset.reset", "earliest"},
+                                                               {"isolation.level", "read_committed"},
+                                                               {"session.timeout.ms", "10000"},
+                                                               {"heartbeat.interval.ms", "1000"},
+                                                               {"max.poll.interval.ms", "1260000"},
+                                                               {"topic.metadata.refresh.interval.ms", "2000"},
+                                                               {"metadata.max.age.ms", "300000"}});
+        if (!opened) return opened;
+        rd_kafka_poll_set_consumer(consumer_.get());
+        records_.reset(rd_kafka_queue_new(consumer_.get()));
+        Offsets topics;
+        for (const std::string& topic : options_.topics)
+            topics[{topic, RD_KAFKA_PARTITION_UA}] = RD_KAFKA_OFFSET_INVALID;
+        if (const auto error = rd_kafka_subscribe(consumer_.get(), partition_list(topics).get()))
+            return base::Error(kafka::ErrorCode::invalid_config,
+                               std::string("Cannot subscribe to the topics: ") + rd_kafka_err2str(error));
+        return {};
+    }
+
+    PollResult poll(base::Duration timeout, std::size_t max_records) override {
+        const auto deadline = SourceClock::now() + timeout;
+        PollResult result;
+        do {
+            serve_group(0);
+            do_periodic_work(max_records == 0);
+            const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - SourceClock::now());
+            const int wait_ms = static_cast<int>(std::clamp<std::int64_t>(left.count(), 0, 50));
+            if (max_records == 0)
+                serve_group(wait_ms);
+            else
+                take_records(wait_ms, max_records, result.records);
+        } while (result.records.empty() && SourceClock::now() < deadline);
+        result.revoked = std::exchange(revoked_, {});
+        return result;
+    }
+
+    void commit(const Offsets& offsets) override {
+        for (const auto& [id, offset] : offsets)
+            if (const auto found = partitions_.find(id); found != partitions_.end())
+                found->second.processed = offset;
+        send_commit();
+    }
+
+    base::Result<> produce(const std::string& topic, const std::optional<std::string>& key,
+                           const std::string& value) override {
+        if (!producer_.get()) {
+            const auto opened =
+                producer_.open(RD_KAFKA_PRODUCER, {{"client.id", options_.client_id},
+                                                   {"linger.ms", "0"},
+                                                   {"message.timeout.ms", "3000"},
+                                                   {"topic.metadata.propagation.max.ms", "1000"},
+                                                   {"message.max.bytes", "33554432"}});
+            if (!opened) return opened;
+        }
+        const KafkaPtr<rd_kafka_topic_t> handle(rd_kafka_topic_new(producer_.get(), topic.c_str(), nullptr));
+        delivery_.reset();
+        if (!handle || rd_kafka_produce(handle.get(), RD_KAFKA_PARTITION_UA, RD_KAFKA_MSG_F_COPY,
+                                        const_cast<char*>(value.data()), value.size(),
+                                        key ? key->data() : nullptr, key ? key->size() : 0, nullptr) != 0)
+            delivery_ = rd_kafka_last_error();
+        while (!delivery_) rd_kafka_poll(producer_.get(), 100);
+        if (!*delivery_) return {};
+        return base::Error(kafka::ErrorCode::unknown_server_error,
+                           "Cannot write to the topic " + topic + ": " + rd_kafka_err2str(*delivery_) + ".");
+    }
+
+    std::int64_t lag() const override {
+        std::int64_t total = 0;
+        for (const auto& [id, progress] : partitions_) {
+            std::int64_t log_start = -1, log_end = -1;
+            rd_kafka_get_watermark_offsets(consumer_.get(), id.topic.c_str(), id.partition, &log_start,
+                                           &log_end);
+            const std::int64_t skipped = progress.processed >= progress.returned ? progress.scanned : 0;
+            const std::int64_t position = std::max({progress.processed, log_start, skipped, std::int64_t{0}});
+            total += std::max<std::int64_t>(0, std::max(log_end, progress.log_end) - position);
+        }
+        return total;
+    }
+
+    std::optional<SourceProblem> problem() const override { return problem_; }
+
+private:
+    void serve_group(int wait_ms) {
+        while (const KafkaPtr<rd_kafka_message_t> event{rd_kafka_consumer_poll(consumer_.get(), wait_ms)}) {
+            on_error(event->err, rd_kafka_message_errstr(event.get()));
+            wait_ms = 0;
+        }
+    }
+
+    void take_records(int wait_ms, std::size_t max_records, std::vector<SourceRecord>& records) {
+        for (std::size_t bytes = 0; records.size() < max_records && bytes < max_poll_bytes; wait_ms = 0) {
+            const KafkaPtr<rd_kafka_message_t> message(rd_kafka_consume_queue(records_.get(), wait_ms));
+            if (!message) return;
+            if (message->err && message->err != RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+                on_error(message->err, rd_kafka_message_errstr(message.get()));
+                continue;
+            }
+            const auto found = partitions_.find({rd_kafka_topic_name(message->rkt), message->partition});
+            if (found == partitions_.end()) continue;
+            problem_.reset();
+            if (message->err) {
+                found->second.scanned = message->offset;
+                continue;
+            }
+            found->second.returned = message->offset + 1;
+            bytes += message->len + message->key_len;
+            records.push_back(source_record(found->first, *message));
+        }
+    }
+
+    void do_periodic_work(bool is_paused) {
+        if (SourceClock::now() < next_lookup_) return;
+        if (unstarted_) start_partitions();
+        commit_failed_ = false;
+        send_commit();
+        // Without fetches, neither the lag nor the return of an idle cluster would be noticed.
+        const bool is_disconnected = problem_ && (problem_->kind == SourceProblem::Kind::connection ||
+                                                  problem_->kind == SourceProblem::Kind::authentication);
+        if ((is_paused || is_disconnected) && refresh_log_ends() && is_disconnected) problem_.reset();
+        next_lookup_ = SourceClock::now() + offset_lookup_interval;
+    }
+
+    bool refresh_log_ends() {
+        Offsets assigned;
+        for (const auto& entry : partitions_) assigned[entry.first] = 0;
+        const auto ends = list_offsets(assigned, RD_KAFKA_OFFSET_END);
+        if (!ends || ends->empty()) return false;
+        for (const auto& [id, offset] : *ends) partitions_[id].log_end = offset;
+        return true;
+    }
+
+    /// Returns nullopt unless every partition responded.
+    std::optional<Offsets> list_offsets(Offsets partitions, std::int64_t timestamp) const {
+        if (partitions.empty()) return partitions;
+        for (auto& entry : partitions) entry.second = timestamp;
+        const auto list = partition_list(partitions);
+        if (rd_kafka_offsets_for_times(consumer_.get(), list.get(), offset_lookup_timeout_ms))
+            return std::nullopt;
+        Offsets found = offsets_of(*list);
+        return found.size() == partitions.size() ? std::optional(std::move(found)) : std::nullopt;
+    }
+
+    /// Returns where each partition starts. It is negative for the earliest offset.
+    std::optional<Offsets> starting_offsets(Offsets committed) const {
+        if (options_.start_ms == 0) return committed;
+        Offsets uncommitted = committed;
+        std::erase_if(uncommitted, [](const auto& entry) { return entry.second >= 0; });
+        // The ends are read first, so that a record that arrives between the two requests is not skipped.
+        const auto ends = list_offsets(uncommitted, RD_KAFKA_OFFSET_END);
+        const auto by_time = ends ? list_offsets(uncommitted, options_.start_ms) : std::nullopt;
+        if (!by_time) return std::nullopt;
+        for (const auto& [id, offset] : *by_time) committed[id] = offset >= 0 ? offset : ends->at(id);
+        return committed;
+    }
+
+    /// Accepts the assignment. After a failure, the member keeps its place and the next period tries again.
+    void start_partitions() {
+        const auto list = partition_list(*unstarted_);
+        if (list->cnt > 0)
+            if (const auto error = rd_kafka_committed(consumer_.get(), list.get(), offset_lookup_timeout_ms))
+                return on_error(error, rd_kafka_err2str(error));
+        const Offsets committed = offsets_of(*list);
+        const auto starts =
+            committed.size() == unstarted_->size() ? starting_offsets(committed) : std::nullopt;
+        if (!starts) {
+            problem_ = {SourceProblem::Kind::connection, "The starting offsets cannot be read."};
+            return;
+        }
+        for (const auto& [id, offset] : *starts) {
+            // A start by time is committed at once, so that it does not move when the pipeline restarts.
+            partitions_[id] = {.committed = committed.at(id), .processed = offset};
+            const KafkaPtr<rd_kafka_queue_t> queue(
+                rd_kafka_queue_get_partition(consumer_.get(), id.topic.c_str(), id.partition));
+            rd_kafka_queue_forward(queue.get(), records_.get());
+        }
+        rd_kafka_assign(consumer_.get(), partition_list(*starts).get());
+        unstarted_.reset();
+        if (!starts->empty()) problem_.reset();
+    }
+
+    void send_commit() {
+        // While the coordinator is unreachable, commits would otherwise pile up in librdkafka.
+        constexpr int max_commits_in_flight = 16;
+        if (commit_failed_ || commits_in_flight_ >= max_commits_in_flight) return;
+        Offsets changed;
+        for (const auto& [id, progress] : partitions_)
+            if (progress.processed >= 0 && progress.processed != progress.committed)
+                changed[id] = progress.processed;
+        if (!changed.empty() && !rd_kafka_commit(consumer_.get(), partition_list(changed).get(), 1))
+            ++commits_in_flight_;
+    }
+
+    void on_commit(rd_kafka_resp_err_t error, const Offsets& committed) {
+        --commits_in_flight_;
+        commit_failed_ = error != RD_KAFKA_RESP_ERR_NO_ERROR;
+        if (source_problem_kind(error) == SourceProblem::Kind::authorization)
+            on_error(error, rd_kafka_err2str(error));
+        for (const auto& [id, offset] : committed)
+            if (const auto found = partitions_.find(id); found != partitions_.end())
+                found->second.committed = offset;
+    }
+
+    /// The protocol is eager, so a revocation takes all partitions.
+    void on_rebalance(bool assigned, const Offsets& partitions) {
+        if (assigned && !closing_) {
+            unstarted_ = partitions;
+            next_lookup_ = {};
+            return;
+        }
+        for (const auto& entry : partitions_) revoked_.push_back(entry.first);
+        partitions_.clear();
+        unstarted_.reset();
+        rd_kafka_assign(consumer_.get(), nullptr);
+    }
+
+    void on_error(rd_kafka_resp_err_t error, std::string_view reason) {
+        const auto kind = source_problem_kind(error);
+        // A failed login is always followed by "all brokers are down", which would hide the cause.
+        const bool hides_cause = problem_ && problem_->kind == SourceProblem::Kind::authentication &&
+                                 kind == SourceProblem::Kind::connection;
+        if (kind && !hides_cause) problem_ = {*kind, std::string(reason)};
+    }
+
+    const SourceOptions options_;
+    std::map<TopicPartition, PartitionProgress> partitions_;
+    std::optional<Offsets> unstarted_; ///< An assignment whose starting offsets are not known yet.
+    std::vector<TopicPartition> revoked_;
+    std::optional<SourceProblem> problem_;
+    std::optional<rd_kafka_resp_err_t> delivery_;
+    SourceClock::time_point next_lookup_;
+    int commits_in_flight_ = 0;
+    bool commit_failed_ = false, closing_ = false;
+    KafkaHandle consumer_, producer_;
+    KafkaPtr<rd_kafka_queue_t> records_; // Declared last, because it must be destroyed before its client.
+};
+
+} // namespace
+
+base::Result<std::unique_ptr<KafkaSource>> KafkaSource::open(SourceOptions options) {
+    auto source = std::make_unique<GroupSource>(std::move(options));
+    if (const auto subscribed = source->subscribe(); !subscribed) return subscribed.error();
+    return std::unique_ptr<KafkaSource>(std::move(source));
+}
+
+} // namespace pipelines
