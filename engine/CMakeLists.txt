@@ -5,7 +5,7 @@ find_package(ZLIB REQUIRED)
 pkg_check_modules(LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(ISAL REQUIRED IMPORTED_TARGET libisal)
-pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET rdkafka++)
+pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET rdkafka++ rdkafka)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-cpp)
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
@@ -15,7 +15,7 @@ set_property(TARGET PkgConfig::RE2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
 find_package(Snappy REQUIRED)
 find_package(CURL 7.87 REQUIRED)
 set(RIPARIUM_ENGINE_LIBRARIES "Boost|${Boost_VERSION}|BSL-1.0" "OpenSSL|${OPENSSL_VERSION}|Apache-2.0" "spdlog|${spdlog_VERSION}|MIT"
-    "fmt|${fmt_VERSION}|MIT" "librdkafka|${RDKAFKA_VERSION}|BSD-2-Clause" "SQLite|${SQLITE_VERSION}|public domain"
+    "fmt|${fmt_VERSION}|MIT" "librdkafka|${RDKAFKA_rdkafka_VERSION}|BSD-2-Clause" "SQLite|${SQLITE_VERSION}|public domain"
     "ISA-L|${ISAL_VERSION}|BSD-3-Clause" "zlib|${ZLIB_VERSION_STRING}|Zlib" "LZ4|${LZ4_VERSION}|BSD-2-Clause"
     "Snappy|${Snappy_VERSION}|BSD-3-Clause" "Zstandard|${ZSTD_VERSION}|BSD-3-Clause" "yaml-cpp|${YAML_VERSION}|MIT"
     "RE2|${RE2_VERSION}|BSD-3-Clause" "libcurl|${CURL_VERSION_STRING}|curl" PARENT_SCOPE)
