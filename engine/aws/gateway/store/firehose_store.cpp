@@ -1,0 +1,35 @@
+#include "aws/gateway/store/firehose_store.h"
+
+#include <fmt/format.h>
+
+namespace gateway {
+
+void DeliveryStream::fields(base::JsonFields& f) {
+    f("name", name);
+    f("id", id);
+    f("created", created);
+    f.if_set("updated", updated);
+    f("version", version);
+    f.if_set("mskSource", msk_source);
+    f.if_set("directPut", direct_put);
+    f("destination", destination);
+    f.if_set("encryption", encryption);
+    f.if_set("roles", roles);
+    f.if_set("tags", tags);
+}
+
+base::Result<> FirehoseStore::check() const {
+    std::set<std::string_view> ids;
+    for (const auto& [arn, stream] : streams)
+        if (stream.id.empty() || stream.id.find_first_not_of("0123456789abcdef-") != std::string::npos ||
+            !ids.insert(stream.id).second)
+            return base::Error(kafka::ErrorCode::invalid_request,
+                               fmt::format("The id of the Firehose stream {} must be a unique UUID.", arn));
+    return {};
+}
+
+void FirehoseStore::fields(base::JsonFields& f) {
+    f.if_set("deliveryStreams", streams);
+}
+
+} // namespace gateway
