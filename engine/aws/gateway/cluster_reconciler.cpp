@@ -199,6 +199,11 @@ void ClusterReconciler::run_next_step() {
         return;
     }
     if (busy_) return;
+    if (restart_requested_ && starting_) return;
+    if (std::exchange(restart_requested_, false)) {
+        disconnect("The cluster is restarting.");
+        has_run_ = false;
+    }
     if (!session_) begin();
     const msk::ClusterState state = entry().info.state;
     if (state == msk::ClusterState::deleting) return delete_cluster();

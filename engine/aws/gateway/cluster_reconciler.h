@@ -38,6 +38,8 @@ public:
     void run_next_step();
     /// Sends changed identities, limits and SCRAM users. `hold` is released once they have been applied.
     void push_account_state(const std::shared_ptr<void>& hold);
+    /// Makes the next step start the cluster again after a failed start.
+    void request_restart() { restart_requested_ = true; }
     /// Starts stopping the cluster. Call it after the loop has stopped and before destruction.
     void request_stop();
 
@@ -71,6 +73,7 @@ private:
     std::vector<std::function<void()>> update_callbacks_;
     bool runs_cluster_ = false; ///< True if this object runs the cluster, false if it is only attached.
     bool has_run_ = false, starting_ = false, busy_ = false, stop_requested_ = false;
+    bool restart_requested_ = false;
     std::optional<Stage> stage_; ///< The stage of the current operation.
     std::deque<api::Command> commands_;
     bool restarted_ = false;   ///< The current operation has already restarted the brokers.

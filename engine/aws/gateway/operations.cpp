@@ -8,7 +8,7 @@
 #include "base/assert.h"
 #include "base/log.h"
 #include "base/text.h"
-#include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
 
@@ -218,10 +218,40 @@ void scale_storage(AwsGateway& gateway) {
     }
 }
 
-msk::Properties broker_settings(msk::Properties defaults, const msk::Properties& configured) {
-    for (const auto& [key, value] : configured)
-        if (metadata::find_broker_config(key)) defaults[key] = value;
+msk::Properties broker_settings(msk::Properties defaults, const msk::Properties& configured,
+                                const std::string& version) {
+    const auto release = metadata::parse_kafka_release(version).value_or(metadata::KafkaRelease());
+    for (const auto& [key, value] : configured) {
+        if (metadata::find_config(release, metadata::ConfigResourceType::broker, key))
+            defaults[key] = value;
+        else if (!version.empty() && !key.starts_with("zookeeper."))
+            throw_bad_request("configurationInfo",
+                              fmt::format("Key '{}' is not supported by Apache Kafka {}. Remove it from the "
+                                          "configuration, or choose another version.",
+                                          key, version));
+    }
+    if (!version.empty()) defaults[std::string(metadata::kafka_version_key)] = version;
     return defaults;
+}
+
+msk::Properties upgraded_settings(msk::Properties settings, const std::string& version) {
+    const auto release = metadata::parse_kafka_release(version).value_or(metadata::KafkaRelease());
+    std::erase_if(settings, [&](const auto& setting) {
+        return !metadata::find_config(release, metadata::ConfigResourceType::broker, setting.first);
+    });
+    settings[std::string(metadata::kafka_version_key)] = version;
+    return settings;
+}
+
+void check_kafka_version(const Call& call, const std::string& parameter, const std::string& version) {
+    if (std::ranges::count(msk::kafka_versions(), version, &msk::KafkaVersion::name) > 0) return;
+    if (call.is_strict() || !msk::is_retired_version(version))
+        throw_bad_request(
+            parameter,
+            fmt::format("Unsupported KafkaVersion [{}]. Call ListKafkaVersions for the valid values.",
+                        version));
+    call.add_note(
+        fmt::format("Amazon MSK no longer offers Kafka {}. AWS would reject this request.", version));
 }
 
 void check_tags(const msk::Tags& tags) {

@@ -36,8 +36,14 @@ bool storage_cooldown_elapsed(const AccountSettings& settings, const Cluster& cl
 /// Starts the storage increases that Application Auto Scaling policies require.
 void scale_storage(AwsGateway& gateway);
 
-/// The brokers' static configs: `defaults`, overridden by the `configured` keys that Kafka 4 knows.
-msk::Properties broker_settings(msk::Properties defaults, const msk::Properties& configured);
+/// The brokers' static configs: `defaults`, the `configured` keys that are not for ZooKeeper, and the Kafka
+/// `version`, which is empty for a cluster that was adopted. Throws if that version lacks a configured key.
+msk::Properties broker_settings(msk::Properties defaults, const msk::Properties& configured,
+                                const std::string& version);
+/// The static configs after an upgrade to `version`, which ignores the keys that it has removed.
+msk::Properties upgraded_settings(msk::Properties settings, const std::string& version);
+/// Throws for a version that MSK never had, and in strict mode for one that it has retired.
+void check_kafka_version(const Call& call, const std::string& parameter, const std::string& version);
 /// Returns a configuration revision's properties. An unknown ARN throws in strict mode; otherwise MSK's
 /// default is used and `named` is cleared.
 msk::Properties resolve_configuration(const Call& call, msk::ConfigurationInfo& named);

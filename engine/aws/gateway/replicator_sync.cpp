@@ -6,6 +6,7 @@
 #include "api/acl_text.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "kafka/metadata/kafka_release.h"
 #include "services/replication/selection.h"
 
 #include <algorithm>
@@ -42,9 +43,16 @@ bool Replicator::run_sync_task(const ClusterPair& both) {
 std::map<std::string, std::string> Replicator::copied_settings(const api::ResponseBody& described) const {
     std::map<std::string, std::string> settings;
     if (!entry().replication.topics.copy_configs) return settings;
+    metadata::KafkaRelease target;
+    if (const auto both = ends()) {
+        const auto& config = both->target->rows().cluster.layout.broker_config;
+        target = metadata::release_of(metadata::StaticConfig(config.begin(), config.end()));
+    }
+    // The target would reject the whole topic for a key that its Kafka version lacks.
     for (const api::ConfigEntry& setting : described.get<api::ConfigResponse>().entries)
         if (setting.source == api::ConfigSource::topic && setting.value &&
-            replication::is_replicated_config(setting.name))
+            replication::is_replicated_config(setting.name) &&
+            metadata::find_config(target, metadata::ConfigResourceType::topic, setting.name))
             settings[setting.name] = *setting.value;
     return settings;
 }

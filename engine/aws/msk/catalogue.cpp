@@ -52,6 +52,13 @@ std::span<const KafkaVersion> kafka_versions() {
     return all;
 }
 
+bool is_retired_version(std::string_view version) {
+    constexpr std::string_view retired[] = {"1.1.1", "2.2.1", "2.3.1", "2.4.1", "2.4.1.1", "2.5.1",
+                                            "2.6.0", "2.6.1", "2.6.2", "2.6.3", "2.7.0",   "2.7.1",
+                                            "2.7.2", "2.8.0", "3.1.1", "3.2.0", "3.3.1"};
+    return std::ranges::count(retired, version) > 0;
+}
+
 bool is_kraft(std::string_view version) {
     return version.ends_with(".kraft");
 }

@@ -29,8 +29,10 @@ struct KafkaVersion {
     std::string_view name;
     bool deprecated = false;
 };
-/// Oldest first. Whichever version is chosen, the local brokers behave like Kafka 4.3.
+/// The versions that MSK lists, oldest first.
 std::span<const KafkaVersion> kafka_versions();
+/// Whether MSK once had this version and no longer lists it. Published examples still name these.
+bool is_retired_version(std::string_view version);
 inline constexpr std::string_view newest_version = "4.1.x.kraft";
 bool is_kraft(std::string_view version);
 /// Returns the later versions with the same metadata mode (ZooKeeper or KRaft).

@@ -39,7 +39,8 @@ ValidationError unsupported(std::string parameter, std::string_view what, std::s
 
 std::optional<ValidationError> validate_brokers(const Provisioned& it) {
     const std::string& version = it.software.kafka_version;
-    if (std::ranges::count(kafka_versions(), version, &KafkaVersion::name) == 0)
+    if (std::ranges::count(kafka_versions(), version, &KafkaVersion::name) == 0 &&
+        !is_retired_version(version))
         return unsupported("kafkaVersion", "KafkaVersion", version, kafka_versions());
     const BrokerType* type = find_broker_type(it.instance_type);
     if (!type) return unsupported("instanceType", "InstanceType", it.instance_type, broker_types());

@@ -1,10 +1,12 @@
 #include "kafka/broker/api_handlers.h"
 
+#include "base/assert.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
 #include "kafka/broker/handlers/handlers.h"
 #include "kafka/broker/quotas/client_accounting.h"
-#include "kafka/metadata/features.h"
+#include "kafka/broker/releases/api_history.h"
+#include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
 
@@ -90,18 +92,34 @@ constexpr node::ApiHandler<BrokerContext> broker_table[] = {
     {92, {0, 0}, handle_delete_share_group_offsets},
 };
 
+using BrokerApis = std::vector<node::ApiHandler<BrokerContext>>;
+
+/// Removes the APIs and versions that a release lacks. Versions that Kafka 4.0 removed are not added back.
+BrokerApis restricted_to(const ReleaseApis& release) {
+    const std::string_view digits = release.max_versions;
+    BrokerApis apis;
+    for (node::ApiHandler<BrokerContext> api : broker_table) {
+        const auto key = static_cast<std::size_t>(api.key);
+        if (key >= digits.size() || digits[key] == '-') continue;
+        const int highest = digits[key] <= '9' ? digits[key] - '0' : digits[key] - 'a' + 10;
+        api.versions.max = std::min(api.versions.max, static_cast<std::int16_t>(highest));
+        if (api.versions.max >= api.versions.min) apis.push_back(api);
+    }
+    return apis;
+}
+
 /// Adds the feature levels that clients act on. group.version 1 enables broker-side assignment (KIP-848).
 /// With transaction.version 2 the Java producer lets brokers add partitions to its transactions (KIP-890).
-void add_features(const metadata::ClusterImage& image, std::int16_t version,
+void add_features(const metadata::ClusterImage& image, metadata::KafkaRelease release, std::int16_t version,
                   wire::ApiVersionsResponse& response) {
     constexpr std::int16_t first_version_with_min_zero = 4; // Older clients reject a minimum of 0.
-    for (const auto& [name, range] : metadata::supported_features()) {
+    for (const auto& [name, range] : metadata::supported_features(release)) {
         auto& supported = response.supported_features.emplace_back();
         supported.name = name;
         supported.min_version =
             version >= first_version_with_min_zero ? range.min : std::max<std::int16_t>(range.min, 1);
         supported.max_version = range.max;
-        const std::int16_t level = image.feature_level(name);
+        const std::int16_t level = metadata::finalized_level(image, release, name);
         if (level == 0) continue;
         auto& finalised = response.finalized_features.emplace_back();
         finalised.name = name;
@@ -117,14 +135,32 @@ std::span<const node::ApiHandler<BrokerContext>> broker_apis() {
     return broker_table;
 }
 
+std::span<const node::ApiHandler<BrokerContext>> broker_apis(const metadata::KafkaRelease& release) {
+    if (release.is_native()) return broker_table;
+    static const std::vector<BrokerApis> tables = [] {
+        std::vector<BrokerApis> all;
+        for (const ReleaseApis& each : api_history()) all.push_back(restricted_to(each));
+        return all;
+    }();
+    const auto found = std::ranges::find_if(api_history(), [&](const ReleaseApis& each) {
+        return each.release == release.number && each.kraft == release.kraft;
+    });
+    RIPARIUM_ASSERT(found != api_history().end(), "every release that can be selected has a row");
+    return tables[static_cast<std::size_t>(found - api_history().begin())];
+}
+
 void handle_api_versions(BrokerContext& broker, node::Request request) {
-    auto result = node::build_api_versions(broker_apis(), request);
+    const metadata::KafkaRelease release = is_internal_peer(request.connection())
+                                               ? metadata::KafkaRelease()
+                                               : metadata::release_of(broker.config().settings);
+    auto result = node::build_api_versions(broker_apis(release), request);
     if (result.handled) return;
     if (result.response.error_code == 0)
         broker.accounting().clients().record_software(request.connection(), request.header(),
                                                       result.request_body.client_software_name,
                                                       result.request_body.client_software_version);
-    if (result.response.error_code == 0) add_features(broker.image(), request.version(), result.response);
+    if (result.response.error_code == 0)
+        add_features(broker.image(), release, request.version(), result.response);
     request.reply(result.response);
 }
 

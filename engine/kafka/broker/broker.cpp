@@ -5,6 +5,7 @@
 #include "kafka/broker/api_handlers.h"
 #include "kafka/broker/log/checkpoints.h"
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/topic_names.h"
 #include "kafka/node/disk_pool.h"
 #include "kafka/wire/api_table.h"
@@ -39,9 +40,10 @@ base::Duration throttle_time_of(const base::Buffers& response, const wire::Reque
 } // namespace
 
 Broker::Broker(node::Config config, node::Services services)
-    : config_(std::move(config)), runtime_(config_, services), services_(runtime_.services()),
-      rng_(base::Rng::from_system()), loop_rng_(base::Rng::from_system()),
-      refusals_(services_.loop, services_.observer, config_.id), stop_timer_(services_.loop),
+    : config_(std::move(config)), client_apis_(broker_apis(metadata::release_of(config_.settings))),
+      runtime_(config_, services), services_(runtime_.services()), rng_(base::Rng::from_system()),
+      loop_rng_(base::Rng::from_system()), refusals_(services_.loop, services_.observer, config_.id),
+      stop_timer_(services_.loop),
       producer_ids_([this](ProducerIds::OnBlock done) { channel_->allocate_producer_ids(std::move(done)); }) {
 }
 
@@ -262,7 +264,12 @@ void Broker::dispatch(net::Exchange exchange, base::Buffer frame) {
             wait > base::Duration::zero())
             exchange.connection().mute_for(wait);
     if (quotas_ && quotas_->any()) return dispatch_timed(std::move(exchange), std::move(frame));
-    node::dispatch<BrokerContext>(*this, broker_apis(), std::move(exchange), std::move(frame));
+    call_handler(std::move(exchange), std::move(frame));
+}
+
+void Broker::call_handler(net::Exchange&& exchange, base::Buffer&& frame) {
+    const auto apis = is_internal_peer(exchange.connection()) ? broker_apis() : client_apis_;
+    node::dispatch<BrokerContext>(*this, apis, std::move(exchange), std::move(frame));
 }
 
 /// Dispatches the request and charges its thread time to the request_percentage quota.
@@ -271,7 +278,7 @@ void Broker::dispatch_timed(net::Exchange exchange, base::Buffer frame) {
     const auto parsed = wire::parse_request(frame);
     const auto client = parsed ? parsed->header.client_id : std::nullopt;
     const base::Instant begun = std::chrono::steady_clock::now();
-    node::dispatch<BrokerContext>(*this, broker_apis(), std::move(exchange), std::move(frame));
+    call_handler(std::move(exchange), std::move(frame));
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begun;
     constexpr double percent = 100;
     charge_quota(*connection, client, metadata::request_percentage, percent * took.count());

@@ -5,6 +5,7 @@
 // broker_replication.cpp applies the effects of leaders and followers.
 
 #include "io/net/liveness_timer.h"
+#include "kafka/broker/api_handlers.h"
 #include "kafka/broker/background_work.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
@@ -146,6 +147,7 @@ private:
     void serve(net::Exchange exchange, base::Buffer frame);
     void dispatch(net::Exchange exchange, base::Buffer frame);
     void dispatch_timed(net::Exchange exchange, base::Buffer frame);
+    void call_handler(net::Exchange&& exchange, base::Buffer&& frame);
     void on_open(const std::shared_ptr<net::Connection>& connection) override;
     void on_done(const net::Connection& connection, const net::RequestTiming& timing) override;
     void on_close(net::Connection& connection) override;
@@ -207,6 +209,7 @@ private:
     void close_logs(std::vector<ClosingLog>& closing);
 
     node::Config config_;
+    std::span<const node::ApiHandler<BrokerContext>> client_apis_; ///< Those of the selected Kafka release.
     node::NodeRuntime runtime_;
     node::Services services_;
     base::Rng rng_;      ///< Used by the log directory.

@@ -45,12 +45,14 @@ void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObj
     if (key.ends_with(msk::default_key)) key.clear();
     if (const auto violation = msk::validate_provisioned(provisioned))
         throw_bad_request(violation->parameter, violation->message);
+    check_kafka_version(call, "kafkaVersion", provisioned.software.kafka_version);
     resolve_dependencies(call, provisioned);
     if (!key.empty())
         cluster.master_key =
             (call.gateway.options().folder / "keys" / (iam::sha256_hex(key).substr(0, 32) + ".key")).string();
     cluster.info.provisioned = provisioned;
-    cluster.settings = broker_settings(msk::default_settings(cluster.info), configured);
+    cluster.settings =
+        broker_settings(msk::default_settings(cluster.info), configured, provisioned.software.kafka_version);
     cluster.work = PendingWork{.since = call.now, .minutes = 25, .wanted = provisioned, .monitoring = true};
 }
 
@@ -115,11 +117,28 @@ JsonObject to_v1_cluster_info(const msk::ClusterInfo& info) {
     return out;
 }
 
+std::string host_of(const std::string& address) {
+    return address.substr(0, address.rfind(':'));
+}
+
+/// Scripts pass these strings on, so they name the controllers. Nothing listens on ZooKeeper's ports.
+void add_zookeeper_strings(msk::Provisioned& provisioned, const api::RowStore& rows) {
+    if (msk::is_kraft(provisioned.software.kafka_version) || rows.controllers.empty()) return;
+    std::vector<std::string> hosts;
+    for (const auto& [key, controller] : rows.controllers) hosts.push_back(host_of(controller.address));
+    provisioned.other_members["zookeeperConnectString"] = fmt::format("{}:2181", fmt::join(hosts, ":2181,"));
+    provisioned.other_members["zookeeperConnectStringTls"] =
+        fmt::format("{}:2182", fmt::join(hosts, ":2182,"));
+}
+
 /// Scripts expect a KMS key on every provisioned cluster. The UI gets one only if the cluster is encrypted.
 msk::ClusterInfo cluster_info(const Call& call, const Cluster& cluster) {
     msk::ClusterInfo info = live_cluster_info(call.gateway, cluster);
     if (!call.by_owner && info.provisioned && info.provisioned->encryption.kms_key.empty())
         info.provisioned->encryption.kms_key = call.arn("kms", msk::default_key);
+    if (const ClusterReconciler* reconciler = call.gateway.reconciler(info.arn);
+        reconciler && reconciler->is_running() && info.provisioned)
+        add_zookeeper_strings(*info.provisioned, reconciler->rows());
     return info;
 }
 
@@ -144,8 +163,12 @@ JsonObject list_clusters(Call& call) {
     return call.page("clusterInfoList", all);
 }
 
-std::string host_of(const std::string& address) {
-    return address.substr(0, address.rfind(':'));
+bool has_private_connectivity(const msk::ClusterInfo& info, api::ListenerKind kind) {
+    constexpr const char* methods[] = {nullptr, "tls", "sasl.scram", nullptr, "sasl.iam"};
+    const char* const method = methods[static_cast<std::size_t>(kind)];
+    return method && info.provisioned &&
+           flag_at(info.provisioned->connectivity.other_members,
+                   fmt::format("vpcConnectivity.clientAuthentication.{}.enabled", method));
 }
 
 JsonObject bootstrap_brokers(Call& call) {
@@ -176,6 +199,7 @@ JsonObject bootstrap_brokers(Call& call) {
                     fmt::format("{}", fmt::join(some, ","));
         };
         add("", listener.bootstrap);
+        if (has_private_connectivity(cluster.info, listener.kind)) add("VpcConnectivity", listener.bootstrap);
         if (listener.kind != api::ListenerKind::plaintext) add("Public", listener.public_bootstrap);
     }
     return out;
@@ -226,11 +250,14 @@ JsonObject compatible_versions(Call& call) {
                                 ? require_provisioned(cluster_of(call).info).software.kafka_version
                                 : "";
     JsonArray all;
-    for (const msk::KafkaVersion& version : msk::kafka_versions())
-        if (own.empty() || own == version.name)
-            all.push_back(
-                JsonObject{{"sourceVersion", version.name},
-                           {"targetVersions", base::array_of(msk::upgrade_versions(version.name))}});
+    const auto add = [&all](std::string_view source) {
+        all.push_back(JsonObject{{"sourceVersion", source},
+                                 {"targetVersions", base::array_of(msk::upgrade_versions(source))}});
+    };
+    if (!own.empty())
+        add(own);
+    else
+        for (const msk::KafkaVersion& version : msk::kafka_versions()) add(version.name);
     return {{"compatibleKafkaVersions", all}};
 }
 

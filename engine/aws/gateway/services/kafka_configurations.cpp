@@ -4,7 +4,7 @@
 #include "aws/iam/times.h"
 #include "base/assert.h"
 #include "base/base64.h"
-#include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -23,7 +23,12 @@ msk::Properties checked_properties(const std::string& text) {
             throw_bad_request(
                 "serverProperties",
                 fmt::format("Key '{}' is not supported by at least one Apache Kafka version.", key));
-        if (metadata::find_broker_config(key)) known[key] = value;
+        if (metadata::find_broker_config(key))
+            known[key] = value;
+        else if (const auto* older =
+                     metadata::find_config_before_kafka_4(metadata::ConfigResourceType::broker, key))
+            if (const auto sound = metadata::validate_value(*older, value); !sound)
+                throw_bad_request("serverProperties", sound.error().detail);
     }
     if (const auto sound = metadata::validate_static_broker_configs(known); !sound)
         throw_bad_request("serverProperties", sound.error().detail);
@@ -72,11 +77,7 @@ void add_revision(const Call& call, Configuration& configuration, const std::str
 
 JsonObject handle_create_configuration(Call& call) {
     for (const std::string& version : texts_at(call.in, "kafkaVersions"))
-        if (std::ranges::count(msk::kafka_versions(), version, &msk::KafkaVersion::name) == 0)
-            throw_bad_request(
-                "kafkaVersions",
-                fmt::format("Unsupported KafkaVersion [{}]. Call ListKafkaVersions for the valid values.",
-                            version));
+        check_kafka_version(call, "kafkaVersions", version);
     const std::string arn =
         create_configuration(call, call.text("name"), decode_blob(call, "serverProperties"));
     return only(configuration_summary(call.store().msk.configurations.at(arn)),

@@ -195,6 +195,7 @@ JsonObject update_software(Call& call, OperationType type, const char* step) {
                               fmt::format("Unsupported KafkaVersion [{}]. Valid values: [{}]", target,
                                           fmt::join(possible, ", ")));
         software.kafka_version = target;
+        work.settings = upgraded_settings(update.cluster.settings, target);
     }
     if (call.in.contains("configurationInfo")) {
         call.read("configurationInfo", software.configuration);
@@ -202,7 +203,8 @@ JsonObject update_software(Call& call, OperationType type, const char* step) {
             throw_bad_request("configurationInfo", "Invalid Configuration ARN.");
         work.settings =
             broker_settings(update.cluster.adopted ? msk::Properties() : msk::default_settings(update.info),
-                            resolve_configuration(call, software.configuration));
+                            resolve_configuration(call, software.configuration),
+                            update.cluster.adopted ? "" : software.kafka_version);
     }
     return update.begin(
         {type, step, work, configuration_info(update.is.software), configuration_info(software)});

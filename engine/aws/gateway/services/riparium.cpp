@@ -18,6 +18,7 @@
 #include "aws/msk/import.h"
 #include "base/assert.h"
 #include "base/enum_names.h"
+#include "kafka/metadata/kafka_release.h"
 #include "session/local/security/account_file.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
@@ -153,6 +154,27 @@ JsonObject forget_cluster(Call& call) {
     return {};
 }
 
+/// Starts a FAILED cluster again. On AWS such a cluster can only be deleted, but here the cause is usually
+/// temporary, such as an address range that another process was using.
+JsonObject restart_cluster(Call& call) {
+    Cluster& cluster = cluster_of(call);
+    const msk::ClusterState state = live_cluster_info(call.gateway, cluster).state;
+    if (state != msk::ClusterState::failed)
+        throw_api_error("ValidationException",
+                        fmt::format("Only a FAILED cluster can be restarted, and {} is {}.",
+                                    cluster.info.name, base::enum_name(state)));
+    if (cluster.info.state == msk::ClusterState::failed) { // Its creation has not finished.
+        cluster.info.state = msk::ClusterState::creating;
+        cluster.info.state_info = {};
+        cluster.work = PendingWork{.since = call.now,
+                                   .wanted = cluster.info.provisioned,
+                                   .monitoring = cluster.info.provisioned.has_value()};
+    }
+    if (ClusterReconciler* reconciler = call.gateway.reconciler(cluster.info.arn))
+        reconciler->request_restart();
+    return {{"clusterArn", cluster.info.arn}};
+}
+
 /// Lists users and roles with their policies, but without secret keys.
 JsonObject list_all_identities(Call& call) {
     JsonArray all;
@@ -194,6 +216,7 @@ msk::Properties settings_from_sources(const api::ResponseBody& response,
 /// Keeps only the configs that an MSK configuration allows and that differ from MSK's defaults.
 void keep_exportable_settings(msk::ExportModel& plan, const msk::ClusterInfo& info) {
     if (info.serverless) return plan.settings.clear();
+    plan.settings.erase(std::string(metadata::kafka_version_key));    // The request has the version.
     plan.settings.emplace("unclean.leader.election.enable", "false"); // Kafka's default differs from MSK's.
     const msk::Properties defaults = msk::default_settings(info);
     std::erase_if(plan.settings, [&](const auto& one) {
@@ -324,6 +347,8 @@ Service riparium_service() {
          {"PutEndpoint", aws_json, writes, needs("riparium:PutEndpoint", any_resource), put_endpoint},
          {"AdoptCluster", aws_json, writes, needs("riparium:AdoptCluster", any_resource), adopt_cluster},
          {"ForgetCluster", aws_json, writes, needs("riparium:ForgetCluster", any_resource), forget_cluster},
+         {"RestartCluster", aws_json, writes, needs("riparium:RestartCluster", cluster_resource),
+          restart_cluster},
          {"ListIdentities", aws_json, reads, needs("riparium:ListIdentities", any_resource),
           list_all_identities},
          {"CheckPolicy", aws_json, reads, needs("riparium:CheckPolicy", any_resource), check_policy},

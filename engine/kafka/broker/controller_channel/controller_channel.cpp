@@ -6,6 +6,7 @@
 #include "kafka/client/connection.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/features.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/node/listeners.h"
 #include "kafka/wire/messages/registration.h"
 
@@ -174,7 +175,10 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::register_broker(Connec
     request.cluster_id = config_.cluster_id.text();
     request.incarnation_id = incarnation_;
     node::register_listeners(config_, request.listeners);
-    for (const auto& [name, range] : metadata::supported_features()) {
+    auto features = metadata::supported_features();
+    if (const metadata::KafkaRelease release = metadata::release_of(config_.settings); !release.is_native())
+        features[std::string(metadata::kafka_version_key)].max = release.number;
+    for (const auto& [name, range] : features) {
         auto& feature = request.features.emplace_back();
         feature.name = name;
         feature.min_supported_version = range.min;

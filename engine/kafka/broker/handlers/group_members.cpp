@@ -6,6 +6,7 @@
 #include "kafka/broker/coordinators/group_shard.h"
 #include "kafka/broker/handlers/groups.h"
 #include "kafka/broker/handlers/handlers.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/record_versions.h"
 #include "kafka/node/codes.h"
 
@@ -130,7 +131,8 @@ void handle_consumer_group_heartbeat(BrokerContext& broker, node::Request reques
         refused.error_message = error.detail;
         request.reply(refused);
     };
-    if (broker.image().feature_level(metadata::group_feature) < 1)
+    if (metadata::finalized_level(broker.image(), metadata::release_of(broker.config().settings),
+                                  metadata::group_feature) < 1)
         return refuse({ErrorCode::unsupported_version, "KIP-848 groups are disabled (group.version=0)"});
     const auto shard = check_group_quota(broker, request, body.group_id,
                                          group_for(broker, request, Operation::read, body.group_id));

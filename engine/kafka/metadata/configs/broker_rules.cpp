@@ -1,6 +1,7 @@
 // Validates static and dynamic broker configs as Apache Kafka does: first each value, then the constraints
 // between values. The error messages are Kafka's.
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
 #include <array>
@@ -214,7 +215,13 @@ base::Result<> validate_static_broker_configs(const StaticConfig& values) {
         if (name.find_first_not_of(name_characters) != std::string::npos)
             return invalid(fmt::format(
                 "Invalid broker config name {:?}: use only letters, digits, '.', '_' and '-'", name));
-        const ConfigDefinition* key = find_listener_config(name);
+        if (name == kafka_version_key) {
+            if (parse_kafka_release(value)) continue;
+            return invalid(fmt::format("Invalid value {} for configuration {}: give a version of Amazon MSK "
+                                       "up to 4.1, such as 3.6.0 or 3.9.x.kraft",
+                                       value, name));
+        }
+        const ConfigDefinition* key = find_config(release_of(values), ConfigResourceType::broker, name);
         if (!key && strip_listener_prefix(name)) continue; // For example a per-mechanism SASL key.
         if (!key) return invalid(fmt::format("Unknown broker config name: {}", name));
         if (key->layout_derived)

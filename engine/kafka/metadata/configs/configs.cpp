@@ -1,6 +1,7 @@
 #include "kafka/metadata/configs/configs.h"
 
 #include "base/assert.h"
+#include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
 #include <array>
@@ -98,8 +99,9 @@ ResolvedConfig resolve_topic_config(const ConfigDefinition& key, const ConfigLay
     add_broker_layers(resolver, key.synonyms, layers);
     // The first broker synonym that has a default supplies it. Otherwise the key's own default applies.
     bool has_default = false;
+    const KafkaRelease release = release_of(layers);
     for (const BrokerSynonym& synonym : key.synonyms) {
-        const ConfigDefinition* broker_key = find_broker_config(synonym.name);
+        const ConfigDefinition* broker_key = find_config(release, ConfigResourceType::broker, synonym.name);
         if (broker_key == nullptr || !broker_key->default_value) continue;
         resolver.add(synonym.name, *broker_key->default_value, synonym.scale, ConfigSource::default_value);
         has_default = true;
@@ -158,7 +160,7 @@ base::Result<> validate_topic_configs(const ClusterImage::Configs& overrides, co
         return base::Error{kafka::ErrorCode::invalid_config, std::move(why)};
     };
     for (const auto& [name, value] : overrides) {
-        const ConfigDefinition* key = find_topic_config(name);
+        const ConfigDefinition* key = find_config(release_of(broker), ConfigResourceType::topic, name);
         if (key == nullptr) return invalid(fmt::format("Unknown topic config name: {}", name));
         if (const auto ok = validate_value(*key, value); !ok) return ok;
     }

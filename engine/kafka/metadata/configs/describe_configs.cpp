@@ -1,4 +1,5 @@
 // Builds the DescribeConfigs and ListConfigResources responses.
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/metadata_api.h"
 #include "kafka/metadata/topic_names.h"
 
@@ -19,7 +20,8 @@ class ConfigDescriber {
 public:
     ConfigDescriber(const ClusterImage& image, const wire::DescribeConfigsRequest& request, BrokerId own,
                     const StaticConfig& static_config)
-        : image_(image), request_(request), broker_id_(own), static_config_(static_config) {}
+        : image_(image), request_(request), broker_id_(own), static_config_(static_config),
+          release_(release_of(static_config)) {}
 
     Result describe(const Resource& resource) {
         Result result;
@@ -39,7 +41,9 @@ public:
 
 private:
     base::Result<> fill(const Resource& resource, Result& result) {
-        switch (static_cast<ConfigResourceType>(resource.resource_type)) {
+        const auto type = static_cast<ConfigResourceType>(resource.resource_type);
+        if (!has_config_resource(release_, type)) return unsupported_type(resource);
+        switch (type) {
         case ConfigResourceType::topic:
             return topic(resource, result);
         case ConfigResourceType::broker:
@@ -56,9 +60,13 @@ private:
                 return base::Error(ErrorCode::invalid_request, "Group name must not be empty");
             return describe_named_resource(resource, ConfigSource::group, result);
         default:
-            return base::Error{ErrorCode::invalid_request,
-                               fmt::format("Unsupported resource type: {}", resource.resource_type)};
+            return unsupported_type(resource);
         }
+    }
+
+    static base::Error unsupported_type(const Resource& resource) {
+        return {ErrorCode::invalid_request,
+                fmt::format("Unsupported resource type: {}", resource.resource_type)};
     }
 
     bool wanted(std::string_view key) const { return keys_.empty() || keys_.contains(key); }
@@ -68,8 +76,8 @@ private:
         if (image_.topic(resource.resource_name) == nullptr)
             return base::Error{ErrorCode::unknown_topic_or_partition, ""};
         const ConfigLayers layers = config_layers(image_, broker_id_, static_config_, resource.resource_name);
-        for (const ConfigDefinition& key : topic_config_definitions())
-            if (wanted(key.name)) add(result, key, resolve_topic_config(key, layers), false);
+        for (const ConfigDefinition* key : topic_keys_)
+            if (wanted(key->name)) add(result, *key, resolve_topic_config(*key, layers), false);
         return {};
     }
 
@@ -101,10 +109,15 @@ private:
         } else {
             if (const auto ok = check_own(resource.resource_name); !ok) return ok;
             layers = config_layers(image_, broker_id_, static_config_);
-            for (const ConfigDefinition& key : broker_config_definitions())
-                if (!key.only_when_set) names.insert(key.name);
+            for (const ConfigDefinition* key : config_definitions(release_, ConfigResourceType::broker))
+                if (!key->only_when_set) names.insert(key->name);
+            // Riparium sets some keys that an older release does not have, and the release itself.
+            for (const auto& [name, value] : static_config_)
+                if (name != kafka_version_key &&
+                    (!find_broker_config(name) || find_config(release_, ConfigResourceType::broker, name)))
+                    names.insert(name);
         }
-        for (const auto* layer : {layers.dynamic_broker, layers.dynamic_default, layers.static_broker})
+        for (const auto* layer : {layers.dynamic_broker, layers.dynamic_default})
             if (layer)
                 for (const auto& [name, value] : *layer) names.insert(name);
         for (const std::string_view name : names)
@@ -113,7 +126,7 @@ private:
     }
 
     void add_broker_key(Result& result, std::string_view name, const ConfigLayers& layers) const {
-        const ConfigDefinition* known = find_listener_config(name);
+        const ConfigDefinition* known = find_config(release_, ConfigResourceType::broker, name);
         ConfigDefinition key = known ? *known : ConfigDefinition();
         if (!known) key.type = ConfigType::unknown; // A plug-in's key may hold a secret.
         const bool by_itself = key.name == name;
@@ -162,6 +175,9 @@ private:
     const wire::DescribeConfigsRequest& request_;
     BrokerId broker_id_;
     const StaticConfig& static_config_;
+    const KafkaRelease release_;
+    const std::vector<const ConfigDefinition*> topic_keys_ =
+        config_definitions(release_, ConfigResourceType::topic);
     /// The requested keys of the current resource. Empty means all keys.
     std::unordered_set<std::string_view> keys_;
 };

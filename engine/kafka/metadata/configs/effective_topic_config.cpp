@@ -1,6 +1,7 @@
 // The typed configuration of a topic.
 #include "base/assert.h"
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
 
@@ -10,12 +11,13 @@ namespace {
 /// Overwrites defaults with the values that are set. This runs for every partition, and most topics set few.
 class TopicConfigReader {
 public:
-    explicit TopicConfigReader(const ConfigLayers& layers) : layers_(layers) {}
+    explicit TopicConfigReader(const ConfigLayers& layers) : layers_(layers), release_(release_of(layers)) {}
 
     /// Returns nullopt if the key is unset or its value is invalid. Broker configs may hold invalid values.
     std::optional<std::string> text(std::string_view name) const {
-        const ConfigDefinition* key = find_topic_config(name);
-        RIPARIUM_ASSERT(key != nullptr, "topic keys are looked up by their names");
+        const ConfigDefinition* key = find_config(release_, ConfigResourceType::topic, name);
+        RIPARIUM_ASSERT(key || !release_.is_native(), "topic keys are looked up by their names");
+        if (!key) return std::nullopt;
         auto value = configured_topic_value(*key, layers_);
         return value && validate_value(*key, *value) ? value : std::nullopt;
     }
@@ -37,9 +39,19 @@ public:
     void flag(std::string_view name, bool& out) const {
         if (const auto value = text(name)) out = parse_boolean(*value).value_or(out);
     }
+    /// Before Kafka 4.0, both limits are unlimited by default, and then the older key applies (KIP-937).
+    void timestamp_limits(EffectiveTopicConfig& out) const {
+        const bool is_before_4 = release_.number < 400;
+        if (is_before_4) out.timestamp_after_max_ms = INT64_MAX;
+        number("message.timestamp.before.max.ms", out.timestamp_before_max_ms);
+        number("message.timestamp.after.max.ms", out.timestamp_after_max_ms);
+        for (std::int64_t* limit : {&out.timestamp_before_max_ms, &out.timestamp_after_max_ms})
+            if (is_before_4 && *limit == INT64_MAX) number("message.timestamp.difference.max.ms", *limit);
+    }
 
 private:
     const ConfigLayers& layers_;
+    const KafkaRelease release_;
 };
 
 CompressionType compression_of(std::string_view name) {
@@ -75,8 +87,7 @@ EffectiveTopicConfig effective_topic_config(const ConfigLayers& layers) {
     read.number("compression.lz4.level", c.lz4_level);
     read.number("compression.zstd.level", c.zstd_level);
     if (const auto type = read.text("message.timestamp.type")) c.log_append_time = *type == "LogAppendTime";
-    read.number("message.timestamp.before.max.ms", c.timestamp_before_max_ms);
-    read.number("message.timestamp.after.max.ms", c.timestamp_after_max_ms);
+    read.timestamp_limits(c);
     read.number("delete.retention.ms", c.delete_retention_ms);
     read.number("min.compaction.lag.ms", c.min_compaction_lag_ms);
     read.number("max.compaction.lag.ms", c.max_compaction_lag_ms);

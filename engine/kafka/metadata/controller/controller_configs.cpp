@@ -1,5 +1,6 @@
 // IncrementalAlterConfigs and AlterConfigs. The checks run in Kafka's order.
 #include "kafka/metadata/controller/controller.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/record_versions.h"
 #include "kafka/metadata/topic_names.h"
 #include "kafka/wire/visitor.h"
@@ -172,6 +173,8 @@ ControllerCore::Records ControllerCore::repair_list_configs() const {
 
 base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
                                              const ClusterImage::Configs& wanted) const {
+    if (!has_config_resource(release_of(settings_.static_config), resource.type))
+        return invalid_request(fmt::format("Unknown resource type {}", static_cast<int>(resource.type)));
     if (resource.type == ConfigResourceType::topic) {
         if (resource.name.empty()) return invalid_request("Default topic resources are not allowed.");
         if (const auto ok = validate_topic_name(resource.name); !ok) return ok;
@@ -207,8 +210,12 @@ base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
 
 base::Result<ControllerCore::Records> ControllerCore::set_configs(const ConfigResource& resource,
                                                                   ClusterImage::Configs wanted) const {
-    if (const auto ok = check_configs(resource, wanted); !ok) return ok.error();
     const ClusterImage::Configs& present = image_.configs_of(resource.type, resource.name);
+    // A topic key that an upgrade has removed must not block later changes.
+    if (resource.type == ConfigResourceType::topic)
+        for (const auto& [key, value] : present)
+            if (!find_config(release_of(settings_.static_config), resource.type, key)) wanted.erase(key);
+    if (const auto ok = check_configs(resource, wanted); !ok) return ok.error();
     Records records;
     const auto write = [&](const std::string& key, std::optional<std::string> value) {
         ConfigRecord r;

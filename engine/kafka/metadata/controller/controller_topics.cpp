@@ -1,6 +1,7 @@
 // Handles CreateTopics and CreatePartitions. The checks run in Kafka's order.
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/controller/placement.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/record_versions.h"
 #include "kafka/metadata/topic_names.h"
 
@@ -22,10 +23,10 @@ ClusterImage::Configs configs_of(const wire::CreateTopicsRequest::CreatableTopic
 /// Returns every topic config with its value, for the CreateTopics response.
 std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> describe(const ConfigLayers& layers) {
     std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> all;
-    for (const ConfigDefinition& key : topic_config_definitions()) {
-        auto resolved = resolve_topic_config(key, layers);
+    for (const ConfigDefinition* key : config_definitions(release_of(layers), ConfigResourceType::topic)) {
+        auto resolved = resolve_topic_config(*key, layers);
         auto& config = all.emplace_back();
-        config.name = key.name;
+        config.name = key->name;
         config.value = std::move(resolved.value);
         config.config_source = static_cast<std::int8_t>(resolved.source);
     }
@@ -175,7 +176,9 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
     created.configs = creation.defaults;
     for (auto& config : *created.configs) {
         if (!configs.contains(config.name)) continue;
-        auto resolved = resolve_topic_config(*find_topic_config(config.name), layers(&configs));
+        const ConfigDefinition* key =
+            find_config(release_of(settings_.static_config), ConfigResourceType::topic, config.name);
+        auto resolved = resolve_topic_config(*key, layers(&configs));
         config.value = std::move(resolved.value);
         config.config_source = static_cast<std::int8_t>(resolved.source);
     }

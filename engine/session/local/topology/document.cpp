@@ -2,6 +2,7 @@
 
 #include "api/analysis/resource_diff.h"
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/admin/resources/seed_file.h"
@@ -185,6 +186,9 @@ Result<api::ClusterLayout> load_document(const fs::path& path) {
 
 bool has_secret(const api::ClusterLayout& layout) {
     return std::ranges::any_of(layout.broker_config, [](const auto& setting) {
+        if (setting.first == metadata::kafka_version_key ||
+            metadata::find_config_before_kafka_4(metadata::ConfigResourceType::broker, setting.first))
+            return false;
         const metadata::ConfigDefinition* key = metadata::find_listener_config(setting.first);
         return !key || key->type == metadata::ConfigType::password;
     });
