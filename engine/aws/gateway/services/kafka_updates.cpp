@@ -195,7 +195,7 @@ JsonObject update_software(Call& call, OperationType type, const char* step) {
                               fmt::format("Unsupported KafkaVersion [{}]. Valid values: [{}]", target,
                                           fmt::join(possible, ", ")));
         software.kafka_version = target;
-        work.settings = upgraded_settings(update.cluster.settings, target);
+        if (!update.cluster.adopted) work.settings = upgraded_settings(update.cluster.settings, target);
     }
     if (call.in.contains("configurationInfo")) {
         call.read("configurationInfo", software.configuration);

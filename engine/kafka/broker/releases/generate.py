@@ -24,8 +24,9 @@ def requests(jar):
 def max_versions(jar, listener):
     highest = {}
     for request in requests(jar):
-        # Specifications name their listeners since Kafka 2.8.
-        if request['validVersions'] == 'none' or listener not in request.get('listeners', [listener]):
+        # Specifications name their listeners since Kafka 2.8. Kafka 2.7 had the quorum's APIs but did not serve them.
+        listeners = request.get('listeners', [] if 52 <= request['apiKey'] <= 55 else [listener])
+        if request['validVersions'] == 'none' or listener not in listeners:
             continue
         versions = [int(number) for number in request['validVersions'].split('-')]
         stable = versions[-1] - bool(request.get('latestVersionUnstable'))
