@@ -118,7 +118,7 @@ class Account(Server):
     def stable_response(self, service, operation, parameters):
         """A response as plain JSON values, without the members that change by themselves."""
         response = self.call_raw(operation, **parameters) if service == 'riparium' else getattr(self.client(service), operation)(**parameters)
-        changing = 'ResponseMetadata', 'StateValue', 'StateUpdatedTimestamp', 'CertificateChain'
+        changing = 'ResponseMetadata', 'StateValue', 'StateReason', 'StateUpdatedTimestamp', 'CertificateChain'
         text = json.dumps(response, default=lambda value: value.decode() if isinstance(value, bytes) else value.timestamp())
         return json.loads(text, object_hook=lambda members: {key: value for key, value in members.items() if key not in changing})
 

@@ -32,6 +32,8 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
         return iam::role_arn(id);
     case Resource::Type::policy:
         return fmt::format("arn:aws:iam::{}:policy/{}", iam::account_id, id);
+    case Resource::Type::dashboard:
+        return fmt::format("arn:aws:cloudwatch::{}:dashboard/{}", iam::account_id, id);
     case Resource::Type::alarm:
         return call.arn("cloudwatch", "alarm:" + id);
     case Resource::Type::log_group:

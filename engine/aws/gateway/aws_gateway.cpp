@@ -1,6 +1,7 @@
 #include "aws/gateway/aws_gateway.h"
 
 #include "aws/gateway/account_folder.h"
+#include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
@@ -61,6 +62,7 @@ base::Result<> AwsGateway::open() {
     upstream_ = std::make_unique<Upstream>(*this);
     mappings_ = std::make_unique<MappingReconciler>(*this);
     firehose_ = std::make_unique<FirehoseReconciler>(*this);
+    cloudwatch_ = std::make_unique<CloudWatchMonitor>(*this);
     if (const auto listens = set_listening(options_.listen); !listens) return listens;
     if (const auto saved = save(); !saved) return saved;
     RIPARIUM_ASSERT(!store_.iam.root_keys.empty(), "load_store() gives the root a key");
@@ -289,6 +291,7 @@ void AwsGateway::reconcile() {
 
 void AwsGateway::on_tick() {
     scale_storage(*this);
+    cloudwatch_->on_tick();
     for (const auto& [arn, replicator] : replicators_) replicator->on_tick();
     for (const auto& [arn, reconciler] : reconcilers_)
         reconciler->push_account_state(nullptr); // Retry failed updates.

@@ -13,6 +13,7 @@
 
 namespace gateway {
 
+class CloudWatchMonitor;
 class FirehoseReconciler;
 class MappingReconciler;
 class Replicator;
@@ -52,6 +53,7 @@ public:
     Upstream& upstream() { return *upstream_; }
     MappingReconciler& mappings() { return *mappings_; }
     FirehoseReconciler& firehose() { return *firehose_; }
+    CloudWatchMonitor& cloudwatch() { return *cloudwatch_; }
     /// Runs one step of a call and responds, unless the step is waiting for a cluster.
     void run(const std::shared_ptr<Call>& call, const std::function<JsonObject(Call&)>& step);
     void call_as_owner(const std::string& service, const std::string& operation, const std::string& json,
@@ -88,6 +90,7 @@ private:
     std::map<std::string, std::shared_ptr<Replicator>> replicators_;
     std::unique_ptr<MappingReconciler> mappings_;
     std::unique_ptr<FirehoseReconciler> firehose_;
+    std::unique_ptr<CloudWatchMonitor> cloudwatch_;
 };
 
 } // namespace gateway

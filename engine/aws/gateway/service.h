@@ -55,6 +55,7 @@ std::vector<Service> declared_services();
 std::vector<std::string> declaration_errors(const Service& service, const ServiceModel& model);
 
 // Defined in services/.
+std::vector<Operation> cloudwatch_alarm_operations();
 std::vector<Operation> cluster_operations(), update_operations(), configuration_operations(),
     topic_operations(), access_operations(), replicator_operations(), cost_operations();
 Service sts_service(), iam_service(), secretsmanager_service(), kms_service(), acm_pca_service(),

@@ -77,10 +77,12 @@ OPERATIONS = {
         'GetMetricStatistics': 'Namespace MetricName Dimensions StartTime EndTime Period Statistics',
         'GetMetricData': 'MetricDataQueries StartTime EndTime ScanBy',
         'ListMetrics': 'Namespace MetricName Dimensions NextToken',
-        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions Namespace MetricName Dimensions Period '
-                          'Statistic EvaluationPeriods DatapointsToAlarm Threshold ComparisonOperator TreatMissingData',
-        'DescribeAlarms': 'AlarmNames AlarmNamePrefix StateValue NextToken',
-        'DeleteAlarms': ALL,
+        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions InsufficientDataActions Namespace MetricName '
+                          'Dimensions Period Unit Statistic ExtendedStatistic EvaluateLowSampleCountPercentile EvaluationPeriods '
+                          'DatapointsToAlarm Threshold ThresholdMetricId ComparisonOperator TreatMissingData Metrics Tags',
+        'DescribeAlarms': 'AlarmNames AlarmNamePrefix AlarmTypes StateValue ActionPrefix MaxRecords NextToken',
+        'SetAlarmState': 'AlarmName StateValue StateReason',
+        **each('DeleteAlarms PutDashboard GetDashboard ListDashboards DeleteDashboards ListTagsForResource TagResource UntagResource'),
     },
     'application-autoscaling': {
         **each('DeregisterScalableTarget DeleteScalingPolicy', 'ServiceNamespace ResourceId ScalableDimension'),
@@ -135,13 +137,14 @@ OVERRIDES = {
     # logGroupIdentifier, the alternative, is not emulated.
     'logs': {'FilterLogEvents.logGroupName': REQUIRED},
     'monitoring': {
-        # Metric math, percentiles, units and anomaly detection are not emulated.
-        'MetricDataQueries[]': {'only': 'Id Label ReturnData MetricStat'},
-        'MetricStat': {'only': 'Metric Period Stat'},
-        **each('Statistics Metric.Namespace Metric.MetricName PutMetricAlarm.Namespace PutMetricAlarm.MetricName PutMetricAlarm.Period '
-               'Statistic EvaluationPeriods Threshold', REQUIRED),
-        'ComparisonOperator': {**REQUIRED, 'enum': ['GreaterThanThreshold', 'GreaterThanOrEqualToThreshold', 'LessThanThreshold',
-                                                    'LessThanOrEqualToThreshold']},
+        # Percentiles are stored in alarms, but not computed.
+        **each('Statistics EvaluationPeriods ComparisonOperator', REQUIRED),
+        # The API reference states these limits, but botocore does not.
+        'MetricDataQueries': {'max': 500},
+        # The label of an expression is copied to each of its series.
+        **each('MetricDataQueries[].Label Metrics[].Label', {'max': 1024}),
+        **each('MetricDataQueries[].Id Metrics[].Id', {'pattern': '[a-z][a-zA-Z0-9_]*'}),
+        'PutDashboard.DashboardName': {'pattern': '[a-zA-Z0-9_-]{1,255}'},
         # botocore has no limits here, and the handlers multiply these numbers.
         **each('Period PutMetricAlarm.EvaluationPeriods DatapointsToAlarm', {'max': 86400}),
     },

@@ -124,8 +124,8 @@ std::string CloudWatchMetric::dimension(std::string_view dimension_name) const {
 }
 
 void CloudWatchMetric::fields(base::JsonFields& f) {
-    f("Namespace", metric_namespace);
-    f("MetricName", name);
+    f.if_set("Namespace", metric_namespace);
+    f.if_set("MetricName", name);
     f("Dimensions", dimensions);
 }
 
@@ -133,11 +133,20 @@ void MetricAlarm::fields(base::JsonFields& f) {
     f("AlarmArn", arn);
     f("AlarmName", name);
     metric.fields(f);
+    f.if_set("riparium.tags", tags);
+    f.if_set("riparium.hasNoCopy", has_no_copy);
     f.others(other_members);
+}
+
+void CloudWatchDashboard::fields(base::JsonFields& f) {
+    f("body", body);
+    f("modified", modified);
+    f.if_set("tags", tags);
 }
 
 void CloudWatchStore::fields(base::JsonFields& f) {
     f("alarms", alarms);
+    f.if_set("dashboards", dashboards);
 }
 
 void LogGroup::fields(base::JsonFields& f) {

@@ -162,18 +162,30 @@ struct CloudWatchMetric {
     bool operator==(const CloudWatchMetric&) const = default;
 };
 
-/// The metric's cluster evaluates the alarm, so the condition is only echoed from `other_members`.
+/// Its JSON has the members of PutMetricAlarm, which AlarmRule::parse reads, and the object "riparium".
 struct MetricAlarm {
     std::string arn, name;
-    CloudWatchMetric metric;
+    CloudWatchMetric metric; ///< Empty for an alarm on metric math.
+    std::map<std::string, std::string> tags;
+    bool has_no_copy = false; ///< The metric's cluster has no copy of this alarm.
     base::JsonObject other_members;
 
     void fields(base::JsonFields& f);
     bool operator==(const MetricAlarm&) const = default;
 };
 
+struct CloudWatchDashboard {
+    std::string body;
+    base::TimestampMs modified = 0;
+    std::map<std::string, std::string> tags;
+
+    void fields(base::JsonFields& f);
+    bool operator==(const CloudWatchDashboard&) const = default;
+};
+
 struct CloudWatchStore {
-    std::map<std::string, MetricAlarm> alarms; ///< By name.
+    std::map<std::string, MetricAlarm> alarms;             ///< By ARN. Older versions used the name.
+    std::map<std::string, CloudWatchDashboard> dashboards; ///< By name.
 
     void fields(base::JsonFields& f);
     bool operator==(const CloudWatchStore&) const = default;

@@ -1,0 +1,35 @@
+// The recent lag of pipelines, as the metrics OffsetLag (AWS/Lambda) and KafkaOffsetLag (AWS/Firehose). It is
+// kept in memory. No clock or I/O; one thread. Private to engine/aws/gateway. Source: the Lambda and Firehose
+// Developer Guides on their CloudWatch metrics.
+#pragma once
+
+#include "aws/gateway/cloudwatch/metric_query.h"
+#include "aws/pipelines/status.h"
+
+#include <deque>
+
+namespace gateway {
+
+class PipelineLagHistory {
+public:
+    static constexpr std::int64_t retention_s = 3 * 3600;
+    /// Beyond this, the series that has had no sample for longest makes room, unless all are in use.
+    static constexpr std::size_t max_series = 200;
+
+    /// Call once a second with all pipelines. A function with several mappings gets their largest lag.
+    void record(std::int64_t second, const std::vector<pipelines::PipelineStatus>& statuses);
+
+    /// For these two, an empty region means any.
+    std::vector<CloudWatchMetric> metrics(const std::string& region) const;
+    std::vector<MetricSample> samples(const std::string& region, const CloudWatchMetric& metric) const;
+
+private:
+    struct Series {
+        std::string region;
+        CloudWatchMetric metric;
+        std::deque<MetricSample> samples; ///< Oldest first. Never empty.
+    };
+    std::vector<Series> series_;
+};
+
+} // namespace gateway
