@@ -5,6 +5,7 @@
 #include "base/text.h"
 
 #include <algorithm>
+#include <charconv>
 #include <curl/curl.h>
 #include <fmt/format.h>
 #include <mutex>
@@ -37,14 +38,39 @@ std::pair<std::string, std::string> scheme_and_authority(const std::string& url)
     return {part(CURLUPART_SCHEME), part(CURLUPART_HOST) + ':' + part(CURLUPART_PORT)};
 }
 
+/// The buffers of a streamed transfer, between the loop and the thread that runs libcurl.
+struct Pipe {
+    /// A side pauses while the buffer that it fills has this size.
+    static constexpr std::size_t capacity = 256 << 10;
+
+    /// Makes the loop look at the pipe, unless it is already about to. REQUIRES: `mutex` is locked.
+    void changed() {
+        if (!std::exchange(is_notified, true)) notify();
+    }
+
+    // Constant during the transfer.
+    std::function<void()> notify;
+    bool has_upload = false;
+    std::optional<std::uint64_t> upload_length;
+
+    std::mutex mutex; ///< Guards the members below.
+    std::string upload, download;
+    bool upload_ended = false, upload_paused = false, download_paused = false, is_notified = false;
+    std::optional<ClientResponse> header;
+    std::optional<base::Result<>> outcome;
+};
+
 /// One request and its libcurl handle.
 class Transfer {
 public:
-    explicit Transfer(ClientRequest request) : request_(std::move(request)) {}
+    /// With a pipe, the bodies and the outcome go through it.
+    Transfer(ClientRequest request, std::shared_ptr<Pipe> pipe)
+        : request_(std::move(request)), pipe_(std::move(pipe)) {}
     Transfer(const Transfer&) = delete;
     Transfer& operator=(const Transfer&) = delete;
 
     CURL* handle() const { return handle_.get(); }
+    Pipe* pipe() const { return pipe_.get(); }
 
     base::Result<> prepare() {
         const std::string scheme = scheme_and_authority(request_.url).first;
@@ -56,6 +82,13 @@ public:
             }))
             return failure("was not called: the method or a header contains a line break");
         set(CURLOPT_URL, request_.url.c_str());
+        set(CURLOPT_PATH_AS_IS, 1L); // An S3 key can contain "/./".
+        if (!request_.unix_socket.empty()) set(CURLOPT_UNIX_SOCKET_PATH, request_.unix_socket.c_str());
+        if (pipe_) {
+            set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1}); // A paused HTTP/2 stream is buffered.
+            // A streamed body cannot be sent again, so avoid connections that the server is about to close.
+            set(CURLOPT_MAXAGE_CONN, 2L);
+        }
         set(CURLOPT_PROTOCOLS_STR, "http,https");
         set(CURLOPT_REDIR_PROTOCOLS_STR, scheme == "https" ? "https" : "http,https");
         set(CURLOPT_FOLLOWLOCATION, long{request_.max_redirects > 0});
@@ -118,6 +151,13 @@ private:
     void set_message() {
         if (request_.method == "HEAD") {
             set(CURLOPT_NOBODY, 1L);
+        } else if (pipe_ && pipe_->has_upload) {
+            set(CURLOPT_UPLOAD, 1L);
+            set(CURLOPT_CUSTOMREQUEST, request_.method.c_str());
+            set(CURLOPT_INFILESIZE_LARGE,
+                pipe_->upload_length ? static_cast<curl_off_t>(*pipe_->upload_length) : curl_off_t{-1});
+            set(CURLOPT_READFUNCTION, &on_upload);
+            set(CURLOPT_READDATA, pipe_.get());
         } else if (request_.method != "GET" || !request_.body.empty()) {
             set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request_.body.size()));
             set(CURLOPT_POSTFIELDS, request_.body.data());
@@ -139,6 +179,26 @@ private:
         return ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
     }
 
+    static std::size_t on_upload(char* data, std::size_t, std::size_t room, void* shared) {
+        Pipe& pipe = *static_cast<Pipe*>(shared);
+        const std::lock_guard lock(pipe.mutex);
+        pipe.upload_paused = pipe.upload.empty() && !pipe.upload_ended;
+        if (pipe.upload_paused) return CURL_READFUNC_PAUSE;
+        const std::size_t size = pipe.upload.copy(data, room);
+        pipe.upload.erase(0, size);
+        pipe.changed();
+        return size;
+    }
+
+    static std::size_t on_download(Pipe& pipe, std::string_view data) {
+        const std::lock_guard lock(pipe.mutex);
+        pipe.download_paused = pipe.download.size() >= Pipe::capacity;
+        if (pipe.download_paused) return CURL_WRITEFUNC_PAUSE;
+        pipe.download += data;
+        pipe.changed();
+        return data.size();
+    }
+
     // In these two callbacks, returning less than `size` ends the transfer.
     static std::size_t on_header(char* data, std::size_t, std::size_t size, void* transfer) {
         Transfer& self = *static_cast<Transfer*>(transfer);
@@ -154,6 +214,11 @@ private:
         long status = 0;
         curl_easy_getinfo(self.handle(), CURLINFO_RESPONSE_CODE, &status);
         const bool is_final = status >= 200 && (status / 100 != 3 || self.request_.max_redirects == 0);
+        if (self.pipe_ && is_final && base::trimmed(line).empty()) {
+            const std::lock_guard lock(self.pipe_->mutex);
+            self.pipe_->header = ClientResponse{static_cast<int>(status), self.response_.headers, {}};
+            self.pipe_->changed();
+        }
         return self.too_large_ || (self.request_.discard_body && is_final && base::trimmed(line).empty())
                    ? 0
                    : size;
@@ -161,6 +226,7 @@ private:
     static std::size_t on_body(char* data, std::size_t, std::size_t size, void* transfer) {
         Transfer& self = *static_cast<Transfer*>(transfer);
         if (self.request_.discard_body) return 0;
+        if (self.pipe_) return on_download(*self.pipe_, {data, size});
         self.too_large_ = self.response_.body.size() + size > self.request_.max_response_bytes;
         if (self.too_large_) return 0;
         self.response_.body.append(data, size);
@@ -168,6 +234,7 @@ private:
     }
 
     const ClientRequest request_;
+    const std::shared_ptr<Pipe> pipe_;
     ClientResponse response_;
     std::size_t header_bytes_ = 0;
     bool too_large_ = false;
@@ -194,13 +261,20 @@ public:
     TransferSet(const TransferSet&) = delete;
     TransferSet& operator=(const TransferSet&) = delete;
 
-    void add(Id id, ClientRequest request) {
-        auto transfer = std::make_unique<Transfer>(std::move(request));
-        if (const auto prepared = transfer->prepare(); !prepared) return finished_(id, prepared.error());
-        if (const CURLMcode code = curl_multi_add_handle(multi_, transfer->handle()); code != CURLM_OK)
-            return finished_(
-                id, transfer->failure(fmt::format("could not be called: {}", curl_multi_strerror(code))));
-        transfers_[id] = std::move(transfer);
+    void add(Id id, ClientRequest request, std::shared_ptr<Pipe> pipe = nullptr) {
+        Transfer& transfer =
+            *(transfers_[id] = std::make_unique<Transfer>(std::move(request), std::move(pipe)));
+        if (const auto prepared = transfer.prepare(); !prepared) return finish(id, prepared.error());
+        if (const CURLMcode code = curl_multi_add_handle(multi_, transfer.handle()); code != CURLM_OK)
+            finish(id, transfer.failure(fmt::format("could not be called: {}", curl_multi_strerror(code))));
+    }
+
+    /// Continues a transfer that its pipe has paused.
+    void resume(Id id) {
+        const auto found = transfers_.find(id);
+        if (found == transfers_.end()) return;
+        if (const CURLcode code = curl_easy_pause(found->second->handle(), CURLPAUSE_CONT); code != CURLE_OK)
+            finish(id, found->second->result(code));
     }
 
     void remove(Id id) {
@@ -217,20 +291,62 @@ public:
         while (const CURLMsg* message = curl_multi_info_read(multi_, &count)) {
             const auto found = std::ranges::find(transfers_, message->easy_handle,
                                                  [](const auto& entry) { return entry.second->handle(); });
-            const Id id = found->first;
-            auto result = found->second->result(message->data.result);
-            remove(id);
-            finished_(id, std::move(result));
+            finish(found->first, found->second->result(message->data.result));
         }
     }
 
     void wake() { curl_multi_wakeup(multi_); }
 
 private:
+    void finish(Id id, base::Result<ClientResponse> result) {
+        Pipe* const pipe = transfers_.at(id)->pipe();
+        if (pipe) {
+            const std::lock_guard lock(pipe->mutex);
+            pipe->outcome = result ? base::Result<>() : base::Result<>(result.error());
+            pipe->changed();
+        }
+        remove(id);
+        if (!pipe) finished_(id, std::move(result));
+    }
+
     Finished finished_;
     CURLM* multi_;
     std::map<Id, std::unique_ptr<Transfer>> transfers_;
 };
+
+/// Runs one transfer at a time on the calling thread, and keeps its connections.
+class BlockingClient {
+public:
+    base::Result<ClientResponse> run(const ClientRequest& request, const std::stop_token& stop) {
+        const std::stop_callback on_stop(stop, [this] { transfers_.wake(); });
+        transfers_.add(0, request);
+        while (!result_ && !stop.stop_requested()) transfers_.poll();
+        if (result_) return *std::exchange(result_, std::nullopt);
+        transfers_.remove(0);
+        return base::Error(kafka::ErrorCode::network_exception,
+                           fmt::format("the request to {} was cancelled", host_and_port(request.url)));
+    }
+
+private:
+    std::optional<base::Result<ClientResponse>> result_;
+    TransferSet transfers_{
+        [this](TransferSet::Id, base::Result<ClientResponse> it) { result_ = std::move(it); }};
+};
+
+/// Moves the framing headers into the members of a Response.
+Response response_of(ClientResponse header) {
+    Response response{.status = header.status};
+    const bool is_chunked = !header_value(header.headers, "transfer-encoding").empty();
+    for (auto& [name, value] : header.headers)
+        if (name == "content-type")
+            response.content_type = value;
+        else if (name == "content-length" && !is_chunked)
+            std::from_chars(value.data(), value.data() + value.size(), response.content_length.emplace());
+        else if (name != "content-length" && name != "transfer-encoding" && name != "connection" &&
+                 name != "keep-alive")
+            response.headers.emplace_back(std::move(name), std::move(value));
+    return response;
+}
 
 } // namespace
 
@@ -240,32 +356,33 @@ std::string host_and_port(const std::string& url) {
 }
 
 base::Result<ClientResponse> fetch(const ClientRequest& request, const std::stop_token& stop) {
-    std::optional<base::Result<ClientResponse>> result;
-    TransferSet transfers([&](TransferSet::Id, base::Result<ClientResponse> it) { result = std::move(it); });
-    const std::stop_callback on_stop(stop, [&] { transfers.wake(); });
-    transfers.add(0, request);
-    while (!result && !stop.stop_requested()) transfers.poll();
-    if (result) return std::move(*result);
-    return base::Error(kafka::ErrorCode::network_exception,
-                       fmt::format("the request to {} was cancelled", host_and_port(request.url)));
+    if (!request.keep_connection) return BlockingClient().run(request, stop);
+    thread_local BlockingClient of_thread;
+    return of_thread.run(request, stop);
 }
 
 class Client::Worker {
 public:
+    struct Task {
+        enum Kind { start, resume, cancel };
+        Kind kind = start;
+        TransferId id = 0;
+        ClientRequest request;
+        std::shared_ptr<Pipe> pipe;
+    };
+
     explicit Worker(TransferSet::Finished finished)
         : transfers_(std::move(finished)), thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
-    /// Starts a transfer, or cancels it if there is no request. Any thread.
-    void submit(TransferId id, std::optional<ClientRequest> request) {
+    /// Any thread.
+    void submit(Task task) {
         const std::lock_guard lock(mutex_);
-        queue_.emplace_back(id, std::move(request));
+        queue_.push_back(std::move(task));
         transfers_.wake();
     }
 
 private:
-    using Queue = std::vector<std::pair<TransferId, std::optional<ClientRequest>>>;
-
-    Queue take_queue() {
+    std::vector<Task> take_queue() {
         const std::lock_guard lock(mutex_);
         return std::exchange(queue_, {});
     }
@@ -274,16 +391,114 @@ private:
         pthread_setname_np(pthread_self(), "http-client");
         const std::stop_callback on_stop(stop, [this] { transfers_.wake(); });
         while (!stop.stop_requested()) {
-            for (auto& [id, request] : take_queue())
-                request ? transfers_.add(id, std::move(*request)) : transfers_.remove(id);
+            for (Task& task : take_queue())
+                if (task.kind == Task::start)
+                    transfers_.add(task.id, std::move(task.request), std::move(task.pipe));
+                else if (task.kind == Task::resume)
+                    transfers_.resume(task.id);
+                else
+                    transfers_.remove(task.id);
             transfers_.poll();
         }
     }
 
     TransferSet transfers_;
     std::mutex mutex_;
-    Queue queue_;
+    std::vector<Task> queue_;
     std::jthread thread_; // Declared last, so that it is joined first.
+};
+
+/// The loop's side of a streamed transfer. Its client owns it until the response's header has arrived, and
+/// then the response's stream does. Every event calls advance().
+class Client::Stream : public std::enable_shared_from_this<Stream> {
+public:
+    Stream(Client& client, TransferId id, BodyStream body,
+           std::function<void(base::Result<Response>)> callback)
+        : client_(client), worker_(client.worker_), id_(id), body_(std::move(body)),
+          callback_(std::move(callback)) {}
+    ~Stream() {
+        if (!outcome_) submit(Worker::Task::cancel);
+    }
+
+    void advance() {
+        const auto self = shared_from_this();
+        must_step_ = true;
+        if (std::exchange(advancing_, true)) return; // A stream called back synchronously.
+        while (!worker_.expired() && std::exchange(must_step_, false)) step();
+        advancing_ = false;
+    }
+
+    const std::shared_ptr<Pipe> pipe = std::make_shared<Pipe>();
+
+private:
+    void submit(Worker::Task::Kind kind) {
+        if (const auto worker = worker_.lock()) worker->submit({kind, id_, {}, nullptr});
+    }
+
+    void step() {
+        std::unique_lock lock(pipe->mutex);
+        pipe->is_notified = false;
+        if (!outcome_) outcome_ = pipe->outcome;
+        std::optional<ClientResponse> header = std::exchange(pipe->header, std::nullopt);
+        std::string chunk = reader_ ? std::exchange(pipe->download, {}) : std::string();
+        const bool must_resume = !chunk.empty() && std::exchange(pipe->download_paused, false);
+        const bool has_room = pipe->upload.size() < Pipe::capacity;
+        lock.unlock();
+
+        if (must_resume) submit(Worker::Task::resume);
+        if (reader_ && (!chunk.empty() || outcome_)) {
+            const ChunkCallback reader = std::exchange(reader_, {});
+            chunk.empty() && !*outcome_ ? reader(outcome_->error()) : reader(std::move(chunk));
+        } else if (callback_ && (header || outcome_)) {
+            respond(std::move(header));
+        }
+        if (!body_ || outcome_ || !has_room || std::exchange(awaits_body_, true)) return;
+        const BodyStream body = body_; // on_body() may reset the member during the call.
+        body([weak = weak_from_this()](base::Result<std::string> next) {
+            if (const auto self = weak.lock()) self->on_body(std::move(next));
+        });
+    }
+
+    void respond(std::optional<ClientResponse> header) {
+        client_.streams_.erase(id_);
+        const auto callback = std::exchange(callback_, {});
+        if (!header)
+            return callback(
+                *outcome_ ? base::Error(kafka::ErrorCode::network_exception, "the response has no header")
+                          : outcome_->error());
+        Response response = response_of(std::move(*header));
+        response.stream = [self = shared_from_this()](ChunkCallback reader) {
+            self->reader_ = std::move(reader);
+            self->advance();
+        };
+        callback(std::move(response));
+    }
+
+    void on_body(base::Result<std::string> chunk) {
+        awaits_body_ = false;
+        if (!chunk || chunk->empty()) body_ = nullptr;
+        if (chunk) {
+            std::unique_lock lock(pipe->mutex);
+            pipe->upload += *chunk;
+            pipe->upload_ended = chunk->empty();
+            const bool must_resume = std::exchange(pipe->upload_paused, false);
+            lock.unlock();
+            if (must_resume) submit(Worker::Task::resume);
+        } else if (!outcome_) {
+            outcome_ = base::Result<>(chunk.error());
+            submit(Worker::Task::cancel);
+        }
+        advance();
+    }
+
+    Client& client_; ///< Valid while `worker_` is.
+    const std::weak_ptr<Worker> worker_;
+    const TransferId id_;
+    BodyStream body_; ///< Empty once the request's body has ended.
+    std::function<void(base::Result<Response>)> callback_;
+    ChunkCallback reader_;
+    std::optional<base::Result<>> outcome_;
+    bool awaits_body_ = false, advancing_ = false, must_step_ = false;
 };
 
 Client::Client(net::Loop& loop)
@@ -291,22 +506,45 @@ Client::Client(net::Loop& loop)
 
 Client::~Client() = default;
 
-Client::TransferId Client::send(ClientRequest request, Callback callback) {
+Client::Worker& Client::worker() {
     if (!worker_)
-        worker_ = std::make_unique<Worker>([&loop = loop_, weak = std::weak_ptr(callbacks_)](
+        worker_ = std::make_shared<Worker>([&loop = loop_, weak = std::weak_ptr(callbacks_)](
                                                TransferId id, base::Result<ClientResponse> result) {
             loop.post([weak, id, response = std::move(result)]() mutable {
                 if (const auto callbacks = weak.lock())
                     if (const auto node = callbacks->extract(id)) node.mapped()(std::move(response));
             });
         });
+    return *worker_;
+}
+
+Client::TransferId Client::send(ClientRequest request, Callback callback) {
     (*callbacks_)[++last_id_] = std::move(callback);
-    worker_->submit(last_id_, std::move(request));
+    worker().submit({Worker::Task::start, last_id_, std::move(request), nullptr});
     return last_id_;
 }
 
 void Client::cancel(TransferId id) {
-    if (callbacks_->erase(id) > 0) worker_->submit(id, std::nullopt);
+    if (callbacks_->erase(id) > 0) worker_->submit({Worker::Task::cancel, id, {}, nullptr});
+}
+
+void Client::send_streamed(ClientRequest request, StreamedBody body,
+                           std::function<void(base::Result<Response>)> callback) {
+    Worker& started = worker();
+    const TransferId id = ++last_id_;
+    const bool has_upload = body.stream != nullptr;
+    const auto stream = std::make_shared<Stream>(*this, id, std::move(body.stream), std::move(callback));
+    streams_[id] = stream;
+    Pipe& pipe = *stream->pipe;
+    pipe.has_upload = has_upload;
+    pipe.upload_length = body.length;
+    pipe.notify = [&loop = loop_, weak = std::weak_ptr(stream)] {
+        loop.post([weak] {
+            if (const auto self = weak.lock()) self->advance();
+        });
+    };
+    if (has_upload) pipe.notify();
+    started.submit({Worker::Task::start, id, std::move(request), stream->pipe});
 }
 
 } // namespace http

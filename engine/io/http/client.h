@@ -23,8 +23,17 @@ struct ClientRequest {
     /// A PEM file with the only trusted CAs. The default is SSL_CERT_FILE, SSL_CERT_DIR or the system's
     /// store.
     std::string ca_file;
-    int max_redirects = 0; ///< With 0, a redirect is returned. An https: URL is never redirected to http:.
-    std::string proxy;     ///< A URL. Variables such as http_proxy are ignored.
+    int max_redirects = 0;   ///< With 0, a redirect is returned. An https: URL is never redirected to http:.
+    std::string proxy;       ///< A URL. Variables such as http_proxy are ignored.
+    std::string unix_socket; ///< If set, the connection goes to this socket instead of to the URL's host.
+    /// fetch() leaves the connection open for the calling thread's next request with this flag.
+    bool keep_connection = false;
+};
+
+/// A request body that is sent while it is produced.
+struct StreamedBody {
+    BodyStream stream;                   ///< If empty, ClientRequest::body is sent.
+    std::optional<std::uint64_t> length; ///< Without it, the body is sent with chunked encoding.
 };
 
 struct ClientResponse {
@@ -57,12 +66,23 @@ public:
     /// Closes the transfer's connection and drops its callback. Does nothing if it has ended.
     void cancel(TransferId id);
 
+    /// Streams both bodies with bounded memory, as a proxy needs. Calls `callback` once, in a later turn,
+    /// when the response's header has arrived. The Response has a stream and no framing headers; destroying
+    /// the stream cancels the transfer. An error of `body` aborts the request and is passed to `callback`.
+    void send_streamed(ClientRequest request, StreamedBody body,
+                       std::function<void(base::Result<Response>)> callback);
+
 private:
     class Worker;
+    class Stream;
+    Worker& worker();
+
     net::Loop& loop_;
     TransferId last_id_ = 0;
     std::shared_ptr<std::map<TransferId, Callback>> callbacks_;
-    std::unique_ptr<Worker> worker_;
+    /// The streams whose response has not been passed on yet.
+    std::map<TransferId, std::shared_ptr<Stream>> streams_;
+    std::shared_ptr<Worker> worker_;
 };
 
 } // namespace http

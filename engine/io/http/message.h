@@ -48,6 +48,9 @@ struct Response {
     Headers headers; ///< The server adds Content-Length, Transfer-Encoding and Connection.
     /// Replaces `body` if set. It is destroyed when the body has ended or the client has disconnected.
     BodyStream stream;
+    /// The exact size of `stream`, which is then sent without chunked encoding. For HEAD, the size of the
+    /// omitted body.
+    std::optional<std::uint64_t> content_length;
 };
 
 /// Sends the response, now or later, on the server's loop. nullopt closes the connection without one. A

@@ -241,6 +241,7 @@ private:
         if (!match.handler) return start_response(std::move(match.error));
         exchange.handler = match.handler;
         exchange.request.path_parameters = std::move(match.path_parameters);
+        if (options_.is_streamed && options_.is_streamed(exchange.request)) match.mode = BodyMode::streamed;
         if (match.mode == BodyMode::buffered) {
             exchange.phase = Phase::body;
             return read_body();
@@ -315,13 +316,15 @@ private:
         if (response.stream && !exchange.parser.is_done()) send_continue(); // The stream may read the body.
         exchange.expects_continue = false;
         const bool has_body = response.status != 204 && response.status != 304;
-        exchange.chunked_response = response.stream && exchange.parser.get().version() == 11;
+        exchange.chunked_response =
+            response.stream && !response.content_length && exchange.parser.get().version() == 11;
         output_ += fmt::format("HTTP/1.1 {} {}\r\n", response.status,
                                std::string_view(beast_http::obsolete_reason(
                                    beast_http::int_to_status(static_cast<unsigned>(response.status)))));
         if (!response.content_type.empty()) append_header(output_, "Content-Type", response.content_type);
-        if (has_body && !response.stream)
-            append_header(output_, "Content-Length", std::to_string(response.body.size()));
+        if (has_body && (!response.stream || response.content_length))
+            append_header(output_, "Content-Length",
+                          std::to_string(response.content_length.value_or(response.body.size())));
         if (has_body && exchange.chunked_response) append_header(output_, "Transfer-Encoding", "chunked");
         if (!exchange.keep_alive) append_header(output_, "Connection", "close");
         for (const auto& [name, value] : response.headers) append_header(output_, name, value);

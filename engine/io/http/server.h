@@ -32,6 +32,8 @@ struct ServerOptions {
 
     /// If set, it is called with the header of each request. False disconnects the client without a response.
     std::function<bool(const Request&)> admit;
+    /// If set, it is called with the header of each request. True selects BodyMode::streamed on any route.
+    std::function<bool(const Request&)> is_streamed;
     /// Responds with 403 if the Host header fails is_local_host_header().
     bool local_hosts_only = false;
 };
