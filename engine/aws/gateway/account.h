@@ -6,7 +6,8 @@
 // - credentials: the root's keys, in the format of ~/.aws/credentials.
 // - security/: the CA that cross-certifies each cluster's own CA. Clients trust trusted.pem.
 // - clusters/: NAME.riparium and NAME.data for each cluster.
-// - buckets/ and keys/: delivered broker logs, and KMS master keys.
+// - buckets/ and keys/: broker logs that are not in an emulator's bucket, and KMS master keys.
+// - aws-emulator/: the state of that component.
 #pragma once
 
 #include "base/json_members.h"
@@ -36,6 +37,9 @@ struct AccountOptions {
     std::string address = "127.0.0.1";
     /// By default the previous port or `default_port`, or any free port if that is taken. 0 means any.
     std::optional<std::uint16_t> port;
+    /// The URL of the user's own AWS emulator, for this run. By default it is the one that
+    /// riparium:PutUpstream stored outside the folder, or else the component `aws-emulator`.
+    std::string upstream;
     base::JsonObject settings; ///< Changes to apply, in the format of PutSettings.
     /// Called on the `gateway` thread. If empty, the account starts and runs all its clusters itself.
     std::function<void(const HostRequest&)> host;

@@ -73,6 +73,14 @@ api::Approval adoption_approval(const fs::path& account, const Cluster& cluster)
     return {api::ApprovalKind::cluster, account, cluster.folder};
 }
 
+fs::path emulator_folder(const fs::path& account) {
+    return account / "aws-emulator";
+}
+
+api::Approval emulator_approval(const fs::path& account) {
+    return {api::ApprovalKind::command, account, "the Lambda functions and other code in aws-emulator/"};
+}
+
 base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& account) {
     const local::ApprovalStore store;
     const auto links = local::find_symlinks(account, store);
@@ -81,6 +89,8 @@ base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& acco
     if (!stored) return stored.error();
     std::vector<api::ApprovalStatus> found;
     for (const api::Approval& link : *links) found.push_back(store.status_of(link));
+    if (std::error_code error; exists(emulator_folder(account), error))
+        found.push_back(store.status_of(emulator_approval(account)));
     for (const auto& [arn, member] : stored->msk.clusters) {
         if (member.adopted) {
             found.push_back(store.status_of(adoption_approval(account, member)));

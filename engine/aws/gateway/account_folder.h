@@ -27,6 +27,12 @@ std::string log_delivery_folder(const std::filesystem::path& account, const msk:
 /// The approval that the account needs to manage a cluster that it did not create.
 api::Approval adoption_approval(const std::filesystem::path& account, const Cluster& cluster);
 
+/// Where the component `aws-emulator` keeps its state.
+std::filesystem::path emulator_folder(const std::filesystem::path& account);
+/// The approval that the component needs to load that state, which can contain functions that start by
+/// themselves.
+api::Approval emulator_approval(const std::filesystem::path& account);
+
 /// Lists all approvals that the account and its own clusters need, whether granted or not. Reads files.
 base::Result<std::vector<api::ApprovalStatus>> scan_account(const std::filesystem::path& account);
 

@@ -44,6 +44,9 @@ AwsGateway::~AwsGateway() {
 }
 
 base::Result<> AwsGateway::open() {
+    const auto upstream_url = parse_upstream_url(options_.upstream);
+    if (!upstream_url) return upstream_url.error();
+    options_.upstream = *upstream_url;
     std::error_code error;
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
     if (const auto safe = local::check_symlinks(options_.folder); !safe) return safe;
@@ -130,6 +133,7 @@ base::Result<> AwsGateway::listen() {
     server_ = std::move(*server);
     store_.journal.port = server_->port();
     endpoint_ = "http://" + net::Endpoint(options_.address, server_->port()).text();
+    upstream_->set_gateway_url(endpoint_);
     return {};
 }
 

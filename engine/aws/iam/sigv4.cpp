@@ -79,20 +79,36 @@ std::string canonical_request(const SignedRequest& request) {
         headers += name + ':' + value + '\n';
         names += (names.empty() ? "" : ";") + name;
     }
-    // SigV4 encodes the already encoded path a second time.
-    return fmt::format("{}\n{}\n{}\n{}\n{}\n{}", request.method, percent_encoded(request.path, "/"), query,
-                       headers, names, request.payload_hash);
+    // SigV4 encodes the already encoded path a second time, except for S3.
+    const std::string path =
+        request.scope.service == "s3" ? request.path : percent_encoded(request.path, "/");
+    return fmt::format("{}\n{}\n{}\n{}\n{}\n{}", request.method, path, query, headers, names,
+                       request.payload_hash);
+}
+
+std::string sign_text(const Scope& scope, std::string_view secret, std::string_view text) {
+    auto key = security::hmac(Digest::sha256, as_bytes("AWS4" + std::string(secret)), as_bytes(scope.date));
+    for (const std::string_view next :
+         std::initializer_list<std::string_view>{scope.region, scope.service, "aws4_request", text})
+        key = security::hmac(Digest::sha256, key, as_bytes(next));
+    return hex_of(key);
 }
 
 std::string compute_signature(const SignedRequest& request, std::string_view secret) {
     const Scope& scope = request.scope;
-    const std::string text =
-        fmt::format("{}\n{}\n{}/{}/{}/aws4_request\n{}", signature_algorithm, request.time, scope.date,
-                    scope.region, scope.service, sha256_hex(canonical_request(request)));
-    auto key = security::hmac(Digest::sha256, as_bytes("AWS4" + std::string(secret)), as_bytes(scope.date));
-    for (const std::string& next : {scope.region, scope.service, std::string("aws4_request"), text})
-        key = security::hmac(Digest::sha256, key, as_bytes(next));
-    return hex_of(key);
+    return sign_text(scope, secret,
+                     fmt::format("{}\n{}\n{}/{}/{}/aws4_request\n{}", signature_algorithm, request.time,
+                                 scope.date, scope.region, scope.service,
+                                 sha256_hex(canonical_request(request))));
+}
+
+std::string authorization_header(const SignedRequest& request, std::string_view secret) {
+    const Scope& scope = request.scope;
+    std::string names;
+    for (const auto& header : request.headers) names += (names.empty() ? "" : ";") + header.first;
+    return fmt::format("{} Credential={}/{}/{}/{}/aws4_request, SignedHeaders={}, Signature={}",
+                       signature_algorithm, scope.access_key, scope.date, scope.region, scope.service, names,
+                       compute_signature(request, secret));
 }
 
 bool verify_signature(const SignedRequest& request, std::string_view secret, std::string_view signature) {

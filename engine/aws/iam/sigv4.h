@@ -45,6 +45,10 @@ struct SignedRequest {
 std::string canonical_request(const SignedRequest& request);
 /// Returns the signature in hexadecimal.
 std::string compute_signature(const SignedRequest& request, std::string_view secret);
+/// Signs any string to sign, such as that of an S3 chunk, with the key of `scope`.
+std::string sign_text(const Scope& scope, std::string_view secret, std::string_view text);
+/// Returns the value of the Authorization header.
+std::string authorization_header(const SignedRequest& request, std::string_view secret);
 /// Verifies the signature in constant time.
 bool verify_signature(const SignedRequest& request, std::string_view secret, std::string_view signature);
 

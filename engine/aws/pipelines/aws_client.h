@@ -23,6 +23,11 @@ struct AwsError {
 template <class T = void>
 using AwsResult = boost::system::result<T, AwsError>;
 
+/// Points a request whose `url` is only a path and a query at the emulator, and signs it with the key "test",
+/// which every emulator accepts. `payload_hash` is the body's SHA-256, or a value such as UNSIGNED-PAYLOAD.
+void address_request(const UpstreamAddress& address, std::string_view service, const std::string& region,
+                     const std::string& payload_hash, http::ClientRequest& request);
+
 class AwsClient {
 public:
     /// Waits until the emulator is ready. An error names the next step.

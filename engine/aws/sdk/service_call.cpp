@@ -110,13 +110,8 @@ http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const Ser
     if (!credentials->session_token.empty())
         out.headers.emplace_back("x-amz-security-token", credentials->session_token);
     signed_part.headers = out.headers;
-    std::string names;
-    for (const auto& header : out.headers) names += (names.empty() ? "" : ";") + header.first;
-    out.headers.emplace_back(
-        "authorization", fmt::format("{} Credential={}/{}/{}/{}/aws4_request, SignedHeaders={}, Signature={}",
-                                     iam::signature_algorithm, credentials->access_key_id,
-                                     signed_part.scope.date, endpoint.region, endpoint.service, names,
-                                     iam::compute_signature(signed_part, credentials->secret_access_key)));
+    out.headers.emplace_back("authorization",
+                             iam::authorization_header(signed_part, credentials->secret_access_key));
     return out;
 }
 
