@@ -32,6 +32,10 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
         return iam::role_arn(id);
     case Resource::Type::policy:
         return fmt::format("arn:aws:iam::{}:policy/{}", iam::account_id, id);
+    case Resource::Type::dashboard:
+        return fmt::format("arn:aws:cloudwatch::{}:dashboard/{}", iam::account_id, id);
+    case Resource::Type::delivery_stream:
+        return call.arn("firehose", "deliverystream/" + id);
     case Resource::Type::alarm:
         return call.arn("cloudwatch", "alarm:" + id);
     case Resource::Type::log_group:

@@ -1,6 +1,7 @@
 #include "aws/gateway/aws_gateway.h"
 
 #include "aws/gateway/account_folder.h"
+#include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
@@ -44,6 +45,9 @@ AwsGateway::~AwsGateway() {
 }
 
 base::Result<> AwsGateway::open() {
+    const auto upstream_url = parse_upstream_url(options_.upstream);
+    if (!upstream_url) return upstream_url.error();
+    options_.upstream = *upstream_url;
     std::error_code error;
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
     if (const auto safe = local::check_symlinks(options_.folder); !safe) return safe;
@@ -61,6 +65,7 @@ base::Result<> AwsGateway::open() {
     upstream_ = std::make_unique<Upstream>(*this);
     mappings_ = std::make_unique<MappingReconciler>(*this);
     firehose_ = std::make_unique<FirehoseReconciler>(*this);
+    cloudwatch_ = std::make_unique<CloudWatchMonitor>(*this);
     if (const auto listens = set_listening(options_.listen); !listens) return listens;
     if (const auto saved = save(); !saved) return saved;
     RIPARIUM_ASSERT(!store_.iam.root_keys.empty(), "load_store() gives the root a key");
@@ -130,6 +135,7 @@ base::Result<> AwsGateway::listen() {
     server_ = std::move(*server);
     store_.journal.port = server_->port();
     endpoint_ = "http://" + net::Endpoint(options_.address, server_->port()).text();
+    upstream_->set_gateway_url(endpoint_);
     return {};
 }
 
@@ -245,9 +251,15 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
         call->service = &service_by_name(service);
         call->operation = &call->service->operation(operation);
         const JsonObject in = base::parse_object(json).value_or(JsonObject());
-        // Use the cluster's own region.
-        if (const std::string arn = text_at(in, "clusterArn"); !iam::region_of(arn).empty())
-            call->region = iam::region_of(arn);
+        // The owner has no signature to name a region, so the first ARN that has one decides.
+        call->region = text_at(in, "region", call->region);
+        for (const char* member : {"clusterArn", "MSKSourceConfiguration.MSKClusterARN", "EventSourceArn",
+                                   "FunctionName", "Resource"})
+            if (const std::string arn = text_at(in, member);
+                arn.starts_with("arn:") && !iam::region_of(arn).empty()) {
+                call->region = iam::region_of(arn);
+                break;
+            }
         call->in = validate_input(in, call->operation->model->input, call->service->invalid);
     } catch (const ApiError& error) {
         return call->respond({}, &error);
@@ -289,6 +301,7 @@ void AwsGateway::reconcile() {
 
 void AwsGateway::on_tick() {
     scale_storage(*this);
+    cloudwatch_->on_tick();
     for (const auto& [arn, replicator] : replicators_) replicator->on_tick();
     for (const auto& [arn, reconciler] : reconcilers_)
         reconciler->push_account_state(nullptr); // Retry failed updates.
