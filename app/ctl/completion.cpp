@@ -11,6 +11,7 @@
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
 #include "aws/sdk/credentials.h"
+#include "services/components/catalogue.h"
 #include "session/contexts/context_store.h"
 
 #include <algorithm>
@@ -157,6 +158,10 @@ void add_values(const Invocation& call, std::string_view word, Candidates& candi
         return add_cluster_names(call, kind->completion, candidates);
     case Completion::contexts:
         return add_context_names(call, candidates);
+    case Completion::component_names:
+        for (const components::Component& component : components::catalogue())
+            candidates.add(component.name, component.summary);
+        return;
     case Completion::aws_profiles:
         for (const std::string& profile : sdk::profile_names()) candidates.add(profile);
         return;

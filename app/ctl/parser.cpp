@@ -44,6 +44,7 @@ constexpr std::array kinds{
     ValueKind{"FILE", "a file", Completion::files},
     ValueKind{"DIR", "a folder", Completion::folders},
     ValueKind{"PATH", "a cluster file, a data folder or an AWS account folder", Completion::files},
+    ValueKind{"COMPONENT", "a name from 'components list'", Completion::component_names},
     ValueKind{"APPROVAL-ID", "an ID from 'approval list'", Completion::nothing},
     ValueKind{"CERTIFICATE", "a file with a certificate", Completion::files},
     ValueKind{"KEY-FILE", "a file with its key", Completion::files},

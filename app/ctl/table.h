@@ -42,6 +42,7 @@ Commands clone_commands();
 Commands cluster_commands();
 Commands default_port_commands();
 Commands completion_commands();
+Commands components_commands();
 Commands config_commands();
 Commands consume_commands();
 Commands document_commands();

@@ -22,6 +22,7 @@ struct ValueKind {
         azs,
         contexts,
         aws_profiles,
+        component_names,
         settings
     } completion;
 };

@@ -3,6 +3,7 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "aws/gateway/components/component_installs.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
@@ -62,6 +63,7 @@ base::Result<> AwsGateway::open() {
     lock_ = std::move(*lock);
     if (const auto read = load_store(); !read) return read;
     if (const auto ready = local::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
+    component_installs_ = std::make_unique<ComponentInstalls>();
     upstream_ = std::make_unique<Upstream>(*this);
     mappings_ = std::make_unique<MappingReconciler>(*this);
     firehose_ = std::make_unique<FirehoseReconciler>(*this);

@@ -14,6 +14,7 @@
 namespace gateway {
 
 class CloudWatchMonitor;
+class ComponentInstalls;
 class FirehoseReconciler;
 class MappingReconciler;
 class Replicator;
@@ -50,6 +51,7 @@ public:
     /// Returns null if there is no such cluster.
     ClusterReconciler* reconciler(const std::string& arn);
     const Replicator* replicator(const std::string& arn) const;
+    ComponentInstalls& component_installs() { return *component_installs_; }
     Upstream& upstream() { return *upstream_; }
     MappingReconciler& mappings() { return *mappings_; }
     FirehoseReconciler& firehose() { return *firehose_; }
@@ -84,6 +86,7 @@ private:
     std::function<void()> on_started_;
     net::Loop loop_{"gateway"}; // Declared before the objects that use it.
     net::Timer tick_timer_{loop_};
+    std::unique_ptr<ComponentInstalls> component_installs_;
     std::unique_ptr<Upstream> upstream_; // Declared before its users.
     std::unique_ptr<http::Server> server_;
     std::map<std::string, std::shared_ptr<ClusterReconciler>> reconcilers_; ///< Keyed by ARN.

@@ -9,6 +9,7 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "aws/gateway/components/component_installs.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
@@ -344,6 +345,7 @@ Service riparium_service() {
          {"ExportCluster", aws_json, reads, needs("riparium:ExportCluster", cluster_resource),
           export_cluster},
          {"ImportCluster", aws_json, writes, needs("riparium:ImportCluster", any_resource), import_cluster}}};
+    std::ranges::move(component_operations(), std::back_inserter(service.operations));
     std::ranges::move(cost_operations(), std::back_inserter(service.operations));
     return service;
 }

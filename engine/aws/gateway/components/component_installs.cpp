@@ -1,0 +1,144 @@
+#include "aws/gateway/components/component_installs.h"
+
+#include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/service.h"
+#include "aws/gateway/upstream/upstream.h"
+#include "services/components/description.h"
+
+#include <fmt/format.h>
+
+namespace gateway {
+
+void ComponentInstalls::start(const components::Component& component) {
+    if (status(component).is_running) return;
+    const auto publish = [this, name = component.name](InstallStatus status) {
+        const std::lock_guard lock(mutex_);
+        statuses_[name] = std::move(status);
+    };
+    publish({true, {"Starting", 0}, {}});
+    threads_[component.name] = std::jthread([this, &component, publish](const std::stop_token& stop) {
+        pthread_setname_np(pthread_self(), "installer");
+        const auto installed = components::install(
+            component, cache,
+            [&](const components::InstallProgress& step) {
+                publish({true, step, {}});
+            },
+            stop);
+        publish({false, {}, installed || stop.stop_requested() ? "" : installed.error().detail});
+    });
+}
+
+void ComponentInstalls::cancel(const components::Component& component) {
+    threads_[component.name].request_stop();
+}
+
+InstallStatus ComponentInstalls::status(const components::Component& component) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = statuses_.find(component.name);
+    return found == statuses_.end() ? InstallStatus() : found->second;
+}
+
+namespace {
+
+const components::Component& named_component(const Call& call) {
+    const components::Component* component = components::find_component(call.text("name"));
+    if (!component)
+        throw_api_error("ResourceNotFoundException",
+                        fmt::format("There is no component named {}.", call.text("name")));
+    return *component;
+}
+
+/// Installing is the user's consent, which no AWS credentials can give.
+const components::Component& component_to_change(const Call& call) {
+    if (!call.by_owner)
+        throw ApiError{403,
+                       "AccessDeniedException",
+                       "Components can be changed only in the window or with 'ripariumctl components'.",
+                       {}};
+    return named_component(call);
+}
+
+std::shared_ptr<const components::Supervisor> supervisor_of(const Call& call,
+                                                            const components::Component& component) {
+    return component.name == components::aws_emulator ? call.gateway.upstream().supervisor() : nullptr;
+}
+
+JsonObject describe_process(const components::ProcessStatus& process) {
+    constexpr std::string_view states[] = {"STARTING", "RUNNING", "BACKING_OFF"};
+    return {{"state", states[static_cast<std::size_t>(process.state)]},
+            {"pid", process.pid},
+            {"restarts", process.restarts},
+            {"memoryBytes", process.memory_bytes},
+            {"cpuCores", process.cpu_cores},
+            {"lastError", process.last_error}};
+}
+
+JsonObject list_components(Call& call) {
+    const ComponentInstalls& installs = call.gateway.component_installs();
+    JsonArray all;
+    for (const components::Component& component : components::catalogue()) {
+        const InstallStatus install = installs.status(component);
+        const bool installed = components::is_installed(component, installs.cache);
+        JsonObject row = components::describe(component, installed);
+        if (install.is_running) row["state"] = "INSTALLING";
+        row["step"] = install.progress.step;
+        row["fraction"] = install.progress.fraction;
+        row["error"] = installed ? "" : install.error;
+        if (const auto supervisor = supervisor_of(call, component))
+            row["process"] = describe_process(supervisor->status());
+        all.push_back(std::move(row));
+    }
+    return {{"components", std::move(all)}};
+}
+
+JsonObject install_component(Call& call) {
+    call.gateway.component_installs().start(component_to_change(call));
+    return {};
+}
+
+JsonObject cancel_component_install(Call& call) {
+    call.gateway.component_installs().cancel(component_to_change(call));
+    return {};
+}
+
+JsonObject remove_component(Call& call) {
+    const components::Component& component = component_to_change(call);
+    Upstream& upstream = call.gateway.upstream();
+    upstream.run_in_background([&upstream, &component, cache = call.gateway.component_installs().cache,
+                                self = call.shared_from_this()](const std::stop_token&) {
+        if (component.name == components::aws_emulator) upstream.stop_component();
+        return Upstream::Continuation([self, removed = components::remove(component, cache)] {
+            self->gateway.run(self, [&](Call&) {
+                if (!removed) throw_api_error("ConflictException", removed.error().detail);
+                return JsonObject();
+            });
+        });
+    });
+    call.is_deferred = true;
+    return {};
+}
+
+JsonObject get_component_log(Call& call) {
+    const auto supervisor = supervisor_of(call, named_component(call));
+    return {{"lines", supervisor ? base::array_of(supervisor->recent_output()) : JsonArray()}};
+}
+
+} // namespace
+
+std::vector<Operation> component_operations() {
+    using enum Protocols;
+    using enum Effect;
+    // None of them changes the account store.
+    return {
+        {"ListComponents", aws_json, reads, needs("riparium:ListComponents", any_resource), list_components},
+        {"InstallComponent", aws_json, reads, needs("riparium:InstallComponent", any_resource),
+         install_component},
+        {"CancelComponentInstall", aws_json, reads, needs("riparium:CancelComponentInstall", any_resource),
+         cancel_component_install},
+        {"RemoveComponent", aws_json, reads, needs("riparium:RemoveComponent", any_resource),
+         remove_component},
+        {"GetComponentLog", aws_json, reads, needs("riparium:GetComponentLog", any_resource),
+         get_component_log}};
+}
+
+} // namespace gateway
