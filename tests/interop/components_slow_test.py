@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+"""The real component aws-emulator behind the gateway: its isolation, and its state after it or Riparium is killed."""
+import io
+import json
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import unittest
+import zipfile
+
+import aws_emulator
+from aws import Account, expect_error
+from raw_client import until
+from server import CTL, Folder
+
+HANDLER = '''
+import os, subprocess, boto3
+def handler(event, context):
+    sleeper = subprocess.Popen(['sleep', '600'], start_new_session=True)
+    return {'pids': [os.getpid(), sleeper.pid], 'environment': dict(os.environ), 'boto3': boto3.__file__}
+'''
+
+
+def is_alive(pid):
+    return os.path.exists(f'/proc/{pid}/exe')
+
+
+def tcp_listeners(pid):
+    lines = [line for table in ('tcp', 'tcp6') if os.path.exists(f'/proc/net/{table}') for line in open(f'/proc/net/{table}')]
+    listening = {f'socket:[{row[9]}]' for row in map(str.split, lines) if row[3] == '0A'}
+    return listening & {os.path.realpath(link).rpartition('/')[2] for link in pathlib.Path(f'/proc/{pid}/fd').iterdir()}
+
+
+class EmulatorTest(unittest.TestCase):
+    def setUp(self):
+        os.environ.update(XDG_CACHE_HOME=aws_emulator.cache_home(), USERS_SECRET='hunter2')
+        folder = Folder()
+        self.addCleanup(folder.__exit__)
+        self.folder = pathlib.Path(folder.path, 'longer-than-a-socket-address' * 4)
+        self.start()
+
+    def start(self):
+        self.account = Account(str(self.folder)).start()
+        self.addCleanup(self.account.kill)
+        self.s3, self.sqs, self.ec2, self.functions = map(self.account.client, ('s3', 'sqs', 'ec2', 'lambda'))
+
+    def process(self):
+        return self.account.call_raw('ListComponents')['components'][0]['process']
+
+    def create_function(self):
+        code = io.BytesIO()
+        with zipfile.ZipFile(code, 'w') as archive:
+            archive.writestr('index.py', HANDLER)
+        self.functions.create_function(FunctionName='probe', Runtime='python3.12', Handler='index.handler', Timeout=60,
+                                       Role='arn:aws:iam::000000000000:role/probe', Code={'ZipFile': code.getvalue()})
+
+    def invoke(self):
+        return json.load(self.functions.invoke(FunctionName='probe')['Payload'])
+
+    def test_functions_have_boto3_but_no_port_and_no_secrets(self):
+        self.create_function()
+        result, process = self.invoke(), self.process()
+        self.assertTrue(result['boto3'].startswith(aws_emulator.cache_home()))
+        self.assertNotIn('hunter2', str(result))
+        self.assertEqual(result['environment']['AWS_ENDPOINT_URL'], self.account.endpoint)
+        self.assertTrue(tcp_listeners(self.account.pid))
+        self.assertEqual([tcp_listeners(pid) for pid in (process['pid'], *result['pids'])], [set()] * 3)
+        [socket] = self.folder.rglob('*.sock')
+        self.assertEqual(socket.parent.stat().st_mode & 0o777, 0o700)
+        self.assertGreater(process['memoryBytes'], 10e6)
+        self.assertIn('Ready', '\n'.join(self.account.call_raw('GetComponentLog', name='aws-emulator')['lines']))
+        self.assertIn('it is running', subprocess.run([CTL, 'components', 'remove', 'aws-emulator'], capture_output=True, text=True).stderr)
+        with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
+            self.account.call_raw('RemoveComponent', name='aws-emulator')
+
+    def test_configuration_and_objects_survive_a_killed_emulator(self):
+        self.s3.create_bucket(Bucket='kept')
+        self.s3.put_object(Bucket='kept', Key='a/b', Body=b'value')
+        self.sqs.create_queue(QueueName='kept')
+        vpc = self.ec2.create_vpc(CidrBlock='10.1.0.0/16')['Vpc']['VpcId']
+        subnet = self.ec2.create_subnet(VpcId=vpc, CidrBlock='10.1.1.0/24', AvailabilityZone='us-east-1b')['Subnet']['SubnetId']
+        pid = self.process()['pid']
+        self.create_function()
+        os.kill(pid, signal.SIGKILL)
+        until(lambda: (now := self.process())['restarts'] == 1 and now['state'] == 'RUNNING', 'the restart')
+        self.assertEqual(self.s3.get_object(Bucket='kept', Key='a/b')['Body'].read(), b'value')
+        self.sqs.get_queue_url(QueueName='kept')
+        self.assertEqual(self.ec2.describe_subnets(SubnetIds=[subnet])['Subnets'][0]['AvailabilityZone'], 'us-east-1b')
+        self.assertEqual(self.functions.get_function_configuration(FunctionName='probe')['State'], 'Active')
+        self.assertIn('boto3', self.invoke())
+
+    def test_a_killed_riparium_leaves_no_process_and_loses_no_message(self):
+        self.create_function()
+        pids = [self.process()['pid'], *self.invoke()['pids']]
+        self.sqs.send_message(QueueUrl=self.sqs.create_queue(QueueName='kept')['QueueUrl'], MessageBody='last')
+        self.account.kill()
+        self.start()
+        queue = self.sqs.get_queue_url(QueueName='kept')['QueueUrl']
+        self.assertEqual(self.sqs.receive_message(QueueUrl=queue)['Messages'][0]['Body'], 'last')
+        until(lambda: not any(map(is_alive, pids)), 'the end of the old processes')
+
+    def test_a_failed_write_is_not_reported_as_success(self):
+        self.s3.create_bucket(Bucket='broken')
+        self.s3.put_object(Bucket='broken', Key='first', Body=b'value')
+        [objects], [state] = self.folder.rglob('broken'), self.folder.rglob('s3.json')
+        for folder in (objects, state.parent):
+            shutil.rmtree(folder)
+            folder.touch()
+        self.assertEqual(expect_error(self.s3.put_object, Bucket='broken', Key='second', Body=b'value')[:2], (500, 'InternalError'))
+        self.assertIn('could not write', expect_error(self.sqs.create_queue, QueueName='lost')[2])
+
+
+if __name__ == '__main__':
+    unittest.main()
