@@ -6,9 +6,11 @@ add_library(riparium_fuzz STATIC decoder_fuzz.cpp decoder_fuzz.h formats_fuzz.cp
 target_include_directories(riparium_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_fuzz PUBLIC riparium_wire riparium_serde riparium_security)
 
-# The two pure sources of the gateway are compiled here: linking the gateway would build the whole engine with clang.
+# The pure sources of the gateway are compiled here: linking the gateway would build the whole engine with clang.
 add_library(riparium_aws_fuzz STATIC aws_fuzz.cpp aws_fuzz.h "${CMAKE_SOURCE_DIR}/engine/aws/gateway/encodings.cpp"
-                                     "${CMAKE_SOURCE_DIR}/engine/aws/gateway/shape.cpp")
+                                     "${CMAKE_SOURCE_DIR}/engine/aws/gateway/shape.cpp"
+                                     "${CMAKE_SOURCE_DIR}/engine/aws/gateway/cloudwatch/cbor.cpp"
+                                     "${CMAKE_SOURCE_DIR}/engine/aws/gateway/cloudwatch/metric_math.cpp")
 target_include_directories(riparium_aws_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_aws_fuzz PUBLIC riparium_iam riparium_msk riparium_groups)
 riparium_cold(riparium_aws_fuzz -Og)

@@ -1,6 +1,8 @@
 #include "fuzz/aws_fuzz.h"
 
 #include "aws/gateway/call.h"
+#include "aws/gateway/cloudwatch/cbor.h"
+#include "aws/gateway/cloudwatch/metric_math.h"
 #include "aws/gateway/encodings.h"
 #include "aws/gateway/shape.h"
 #include "aws/iam/policy_lint.h"
@@ -9,6 +11,8 @@
 #include "aws/msk/import.h"
 #include "base/assert.h"
 #include "base/bytes.h"
+
+#include <cmath>
 
 namespace fuzz {
 namespace {
@@ -40,6 +44,16 @@ void validate_parameters(const base::JsonObject& given) {
     }
 }
 
+void evaluate_expression(std::string_view text) {
+    try {
+        const auto results = gateway::evaluate_math({{"e", std::string(text)}, {"m1", "", {"m", 60, {{0, 1}, {120, 0}}}}}, {0, 300});
+        for (const gateway::MetricSeries& series : results[0])
+            for (const auto& [time, value] : series.points) RIPARIUM_ASSERT(std::isfinite(value), "a datapoint is not a number");
+    } catch (const gateway::MathError& error) {
+        RIPARIUM_ASSERT(!error.message.empty(), "an error of metric math has no message");
+    }
+}
+
 } // namespace
 
 void read_aws_request(const std::uint8_t* data, std::size_t size) {
@@ -53,6 +67,11 @@ void read_aws_request(const std::uint8_t* data, std::size_t size) {
     }
     validate_parameters(gateway::parse_form(text));
     if (const auto body = base::parse_object(text)) validate_parameters(*body);
+    if (const auto body = gateway::parse_cbor(text)) {
+        RIPARIUM_ASSERT(gateway::parse_cbor(gateway::to_cbor(*body)) == body, "CBOR changes in a round trip");
+        validate_parameters(*body);
+    }
+    evaluate_expression(text);
 
     RIPARIUM_ASSERT(iam::percent_decoded(iam::percent_encoded(text)) == text, "percent-encoding loses bytes");
     (void)iam::parse_timestamp(text);
