@@ -133,7 +133,9 @@ class RelatedServices(unittest.TestCase):
     def test_the_cost_uses_only_measured_traffic_and_configured_rates(self):
         self.write(100, bytes(10_000))
         cost = until(lambda: (estimate := self.account.call_raw('GetCost', clusterArn=self.arn, seconds=60))['bytesIn'] > 0 and estimate, 'traffic')
-        self.assertIsNone(cost['provisioned']['total'])
+        self.assertGreater(cost['provisioned']['total'], 2 * 730 * 0.21)
+        self.assertGreater(cost['express']['total'], 3 * 730 * 0.408)
+        self.assertGreater(cost['kinesis']['total'], 730 * 0.04)
         self.assertGreater(cost['serverless']['total'], 730 * 0.75)
         kept, written = (line['quantity'] for line in cost['serverless']['lines'][2:4])
         self.assertAlmostEqual(kept / written, 168 / 730)  # One week of retention.

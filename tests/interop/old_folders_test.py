@@ -63,7 +63,12 @@ class OldFolders(unittest.TestCase):
 
             for *call, response in before['responses']:
                 with self.subTest(call=call[:2]):
-                    self.assertEqual(account.stable_response(*call), response)
+                    now = account.stable_response(*call)
+                    if call[1] == 'GetRates':  # The edited rate stays, and list prices fill the gaps.
+                        rates = {row['item']: row['rate'] for row in now['rates']}
+                        self.assertEqual((rates['serverless-cluster-hour'], rates['kafka.m5.large']), (0.25, 0.21))
+                    else:
+                        self.assertEqual(now, response)
             self.assertTrue(account.client('kafka', before['keys']['kept']).list_clusters_v2()['ClusterInfoList'])
             self.assertEqual(aws.expect_error(account.client('kafka', before['keys']['deleted']).list_clusters_v2)[0], 403)
             ctl_output(account.data_dir('orders'), 'topic', 'create', 'logins:1:2')

@@ -43,11 +43,18 @@ constexpr const char* account_responses_json = R"({
 "ListIdentities": {"identities": [{"name": "billing", "kind": "User", "arn": "billing", "policies": {"kafka": "{}"}}]},
 "CheckPolicy": {"advice": ["kafka:* is the control plane; clients need kafka-cluster:*."]},
 "SimulatePrincipalPolicy": {"EvaluationResults": [{"EvalDecision": "implicitDeny"}]},
-"GetRates": {"date": "2026-12", "rates": [{"item": "kafka.m7g.large"}, {"item": "serverless-cluster-hour", "rate": 0.75}]},
-"GetEstimate": {"serverless": {"total": 547.5}},
-"GetCost": {"bytesIn": 1200000, "bytesOut": 2400000, "replicationBytes": 2400000,
-    "provisioned": {"lines": [{"item": "kafka.m7g.large", "quantity": 2190}]},
-    "serverless": {"total": 547.5, "lines": [{"item": "serverless-cluster-hour", "quantity": 730, "rate": 0.75}]}}
+"GetRates": {"date": "2026-10-05", "region": "us-east-1", "rates": [
+    {"item": "kafka.m7g.large", "rate": 0.204, "source": "PRICE_LIST", "date": "2026-10-05"},
+    {"item": "serverless-cluster-hour", "rate": 0.75, "source": "SECONDARY", "date": "2026-12"}]},
+"GetEstimate": {"provisioned": {"total": 746.76}, "serverless": {"total": 547.5}},
+"GetCost": {"bytesIn": 1200000, "bytesOut": 2400000, "replicationBytes": 2400000, "current": "provisioned", "breakEvenBytesIn": 480000,
+    "provisioned": {"total": 864.24, "instanceType": "kafka.m7g.large", "brokers": 3, "lines": [
+        {"item": "kafka.m7g.large", "quantity": 2190, "rate": 0.204}, {"item": "ebs-gib-month", "quantity": 3000, "rate": 0.1},
+        {"item": "cross-az-gb", "quantity": 5874, "rate": 0.02}]},
+    "express": {"total": 1107.96, "instanceType": "express.m7g.large", "brokers": 3, "lines": [{"item": "express.m7g.large", "quantity": 2190, "rate": 0.408}]},
+    "serverless": {"total": 1241.5, "lines": [{"item": "serverless-cluster-hour", "quantity": 730, "rate": 0.75}]},
+    "kinesis": {"total": 615.46, "lines": [{"item": "kinesis-in-gb", "quantity": 2937, "rate": 0.08}]},
+    "kinesisProvisioned": {"total": 119.77, "lines": [{"item": "kinesis-extended-shard-hour", "quantity": 2190, "rate": 0.02}]}}
 })";
 
 struct ScriptedAccount {

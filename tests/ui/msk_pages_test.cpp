@@ -90,7 +90,7 @@ private slots:
 
     void the_wizard_validates_like_msk_and_starts_its_cluster() {
         (new ui::MskClusterDialog(window_->openClusters().account(), window_.get()))->open();
-        QVERIFY(soon([&] { return showsText(u"rate not set"_s); }));
+        QVERIFY(soon([&] { return showsText(u"On AWS, without traffic: $"_s); }));
         fillIn(u"no_underscore"_s);
         QVERIFY(soon([&] { return showsText(u"must not start with a hyphen"_s); }));
         fillIn(u"orders"_s);
@@ -155,14 +155,18 @@ private slots:
         QCOMPARE(model.index(1, 0).data().toString(), u"b"_s);
     }
 
-    void a_total_is_shown_when_every_rate_is_set() {
+    void every_option_has_a_total_and_an_edited_rate_changes_it() {
         window_->currentCluster()->go(u"cost"_s);
-        QVERIFY(soon([&] { return showsText(u"Provisioned: rate not set"_s); }));
+        const auto total = [&](const QString& option) {
+            return window_->findChild<QLabel*>(option + "Total"_L1)->text();
+        };
+        QVERIFY(soon(
+            [&] { return total(u"express"_s).startsWith(u'$') && total(u"kinesis"_s).startsWith(u'$'); }));
         for (const QString& item : {u"ebs-gib-month"_s, u"cross-az-gb"_s})
             call(u"riparium:PutRate"_s, {{u"item"_s, item}, {u"rate"_s, 0}});
         QVERIFY(press(u"setRate"_s));
         fillIn(u"$0,1"_s);
-        QVERIFY(soon([&] { return showsText(u"Provisioned: $219.00"_s); }));
+        QVERIFY(soon([&] { return total(u"provisioned"_s) == "$219.00"_L1; }));
     }
 
     void another_account_does_not_take_the_cluster_and_its_policies() {

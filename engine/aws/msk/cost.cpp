@@ -3,6 +3,7 @@
 #include "aws/msk/catalogue.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace msk {
 namespace {
@@ -19,23 +20,113 @@ std::vector<CostLine> apply_rates(std::vector<CostLine> lines, const Rates& rate
     return lines;
 }
 
-} // namespace
-
-Rates default_rates() {
-    return {{"serverless-cluster-hour", 0.75},
-            {"serverless-partition-hour", 0.0015},
-            {"serverless-storage-gb-month", 0.10},
-            {"serverless-in-gb", 0.10},
-            {"serverless-out-gb", 0.05}};
+std::vector<CostLine> kinesis_monthly_cost(const Usage& usage, const Rates& rates, bool on_demand) {
+    constexpr double day = 86'400, kb = 1024, mb = kb * kb;
+    const double streams = std::max(1.0, usage.topics),
+                 records = usage.record_bytes > 0 ? usage.bytes_in / usage.record_bytes : usage.bytes_in / kb,
+                 record_bytes = usage.record_bytes > 0 ? usage.record_bytes : kb;
+    // The first day of retention is included. Extended retention lasts until the seventh.
+    const double extended_s = std::clamp(usage.retention_s - day, 0.0, 6 * day);
+    std::vector<CostLine> lines;
+    if (on_demand) {
+        lines = {{"kinesis-stream-hour", streams * hours_per_month},
+                 {"kinesis-in-gb", gb_per_month(records * std::ceil(record_bytes / kb) * kb)},
+                 {"kinesis-out-gb", gb_per_month(usage.bytes_out)}};
+        if (extended_s > 0) lines.push_back({"kinesis-extended-gb-month", usage.bytes_in * extended_s / gb});
+    } else {
+        // A shard takes 1 MB or 1,000 records a second, and serves 2 MB.
+        const double shards =
+            std::ceil(std::max({streams, usage.bytes_in / mb, records / 1000, usage.bytes_out / (2 * mb)}));
+        lines = {{"kinesis-shard-hour", shards * hours_per_month},
+                 {"kinesis-million-put-units",
+                  records * std::ceil(record_bytes / (25 * kb)) * 3600 * hours_per_month / 1e6}};
+        if (extended_s > 0) lines.push_back({"kinesis-extended-shard-hour", shards * hours_per_month});
+    }
+    if (usage.retention_s > 7 * day)
+        lines.push_back({"kinesis-long-term-gb-month", usage.bytes_in * (usage.retention_s - 7 * day) / gb});
+    return apply_rates(std::move(lines), rates);
 }
 
-std::vector<std::string> rate_items() {
-    std::vector<std::string> items;
-    for (const auto& [item, rate] : default_rates()) items.push_back(item);
-    items.insert(items.end(), {"ebs-gib-month", "cross-az-gb", "throughput-mib-month",
-                               "express-storage-gb-month", "express-in-gb"});
-    for (const BrokerType& type : broker_types()) items.emplace_back(type.name);
-    return items;
+} // namespace
+
+std::span<const ListPrice> list_prices() {
+    static constexpr ListPrice all[] = {
+        {"kafka.t3.small", 0.0456, false},
+        {"kafka.m5.large", 0.21, true},
+        {"kafka.m5.xlarge", 0.42, true},
+        {"kafka.m5.2xlarge", 0.84, true},
+        {"kafka.m5.4xlarge", 1.68, true},
+        {"kafka.m5.8xlarge", 3.36, true},
+        {"kafka.m5.12xlarge", 5.04, true},
+        {"kafka.m5.16xlarge", 6.73, true},
+        {"kafka.m5.24xlarge", 10.08, true},
+        {"kafka.m7g.large", 0.204, true},
+        {"kafka.m7g.xlarge", 0.408, true},
+        {"kafka.m7g.2xlarge", 0.816, true},
+        {"kafka.m7g.4xlarge", 1.632, true},
+        {"kafka.m7g.8xlarge", 3.264, true},
+        {"kafka.m7g.12xlarge", 4.896, true},
+        {"kafka.m7g.16xlarge", 6.528, true},
+        {"express.m7g.large", 0.408, true},
+        {"express.m7g.xlarge", 0.816, true},
+        {"express.m7g.2xlarge", 1.632, true},
+        {"express.m7g.4xlarge", 3.264, true},
+        {"express.m7g.8xlarge", 6.528, true},
+        {"express.m7g.12xlarge", 9.792, true},
+        {"express.m7g.16xlarge", 13.056, true},
+        {"ebs-gib-month", 0.10, true},
+        {"throughput-mib-month", 0.08, true},
+        {"express-storage-gb-month", 0.10, true},
+        {"express-in-gb", 0.01, true},
+        {"cross-az-gb", 0.02, true},
+        {"serverless-cluster-hour", 0.75, false},
+        {"serverless-partition-hour", 0.0015, false},
+        {"serverless-storage-gb-month", 0.10, false},
+        {"serverless-in-gb", 0.10, false},
+        {"serverless-out-gb", 0.05, false},
+        {"kinesis-stream-hour", 0.04, false},
+        {"kinesis-in-gb", 0.08, false},
+        {"kinesis-out-gb", 0.04, false},
+        {"kinesis-extended-gb-month", 0.10, false},
+        {"kinesis-shard-hour", 0.015, false},
+        {"kinesis-million-put-units", 0.014, false},
+        {"kinesis-extended-shard-hour", 0.02, false},
+        {"kinesis-long-term-gb-month", 0.023, false},
+    };
+    return all;
+}
+
+Rates default_rates() {
+    Rates rates;
+    for (const ListPrice& price : list_prices()) rates.emplace(price.item, price.rate);
+    return rates;
+}
+
+Usage on_standard_brokers(Usage usage) {
+    if (usage.instance_type.starts_with("express."))
+        usage.instance_type = "kafka" + usage.instance_type.substr(usage.instance_type.find('.'));
+    return usage;
+}
+
+Usage on_express_brokers(Usage usage) {
+    const BrokerType* current = find_broker_type(usage.instance_type);
+    // The smallest type with as many vCPUs, or else the largest.
+    for (const BrokerType& type : broker_types()) {
+        if (!type.is_express()) continue;
+        usage.instance_type = type.name;
+        if (!current || type.vcpus >= current->vcpus) break;
+    }
+    usage.azs = 3;
+    usage.brokers = 3 * std::ceil(usage.brokers / 3);
+    return usage;
+}
+
+std::vector<CostOption> compare_monthly_costs(const Usage& usage, const Rates& rates) {
+    return {{"provisioned", provisioned_monthly_cost(on_standard_brokers(usage), rates)},
+            {"express", provisioned_monthly_cost(on_express_brokers(usage), rates)},
+            {"serverless", serverless_monthly_cost(usage, rates)},
+            {"kinesis", kinesis_monthly_cost(usage, rates, true)},
+            {"kinesisProvisioned", kinesis_monthly_cost(usage, rates, false)}};
 }
 
 std::vector<CostLine> provisioned_monthly_cost(const Usage& usage, const Rates& rates) {

@@ -1,23 +1,31 @@
-// Estimates the monthly cost on AWS. No rate is guessed: a line without a rate has no amount, and then there
-// is no total. Pure; any thread. Source: Amazon MSK pricing.
+// Estimates the monthly cost on AWS of MSK and of Kinesis Data Streams. No rate is guessed: a line without a
+// rate has no amount, and then there is no total. Pure; any thread. Source: Amazon MSK pricing, Amazon
+// Kinesis Data Streams pricing, and decision 0078.
 #pragma once
 
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 namespace msk {
 
-/// Prices by item: an instance type (per hour), "ebs-gib-month", "throughput-mib-month",
-/// "express-storage-gb-month", "express-in-gb", "cross-az-gb", and "serverless-" followed by "cluster-hour",
-/// "partition-hour", "storage-gb-month", "in-gb" or "out-gb".
-using Rates = std::map<std::string, double>;
-/// The default rates in US dollars. Only rates with a known source are included.
+/// An on-demand list price in US dollars.
+struct ListPrice {
+    std::string_view item; ///< An instance type (per hour), or a name that ends with its unit.
+    double rate;
+    bool is_official; ///< From AWS's Price List API on `price_list_date`. Otherwise from a secondary source.
+};
+/// Has every item that an estimate can use.
+std::span<const ListPrice> list_prices();
+inline constexpr const char* price_list_region = "us-east-1";
+inline constexpr const char* price_list_date = "2026-10-05";
+/// When the secondary sources were read. They do not say how old their prices are.
+inline constexpr const char* secondary_prices_date = "2026-12";
+
+using Rates = std::map<std::string, double>; ///< By item.
 Rates default_rates();
-inline constexpr const char* default_rates_date = "2026-12";
-/// Every item that can have a rate.
-std::vector<std::string> rate_items();
 
 inline constexpr double hours_per_month = 730;
 
@@ -27,6 +35,8 @@ struct Usage {
     double partitions = 0, stored_bytes = 0; ///< Without replication.
     double bytes_in = 0, bytes_out = 0;      ///< Client traffic per second.
     bool follower_fetching = false;          ///< consumers read in their own AZ
+    double topics = 0, record_bytes = 0; ///< `record_bytes` is the mean size of a record, or 0 if unknown.
+    double retention_s = 0;
 };
 
 struct CostLine {
@@ -38,6 +48,19 @@ struct CostLine {
 std::vector<CostLine> provisioned_monthly_cost(const Usage& usage, const Rates& rates);
 std::vector<CostLine> serverless_monthly_cost(const Usage& usage, const Rates& rates);
 std::optional<double> total_of(const std::vector<CostLine>& lines);
+
+/// These two return the usage with the closest Standard or Express brokers. Express needs three AZs.
+Usage on_standard_brokers(Usage usage);
+Usage on_express_brokers(Usage usage);
+
+struct CostOption {
+    std::string_view name; ///< "provisioned" (Standard), "express", "serverless", "kinesis" (on-demand) or
+                           ///< "kinesisProvisioned".
+    std::vector<CostLine> lines;
+};
+/// Estimates every way to carry the traffic. For Kinesis, each topic is a stream, records are not aggregated,
+/// consumers share the throughput, and provisioned shards fit the mean traffic.
+std::vector<CostOption> compare_monthly_costs(const Usage& usage, const Rates& rates);
 
 /// Returns the write rate in bytes/s, at the current read ratio, above which provisioned is cheaper than
 /// serverless. Returns 0 if it always is, and nullopt if it never is or a rate is missing.

@@ -1,5 +1,6 @@
 #include "aws/msk/description.h"
 
+#include "aws/msk/catalogue.h"
 #include "aws/msk/cost.h"
 #include "aws/msk/export.h"
 #include "aws/msk/import.h"
@@ -214,16 +215,45 @@ private slots:
         const msk::Usage usage{.instance_type = "kafka.m5.large", .brokers = 3, .azs = 3, .partitions = 100};
         msk::Rates rates = msk::default_rates();
         QCOMPARE(*msk::total_of(msk::serverless_monthly_cost(usage, rates)), 730 * (0.75 + 100 * 0.0015));
+        rates.erase("kafka.m5.large");
         QVERIFY(!msk::total_of(msk::provisioned_monthly_cost(usage, rates)) &&
                 !msk::break_even(usage, rates));
         rates["kafka.m5.large"] = 1;
         QCOMPARE(*msk::total_of(msk::provisioned_monthly_cost(usage, rates)), 3 * 730.0);
     }
 
+    void every_broker_type_has_a_total_for_every_option() {
+        for (const msk::BrokerType& type : msk::broker_types()) {
+            const msk::Usage usage{
+                std::string(type.name), 3, 3, 1000, 500, 10, 1e9, 1e6, 1e6, false, 2, 100, 30 * 86'400};
+            for (const msk::CostOption& option : msk::compare_monthly_costs(usage, msk::default_rates()))
+                QVERIFY2(msk::total_of(option.lines) > 0, usage.instance_type.c_str());
+        }
+    }
+
+    void express_is_compared_at_the_closest_size_in_three_azs() {
+        QCOMPARE(msk::on_express_brokers({"kafka.t3.small", 2, 2}).instance_type, "express.m7g.large");
+        QCOMPARE(msk::on_express_brokers({"kafka.m5.24xlarge", 3, 3}).instance_type, "express.m7g.16xlarge");
+        QCOMPARE(msk::on_express_brokers({"kafka.m5.large", 4, 2}).brokers, 6.0);
+        QCOMPARE(msk::on_standard_brokers({"express.m7g.2xlarge"}).instance_type, "kafka.m7g.2xlarge");
+    }
+
+    void kinesis_bills_small_records_as_a_kilobyte_and_needs_shards_for_their_number() {
+        const msk::Usage usage{.instance_type = "kafka.m5.large",
+                               .bytes_in = 250'000,
+                               .topics = 1,
+                               .record_bytes = 100,
+                               .retention_s = 86'400};
+        const auto options = msk::compare_monthly_costs(usage, msk::default_rates());
+        const double records = 2500 * 3600 * 730.0;
+        QCOMPARE(*msk::total_of(options[3].lines), 730 * 0.04 + records / (1 << 20) * 0.08);
+        QCOMPARE(*msk::total_of(options[4].lines), 3 * 730 * 0.015 + records / 1e6 * 0.014);
+    }
+
     void both_options_cost_the_same_at_the_break_even_point() {
         msk::Usage usage{.instance_type = "kafka.m5.large", .brokers = 3, .azs = 3, .partitions = 100};
         msk::Rates rates = msk::default_rates();
-        rates.insert({{"kafka.m5.large", 1}, {"cross-az-gb", 0.02}});
+        rates["kafka.m5.large"] = 1;
         usage.bytes_in = usage.bytes_out = *msk::break_even(usage, rates);
         const double provisioned = *msk::total_of(msk::provisioned_monthly_cost(usage, rates));
         QCOMPARE(provisioned, *msk::total_of(msk::serverless_monthly_cost(usage, rates)));

@@ -8,6 +8,7 @@
 #include "ui/core/widgets/time_chart.h"
 
 #include <QCheckBox>
+#include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
@@ -20,6 +21,18 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+struct ComparedOption {
+    QString key, title; ///< `key` is the option's member in the response of GetCost.
+};
+
+std::vector<ComparedOption> comparedOptions() {
+    return {{u"provisioned"_s, CostPage::tr("Provisioned")},
+            {u"express"_s, u"Express"_s},
+            {u"serverless"_s, u"Serverless"_s},
+            {u"kinesis"_s, CostPage::tr("Kinesis on-demand")},
+            {u"kinesisProvisioned"_s, CostPage::tr("Kinesis provisioned")}};
+}
+
 QString itemText(const QString& item) {
     const std::map<QString, QString> words{
         {u"serverless-cluster-hour"_s, CostPage::tr("Serverless: cluster-hours")},
@@ -31,13 +44,29 @@ QString itemText(const QString& item) {
         {u"cross-az-gb"_s, CostPage::tr("Cross-AZ client traffic: GB")},
         {u"throughput-mib-month"_s, CostPage::tr("Provisioned throughput: MiB/s")},
         {u"express-storage-gb-month"_s, CostPage::tr("Express: GB stored")},
-        {u"express-in-gb"_s, CostPage::tr("Express: GB written")}};
+        {u"express-in-gb"_s, CostPage::tr("Express: GB written")},
+        {u"kinesis-stream-hour"_s, CostPage::tr("Kinesis: stream-hours")},
+        {u"kinesis-in-gb"_s, CostPage::tr("Kinesis: GB written")},
+        {u"kinesis-out-gb"_s, CostPage::tr("Kinesis: GB read")},
+        {u"kinesis-extended-gb-month"_s, CostPage::tr("Kinesis: GB in extended retention")},
+        {u"kinesis-shard-hour"_s, CostPage::tr("Kinesis: shard-hours")},
+        {u"kinesis-million-put-units"_s, CostPage::tr("Kinesis: million PUT payload units")},
+        {u"kinesis-extended-shard-hour"_s, CostPage::tr("Kinesis: extended retention shard-hours")},
+        {u"kinesis-long-term-gb-month"_s, CostPage::tr("Kinesis: GB in long-term retention")}};
     return words.contains(item) ? words.at(item) : CostPage::tr("%1: broker-hours").arg(item);
 }
 
 LineCell rateCell(const QJsonValue& rate) {
     const QString exact = QString::number(rate.toDouble(), 'f', QLocale::FloatingPointShortest);
     return {exact.section(u'.', 1).size() > 2 ? u'$' + exact : moneyText(rate), rate.toDouble(-1)};
+}
+
+QString rateSourceText(const QJsonValue& rate) {
+    const QString source = rate["source"_L1].toString();
+    return (source == "EDITED"_L1       ? CostPage::tr("Edited on %1")
+            : source == "PRICE_LIST"_L1 ? CostPage::tr("AWS price list of %1")
+                                        : CostPage::tr("Secondary source, read %1"))
+        .arg(rate["date"_L1].toString());
 }
 
 QString totalsText(const QJsonObject& cost) {
@@ -55,24 +84,24 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     replication_->setToolTip(tr("A lower replication factor needs less storage"));
     followerFetching_ = new QCheckBox(tr("Follower fetching"), this);
     followerFetching_->setToolTip(tr("Consumers read in their own AZ (client.rack)"));
-    edit_ = makeButton(tr("Set rate…"), "setRate", this,
-                       [this] { editRate((rateTable_->isVisible() ? rateTable_ : bill_)->key()); });
+    edit_ = makeButton(tr("Set rate…"), "setRate", this, [this] {
+        editRate((rateTable_->isVisible() ? rateTable_ : bill_)->key().section(u'/', -1));
+    });
     QVBoxLayout* column =
         beginPage(this, tr("Cost"), {brokerType_, replication_, followerFetching_}, {edit_});
     column->addWidget(&banner());
-    column->addWidget(totalsLabel_ = new QLabel(this));
-    totalsLabel_->setObjectName(u"totals"_s);
-    style::styleLabel(totalsLabel_, style::Text::title);
+    column->addWidget(makeComparison());
     column->addWidget(noteLabel_ = new QLabel(this));
     style::setTone(noteLabel_, style::Tone::muted);
-    for (QLabel* label : {totalsLabel_, noteLabel_}) label->setWordWrap(true);
+    noteLabel_->setWordWrap(true);
     auto* tabs = new QTabWidget(this);
     tabs->setDocumentMode(true);
-    bill_ = new TableCard(u"bill"_s, tr("Bill"),
-                          {{tr("Item")}, {tr("Quantity"), true}, {tr("Rate"), true}, {tr("Cost"), true}},
-                          {-220, 100, 110, 110}, tabs);
-    rateTable_ =
-        new TableCard(u"rates"_s, tr("Rates"), {{tr("Item")}, {tr("Rate"), true}}, {-220, 110}, tabs);
+    bill_ = new TableCard(
+        u"bill"_s, tr("Bill"),
+        {{tr("Option")}, {tr("Item")}, {tr("Quantity"), true}, {tr("Rate"), true}, {tr("Cost"), true}},
+        {170, -220, 100, 90, 110}, tabs);
+    rateTable_ = new TableCard(u"rates"_s, tr("Rates"), {{tr("Item")}, {tr("Rate"), true}, {tr("Source")}},
+                               {-220, 110, 260}, tabs);
     chart_ =
         new TimeChart(tr("Projected monthly cost over time"),
                       {[](double dollars) { return u'$' + format::number(std::llround(dollars)); }}, tabs);
@@ -97,51 +126,97 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     follow();
 }
 
+QWidget* CostPage::makeComparison() {
+    auto* card = new Card(tr("Monthly cost on AWS"), this);
+    auto* grid = new QGridLayout;
+    grid->setHorizontalSpacing(16);
+    grid->setVerticalSpacing(2);
+    card->body()->addLayout(grid);
+    for (const ComparedOption& option : comparedOptions()) {
+        const int column = static_cast<int>(options_.size());
+        auto* title = new QLabel(option.title, card);
+        const OptionLabels labels =
+            options_.emplace_back(OptionLabels{new QLabel(QString(format::none), card), new QLabel(card)});
+        labels.total->setObjectName(option.key + "Total"_L1);
+        labels.total->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        style::styleLabel(labels.total, style::Text::title);
+        style::styleLabel(labels.detail, style::Text::caption, style::Tone::muted);
+        for (QLabel* label : {title, labels.detail}) label->setWordWrap(true);
+        title->setAlignment(Qt::AlignBottom);
+        labels.detail->setAlignment(Qt::AlignTop);
+        int row = 0;
+        for (QLabel* label : {title, labels.total, labels.detail}) grid->addWidget(label, row++, column);
+        grid->setColumnStretch(column, 1);
+    }
+    return card;
+}
+
+void CostPage::showRates(const QJsonObject& response) {
+    ratesDate_ = textAt(response, u"date"_s);
+    ratesRegion_ = textAt(response, u"region"_s);
+    Choice::Items types{{tr("Current type"), QString()}};
+    std::vector<Line> lines;
+    for (const QJsonValue it : response["rates"_L1].toArray()) {
+        const QString item = it["item"_L1].toString();
+        rates_[item] = it["rate"_L1];
+        lines.push_back(
+            {item, {{itemText(item), qint64(lines.size())}, rateCell(it["rate"_L1]), {rateSourceText(it)}}});
+        if (item.contains(u'.')) types.emplaceBack(item, item);
+    }
+    rateTable_->set(std::move(lines));
+    brokerType_->setItems(types);
+}
+
 void CostPage::refresh() {
-    callAws(u"riparium:GetRates"_s, {}, [this](const QJsonObject& response) {
-        ratesDate_ = textAt(response, u"date"_s);
-        Choice::Items types{{tr("Current type"), QString()}};
-        std::vector<Line> lines;
-        for (const QJsonValue it : response["rates"_L1].toArray()) {
-            const QString item = it["item"_L1].toString();
-            rates_[item] = it["rate"_L1];
-            lines.push_back({item, {{itemText(item), qint64(lines.size())}, rateCell(it["rate"_L1])}});
-            if (item.contains(u'.')) types.emplaceBack(item, item);
-        }
-        rateTable_->set(std::move(lines));
-        brokerType_->setItems(types);
-    });
+    callAws(u"riparium:GetRates"_s, {}, [this](const QJsonObject& response) { showRates(response); });
     QJsonObject whatIf{{u"followerFetching"_s, followerFetching_->isChecked()}};
     if (!brokerType_->text().empty()) whatIf["instanceType"_L1] = qt(brokerType_->text());
     if (replication_->number() > 0) whatIf["replicationFactor"_L1] = replication_->number();
     callAws(u"riparium:GetCost"_s, whatIf, [this](const QJsonObject& cost) { showCost(cost); });
 }
 
+void CostPage::showComparison(const QJsonObject& cost) {
+    auto labels = options_.begin();
+    for (const ComparedOption& option : comparedOptions()) {
+        const QJsonValue its = cost[option.key];
+        QStringList details;
+        if (its["instanceType"_L1].isString())
+            details << u"%1 × %2"_s.arg(its["brokers"_L1].toInt()).arg(its["instanceType"_L1].toString());
+        if (option.key.startsWith("kinesis"_L1)) details << tr("One stream per topic");
+        if (option.key == cost["current"_L1].toString()) details << tr("This cluster's type");
+        labels->total->setText(moneyText(its["total"_L1]));
+        labels->total->setAccessibleName(option.title + u": "_s + labels->total->text());
+        labels->detail->setText(details.join(u'\n'));
+        ++labels;
+    }
+}
+
 void CostPage::showCost(const QJsonObject& cost) {
-    totalsLabel_->setText(totalsText(cost));
+    showComparison(cost);
     const QJsonValue even = cost["breakEvenBytesIn"_L1];
-    const bool priced = valueAt(cost, u"provisioned.total"_s).isDouble();
-    const QString verdict =
-        !priced            ? tr("Enter the missing rates from the AWS price list.")
-        : !even.isDouble() ? QString()
-        : even.toDouble() == 0
-            ? tr("Provisioned is cheaper at any load that its brokers and volumes can handle.")
-            : tr("Provisioned is cheaper above %1 written.").arg(format::byteRate(even.toDouble()));
+    const QString verdict = !even.isDouble() ? QString()
+                            : even.toDouble() == 0
+                                ? tr("Provisioned is cheaper than Serverless at any load that its brokers "
+                                     "and volumes can handle.")
+                                : tr("Provisioned is cheaper than Serverless above %1 written.")
+                                      .arg(format::byteRate(even.toDouble()));
     noteLabel_->setText(
         tr("Average while running in the last hour: %1 written, %2 read, %3 replicated (free). "
-           "Rates as of %4. %5")
+           "List prices for %4 as of %5; the Rates tab has the source of each. %6")
             .arg(format::byteRate(cost["bytesIn"_L1].toDouble()),
                  format::byteRate(cost["bytesOut"_L1].toDouble()),
-                 format::byteRate(cost["replicationBytes"_L1].toDouble()), ratesDate_, verdict));
+                 format::byteRate(cost["replicationBytes"_L1].toDouble()), ratesRegion_, ratesDate_,
+                 verdict));
     std::vector<Line> lines;
-    for (const auto kind : {"provisioned"_L1, "serverless"_L1})
-        for (const QJsonValue it : cost[kind]["lines"_L1].toArray()) {
+    for (const ComparedOption& option : comparedOptions())
+        for (const QJsonValue it : cost[option.key]["lines"_L1].toArray()) {
             const QString item = it["item"_L1].toString();
             const double quantity = it["quantity"_L1].toDouble(),
                          amount = quantity * it["rate"_L1].toDouble();
             const bool known = it["rate"_L1].isDouble() || quantity == 0;
-            lines.push_back({item,
-                             {{itemText(item), qint64(lines.size())},
+            lines.push_back({option.key + u'/' + item,
+                             {{option.title, qint64(lines.size())},
+                              {itemText(item)},
                               {quantity < 100 ? QString::number(quantity, 'f', 2)
                                               : format::number(std::llround(quantity)),
                                quantity},
@@ -156,10 +231,10 @@ void CostPage::showCost(const QJsonObject& cost) {
 
 void CostPage::showChart(const QJsonObject& cost) {
     TimeChart::Content content{cost["from"_L1].toInteger(), cost["step"_L1].toInt(1)};
-    for (const bool serverless : {false, true}) {
-        TimeChart::TimeSeries series{serverless ? u"Serverless"_s : tr("Provisioned"), serverless, {}};
-        for (const QJsonValue value :
-             cost[serverless ? "serverless"_L1 : "provisioned"_L1]["curve"_L1].toArray())
+    int colour = 0;
+    for (const ComparedOption& option : comparedOptions()) {
+        TimeChart::TimeSeries series{option.title, colour++, {}};
+        for (const QJsonValue value : cost[option.key]["curve"_L1].toArray())
             series.values.push_back(value.toDouble(std::nan("")));
         if (!std::ranges::all_of(series.values, [](double value) { return std::isnan(value); }))
             content.timeseries.push_back(std::move(series));
@@ -169,9 +244,10 @@ void CostPage::showChart(const QJsonObject& cost) {
 }
 
 void CostPage::editRate(const QString& item) {
-    auto* dialog = new FormDialog(
-        cluster(), itemText(item),
-        tr("US dollars per unit, from the AWS price list for your region. Leave empty to unset."), window());
+    auto* dialog = new FormDialog(cluster(), itemText(item),
+                                  tr("US dollars per unit, from the AWS price list for your region. Leave "
+                                     "empty to restore the list price."),
+                                  window());
     QLineEdit* rate = dialog->addLine(
         tr("Rate"), rates_[item].isDouble() ? QString::number(rates_[item].toDouble(), 'g', 8) : QString(),
         {});

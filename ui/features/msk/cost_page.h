@@ -1,5 +1,5 @@
-// The Cost page: the monthly AWS cost, projected from the last hour, for provisioned and Serverless clusters,
-// with what-if options and editable rates. UI thread.
+// The Cost page: the monthly AWS cost, projected from the last hour, for provisioned, Express and Serverless
+// clusters and for Kinesis side by side, with what-if options and editable rates. UI thread.
 #pragma once
 
 #include "ui/features/msk/account_page.h"
@@ -18,6 +18,9 @@ public:
 
 private:
     void refresh() override;
+    QWidget* makeComparison();
+    void showRates(const QJsonObject& response);
+    void showComparison(const QJsonObject& cost);
     void showCost(const QJsonObject& cost);
     void showChart(const QJsonObject& cost);
     void editRate(const QString& item);
@@ -25,11 +28,15 @@ private:
     std::map<QString, QJsonValue> rates_;
     Choice *brokerType_, *replication_;
     QCheckBox* followerFetching_;
-    QLabel *totalsLabel_, *noteLabel_;
+    struct OptionLabels {
+        QLabel *total, *detail;
+    };
+    std::vector<OptionLabels> options_; ///< One for each compared option.
+    QLabel* noteLabel_;
     TableCard *bill_, *rateTable_;
     QPushButton* edit_;
     TimeChart* chart_;
-    QString ratesDate_;
+    QString ratesDate_, ratesRegion_;
 };
 
 /// A one-line cost summary for Home that links to the page. It does not open the account.

@@ -156,10 +156,8 @@ void MskClusterDialog::updateForm() {
                             {u"volumeSize"_s, storage_->value()}};
     account_.call(u"riparium:GetEstimate"_s, shape, this, [this, serverless](const QJsonObject& cost) {
         const QJsonValue total = valueAt(cost, serverless ? u"serverless.total"_s : u"provisioned.total"_s);
-        style::styleLabel(price_, total.isDouble() ? style::Text::strong : style::Text::body,
-                          total.isDouble() ? style::Tone::normal : style::Tone::muted);
-        price_->setText(total.isDouble() ? tr("On AWS, without traffic: %1 a month").arg(moneyText(total))
-                                         : tr("On AWS: rate not set. Enter rates on a cluster's Cost page."));
+        style::styleLabel(price_, style::Text::strong);
+        price_->setText(tr("On AWS, without traffic: %1 a month").arg(moneyText(total)));
     });
 }
 

@@ -4,6 +4,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/iam/times.h"
+#include "aws/msk/catalogue.h"
 #include "aws/msk/cost.h"
 #include "base/assert.h"
 
@@ -15,8 +16,9 @@ namespace gateway {
 namespace {
 
 msk::Rates rates_of(const Call& call) {
-    const RateTable& table = call.store().rates;
-    return table.date.empty() ? msk::default_rates() : table.prices;
+    msk::Rates rates = call.store().rates.prices;
+    rates.merge(msk::default_rates());
+    return rates;
 }
 
 Json amount(std::optional<double> number) {
@@ -26,22 +28,32 @@ Json amount(std::optional<double> number) {
 JsonObject get_rates(Call& call) {
     const msk::Rates rates = rates_of(call);
     JsonArray all;
-    for (const std::string& item : msk::rate_items())
-        all.push_back(
-            JsonObject{{"item", item}, {"rate", rates.contains(item) ? Json(rates.at(item)) : Json()}});
-    const std::string_view date = call.store().rates.date;
-    return {{"date", date.empty() ? msk::default_rates_date : date}, {"rates", all}};
+    for (const msk::ListPrice& price : msk::list_prices()) {
+        const double rate = rates.at(std::string(price.item));
+        const bool is_edited = rate != price.rate;
+        const std::string date = is_edited           ? call.store().rates.date
+                                 : price.is_official ? msk::price_list_date
+                                                     : msk::secondary_prices_date;
+        all.push_back(JsonObject{{"item", price.item},
+                                 {"rate", rate},
+                                 {"date", date},
+                                 {"source", is_edited           ? "EDITED"
+                                            : price.is_official ? "PRICE_LIST"
+                                                                : "SECONDARY"}});
+    }
+    return {{"date", msk::price_list_date}, {"region", msk::price_list_region}, {"rates", all}};
 }
 
-/// Omitting `rate` clears the item's rate.
+/// Omitting `rate` restores the list price.
 JsonObject put_rate(Call& call) {
     const std::string item = call.text("item");
     const auto rate = base::real_at(call.in, "rate");
-    if (std::ranges::count(msk::rate_items(), item) == 0)
+    if (!msk::default_rates().contains(item))
         throw_api_error("ValidationException", fmt::format("Unknown price item: {}.", item));
     if (rate && (*rate < 0 || *rate > 1e6))
         throw_api_error("ValidationException", "A rate must be between 0 and 1,000,000.");
-    RateTable& table = call.store().rates = {iam::iso_time(call.now).substr(0, 10), rates_of(call)};
+    RateTable& table = call.store().rates;
+    table.date = iam::iso_time(call.now).substr(0, 10);
     table.prices.erase(item);
     if (rate) table.prices[item] = *rate;
     return {};
@@ -55,12 +67,18 @@ JsonObject cost_estimate_json(const std::vector<msk::CostLine>& lines) {
     return {{"lines", all}, {"total", amount(msk::total_of(lines))}};
 }
 
+/// Has one member for each of msk::compare_monthly_costs().
 JsonObject cost_comparison_json(const msk::Usage& usage, const msk::Rates& rates) {
-    return {{"provisioned", cost_estimate_json(msk::provisioned_monthly_cost(usage, rates))},
-            {"serverless", cost_estimate_json(msk::serverless_monthly_cost(usage, rates))},
-            {"breakEvenBytesIn", amount(msk::break_even(usage, rates))},
-            {"bytesIn", usage.bytes_in},
-            {"bytesOut", usage.bytes_out}};
+    const msk::Usage standard = msk::on_standard_brokers(usage), express = msk::on_express_brokers(usage);
+    JsonObject out{{"breakEvenBytesIn", amount(msk::break_even(standard, rates))},
+                   {"bytesIn", usage.bytes_in},
+                   {"bytesOut", usage.bytes_out}};
+    for (const msk::CostOption& option : msk::compare_monthly_costs(usage, rates))
+        out[option.name] = cost_estimate_json(option.lines);
+    for (const auto& [name, its] : {std::pair("provisioned", &standard), {"express", &express}})
+        base::merge(out[name].as_object(), {{"instanceType", its->instance_type},
+                                            {"brokers", static_cast<std::int64_t>(its->brokers)}});
+    return out;
 }
 
 /// Returns the usage without traffic, with the call's what-if overrides applied.
@@ -73,6 +91,9 @@ msk::Usage usage_of(const Call& call, const std::optional<msk::Provisioned>& pro
         if (const auto mib = provisioned->provisioned_mib()) usage.provisioned_mib = double(*mib);
     }
     call.read("instanceType", usage.instance_type);
+    if (!msk::find_broker_type(usage.instance_type))
+        throw_api_error("ValidationException",
+                        fmt::format("Unknown instance type: {}.", usage.instance_type));
     // A lower replication factor needs proportionally less storage.
     if (call.in.contains("replicationFactor"))
         usage.volume_gib *=
@@ -80,6 +101,7 @@ msk::Usage usage_of(const Call& call, const std::optional<msk::Provisioned>& pro
     usage.follower_fetching = flag_at(call.in, "followerFetching");
     for (const auto& [key, topic] : rows.topics) {
         if (topic.internal) continue;
+        ++usage.topics;
         usage.partitions += topic.partitions;
         usage.stored_bytes += double(topic.size) / std::max(1, topic.replication_factor);
     }
@@ -109,6 +131,39 @@ double mean_of(const std::vector<double>& values, double passed) {
     return count > 0 ? sum / count : 0;
 }
 
+/// `responses` are the series of BytesInPerSec, BytesOutPerSec, ReplicationBytesInPerSec and MessagesInPerSec
+/// until the second `until`.
+JsonObject measured_cost_json(msk::Usage usage, const msk::Rates& rates,
+                              const Call::ClusterResponses& responses, std::int64_t until) {
+    std::array<std::vector<double>, 4> timeseries;
+    for (std::size_t i = 0; i < timeseries.size(); ++i)
+        if (const auto* response = responses[i].get_if<api::SeriesResponse>();
+            response && !response->timeseries.empty())
+            timeseries[i] = response->timeseries[0].values;
+    const auto& [written, read, replicated, records] = timeseries;
+    const auto* first = responses[0].get_if<api::SeriesResponse>();
+    const double steps = first ? double(until + 1 - first->from_s) / first->step_s : 0,
+                 passed = std::clamp(steps + 1 - double(written.size()), 0.001, 1.0);
+    usage.bytes_in = mean_of(written, passed);
+    usage.bytes_out = mean_of(read, passed);
+    if (const double rate = mean_of(records, passed); rate > 0) usage.record_bytes = usage.bytes_in / rate;
+    usage.stored_bytes = std::max(usage.stored_bytes, usage.bytes_in * usage.retention_s);
+    JsonObject out = cost_comparison_json(usage, rates);
+    for (std::size_t at = 0; at < std::min(written.size(), read.size()); ++at) {
+        usage.bytes_in = written[at];
+        usage.bytes_out = read[at];
+        const bool ran = !std::isnan(usage.bytes_in + usage.bytes_out);
+        for (const msk::CostOption& option : msk::compare_monthly_costs(usage, rates))
+            make_array_at(out[option.name].as_object(), "curve")
+                .push_back(ran ? amount(msk::total_of(option.lines)) : Json());
+    }
+    base::merge(out, {{"replicationBytes", mean_of(replicated, passed)},
+                      {"instanceType", usage.instance_type},
+                      {"from", first ? first->from_s : 0},
+                      {"step", first ? first->step_s : 1}});
+    return out;
+}
+
 JsonObject get_cost(Call& call) {
     const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster_of(call));
     RIPARIUM_ASSERT(call.gateway.reconciler(info.arn), "every committed cluster has a reconciler");
@@ -116,54 +171,31 @@ JsonObject get_cost(Call& call) {
     const auto span = static_cast<std::int32_t>(call.number("seconds", 3600));
     const std::int64_t until = call.now / 1000 - 1;
     Call::ClusterRequests requests;
-    for (const char* metric : {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec"})
+    for (const char* metric :
+         {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec", "MessagesInPerSec"})
         requests.emplace_back(
             &reconciler,
             api::ReadSeries{{metric, api::Dimension::none}, until, span, std::max(1, span / 120)});
     msk::Usage usage = usage_of(call, info.provisioned, reconciler.rows());
+    usage.retention_s = average_retention_seconds(reconciler.rows());
+    const char* const current = !info.provisioned                                         ? "serverless"
+                                : info.provisioned->instance_type.starts_with("express.") ? "express"
+                                                                                          : "provisioned";
     return call.send_command(
-        std::move(requests), [usage, until, kept = average_retention_seconds(reconciler.rows()),
-                              serverless = info.serverless.has_value()](
-                                 Call& again, const Call::ClusterResponses& responses) mutable {
-            std::array<std::vector<double>, 3> timeseries;
-            const auto* first = responses[0].get_if<api::SeriesResponse>();
-            for (std::size_t i = 0; i < timeseries.size(); ++i)
-                if (const auto* response = responses[i].get_if<api::SeriesResponse>();
-                    response && !response->timeseries.empty())
-                    timeseries[i] = response->timeseries[0].values;
-            const double steps = first ? double(until + 1 - first->from_s) / first->step_s : 0,
-                         passed = std::clamp(steps + 1 - double(timeseries[0].size()), 0.001, 1.0);
-            const msk::Rates rates = rates_of(again);
-            usage.stored_bytes = std::max(usage.stored_bytes, mean_of(timeseries[0], passed) * kept);
-            JsonArray as_provisioned, as_serverless;
-            for (std::size_t at = 0; at < std::min(timeseries[0].size(), timeseries[1].size()); ++at) {
-                usage.bytes_in = timeseries[0][at];
-                usage.bytes_out = timeseries[1][at];
-                const bool ran = !std::isnan(usage.bytes_in + usage.bytes_out);
-                as_provisioned.push_back(
-                    ran ? amount(msk::total_of(msk::provisioned_monthly_cost(usage, rates))) : Json());
-                as_serverless.push_back(
-                    ran ? amount(msk::total_of(msk::serverless_monthly_cost(usage, rates))) : Json());
-            }
-            usage.bytes_in = mean_of(timeseries[0], passed);
-            usage.bytes_out = mean_of(timeseries[1], passed);
-            JsonObject out = cost_comparison_json(usage, rates);
-            make_at(out, "provisioned.curve") = as_provisioned;
-            make_at(out, "serverless.curve") = as_serverless;
-            base::merge(out, {{"isServerless", serverless},
-                              {"replicationBytes", mean_of(timeseries[2], passed)},
-                              {"instanceType", usage.instance_type},
-                              {"from", first ? first->from_s : 0},
-                              {"step", first ? first->step_s : 1}});
+        std::move(requests), [usage, until, current](Call& again, const Call::ClusterResponses& responses) {
+            JsonObject out = measured_cost_json(usage, rates_of(again), responses, until);
+            out["current"] = current;
             return out;
         });
 }
 
 /// Estimates the idle cost of a cluster that does not exist yet.
 JsonObject get_estimate(Call& call) {
-    return cost_comparison_json(
-        {call.text("instanceType"), double(call.number("brokers")), 1, double(call.number("volumeSize"))},
-        rates_of(call));
+    const msk::Usage usage{call.text("instanceType"), double(call.number("brokers")), 1,
+                           double(call.number("volumeSize"))};
+    const msk::Rates rates = rates_of(call);
+    return {{"provisioned", cost_estimate_json(msk::provisioned_monthly_cost(usage, rates))},
+            {"serverless", cost_estimate_json(msk::serverless_monthly_cost(usage, rates))}};
 }
 
 } // namespace

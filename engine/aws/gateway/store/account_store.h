@@ -38,9 +38,9 @@ struct Journal {
     bool operator==(const Journal&) const = default;
 };
 
-/// The prices for cost estimates, once the user has edited them.
+/// The prices for cost estimates that the user has edited. They replace the list prices.
 struct RateTable {
-    std::string date; ///< Empty while the default rates apply.
+    std::string date; ///< The day of the last edit.
     std::map<std::string, double> prices;
 
     void fields(base::JsonFields& f);
