@@ -15,7 +15,10 @@ struct FunctionTarget {
     std::string command; ///< A shell command. It reads the event from standard input and prints the result.
     std::string url;     ///< The event is POSTed to it.
     base::Duration timeout = std::chrono::minutes(15);
+    std::map<std::string, std::string> environment; ///< Further variables for the command.
+    std::string blocked; ///< If set, the function must not be invoked. It has the cause and the next step.
 
+    bool is_local() const { return !command.empty() || !url.empty(); }
     bool operator==(const FunctionTarget&) const = default;
 };
 
@@ -26,8 +29,21 @@ struct Invocation {
     std::string log;            ///< The end of the function's output.
 };
 
-/// An error means that the function was not run.
+/// Returns NAME from "arn:aws:lambda:REGION:ACCOUNT:function:NAME", which may end with ":QUALIFIER".
+std::string function_name(std::string_view arn);
+/// Returns a random UUID.
+std::string new_request_id();
+
+/// An error means that the function was not run, or that `stop` was requested.
 AwsResult<Invocation> invoke_function(const AwsClient& aws, const FunctionTarget& target, std::string event,
                                       const std::stop_token& stop);
+
+struct FunctionConfiguration {
+    std::string role_arn;
+    base::Duration timeout{};
+};
+/// Calls GetFunctionConfiguration in the emulator.
+AwsResult<FunctionConfiguration> get_function_configuration(const AwsClient& aws, const std::string& arn,
+                                                            const std::stop_token& stop);
 
 } // namespace pipelines
