@@ -251,9 +251,15 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
         call->service = &service_by_name(service);
         call->operation = &call->service->operation(operation);
         const JsonObject in = base::parse_object(json).value_or(JsonObject());
-        // Use the cluster's own region.
-        if (const std::string arn = text_at(in, "clusterArn"); !iam::region_of(arn).empty())
-            call->region = iam::region_of(arn);
+        // The owner has no signature to name a region, so the first ARN that has one decides.
+        call->region = text_at(in, "region", call->region);
+        for (const char* member : {"clusterArn", "MSKSourceConfiguration.MSKClusterARN", "EventSourceArn",
+                                   "FunctionName", "Resource"})
+            if (const std::string arn = text_at(in, member);
+                arn.starts_with("arn:") && !iam::region_of(arn).empty()) {
+                call->region = iam::region_of(arn);
+                break;
+            }
         call->in = validate_input(in, call->operation->model->input, call->service->invalid);
     } catch (const ApiError& error) {
         return call->respond({}, &error);

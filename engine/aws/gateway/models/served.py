@@ -67,6 +67,9 @@ OPERATIONS = {
         'ListCertificateAuthorities': 'MaxResults NextToken',
         'IssueCertificate': 'CertificateAuthorityArn Csr Validity',
     },
+    'firehose': each('CreateDeliveryStream DescribeDeliveryStream ListDeliveryStreams UpdateDestination DeleteDeliveryStream PutRecord '
+                     'PutRecordBatch TagDeliveryStream UntagDeliveryStream ListTagsForDeliveryStream StartDeliveryStreamEncryption '
+                     'StopDeliveryStreamEncryption'),
     'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': ''},
     'logs': {
         **each('CreateLogGroup DeleteLogGroup', 'logGroupName'),
@@ -131,6 +134,18 @@ OVERRIDES = {
         'PutSecretValue.SecretString': REQUIRED,
         'Filters[].Key': {**REQUIRED, 'enum': ['name', 'description', 'tag-key', 'tag-value', 'all']},
         'Filters[].Values': REQUIRED,
+    },
+    'firehose': {
+        # The handlers reject these sources and destinations, and format conversion, so their members do not matter.
+        **{name + 'Destination' + suffix: {'only': ''} for suffix in ('Configuration', 'Update') for name in
+           'Redshift Elasticsearch Amazonopensearchservice AmazonOpenSearchServerless Splunk HttpEndpoint Snowflake Iceberg'.split()},
+        **each('KinesisStreamSourceConfiguration DatabaseSourceConfiguration', {'only': ''}),
+        'DataFormatConversionConfiguration': {'only': 'Enabled'},
+        # The account's owner may leave roles out. The handlers require them of other callers.
+        **each('RoleARN AuthenticationConfiguration', {'required': None}),
+        # botocore's pattern also allows a backslash. The other one does not match the names of all time zones.
+        'TopicName': {'pattern': '[a-zA-Z0-9._-]+'},
+        'CustomTimeZone': {'pattern': '[a-zA-Z0-9/_+-]*'},
     },
     # Only relative validity periods are emulated.
     'acm-pca': {'Validity.Value': {'max': 36500}, 'Validity.Type': {'enum': ['DAYS', 'MONTHS', 'YEARS']}},

@@ -2,6 +2,7 @@
 // is copied for rollback; any thread. Private to engine/aws/gateway. Source: decision 0060.
 #pragma once
 
+#include "aws/gateway/store/firehose_store.h"
 #include "aws/gateway/store/msk_store.h"
 #include "aws/gateway/store/service_stores.h"
 
@@ -57,6 +58,7 @@ struct AccountStore {
     KmsStore kms;
     AcmPcaStore acm_pca;
     Ec2Store ec2;
+    FirehoseStore firehose;
     CloudWatchStore cloudwatch;
     LogsStore logs;
     AutoScalingStore auto_scaling;
