@@ -18,11 +18,7 @@ const std::vector<Command>& commands() {
               transaction_commands,  acl_commands,         user_commands,         node_commands,
               fault_commands,        fault_rule_commands,  certificate_commands,  client_config_commands,
               key_commands,          metrics_commands,     logs_commands,         capture_commands,
-<<<<<<< Updated upstream
               components_commands,   completion_commands,  help_commands})
-=======
-              components_commands,   completion_commands,  help_commands})
->>>>>>> Stashed changes
             for (Command& command : family()) table.push_back(std::move(command));
         for (Command& command : table)
             if ((command.target == Target::brokers || command.target == Target::any_cluster) &&

@@ -19,19 +19,11 @@ void ComponentInstalls::start(const components::Component& component) {
     threads_[component.name] = std::jthread([this, &component, publish](const std::stop_token& stop) {
         pthread_setname_np(pthread_self(), "installer");
         const auto installed = components::install(
-<<<<<<< Updated upstream
             component, cache,
             [&](const components::InstallProgress& step) {
                 publish({true, step, {}});
             },
             stop);
-=======
-            component, cache,
-            [&](const components::InstallProgress& step) {
-                publish({true, step, {}});
-            },
-            stop);
->>>>>>> Stashed changes
         publish({false, {}, installed || stop.stop_requested() ? "" : installed.error().detail});
     });
 }
