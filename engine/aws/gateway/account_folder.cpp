@@ -81,6 +81,11 @@ api::Approval emulator_approval(const fs::path& account) {
     return {api::ApprovalKind::command, account, "the Lambda functions and other code in aws-emulator/"};
 }
 
+api::Approval local_function_approval(const fs::path& account, const LocalFunction& function) {
+    if (!function.command.empty()) return {api::ApprovalKind::command, account, function.command};
+    return {api::ApprovalKind::webhook, account, function.url};
+}
+
 base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& account) {
     const local::ApprovalStore store;
     const auto links = local::find_symlinks(account, store);
@@ -91,6 +96,8 @@ base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& acco
     for (const api::Approval& link : *links) found.push_back(store.status_of(link));
     if (std::error_code error; exists(emulator_folder(account), error))
         found.push_back(store.status_of(emulator_approval(account)));
+    for (const auto& [name, function] : stored->lambda.local_functions)
+        found.push_back(store.status_of(local_function_approval(account, function)));
     for (const auto& [arn, member] : stored->msk.clusters) {
         if (member.adopted) {
             found.push_back(store.status_of(adoption_approval(account, member)));

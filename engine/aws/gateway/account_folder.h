@@ -33,6 +33,9 @@ std::filesystem::path emulator_folder(const std::filesystem::path& account);
 /// themselves.
 api::Approval emulator_approval(const std::filesystem::path& account);
 
+/// The approval that the account needs to run a local function's command, or to send records to its URL.
+api::Approval local_function_approval(const std::filesystem::path& account, const LocalFunction& function);
+
 /// Lists all approvals that the account and its own clusters need, whether granted or not. Reads files.
 base::Result<std::vector<api::ApprovalStatus>> scan_account(const std::filesystem::path& account);
 

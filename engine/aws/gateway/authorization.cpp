@@ -21,6 +21,8 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
         return "*";
     case Resource::Type::arn:
         break;
+    case Resource::Type::mapping:
+        return call.arn("lambda", "event-source-mapping:" + id);
     case Resource::Type::secret:
         return secret_arn(call, id);
     case Resource::Type::key:

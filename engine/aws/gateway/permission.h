@@ -16,6 +16,7 @@ struct Resource {
         arn,             ///< The member is an ARN. Without one the resource is "*".
         secret,          ///< The member is a secret's name or ARN.
         key,             ///< The member is a KMS key's ID, ARN or alias.
+        mapping,         ///< The member is the UUID of an event source mapping.
         user,            ///< This type and the following ones: the member is the resource's name.
         role,            ///< An IAM role.
         policy,          ///< A managed IAM policy.

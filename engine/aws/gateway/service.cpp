@@ -79,7 +79,8 @@ std::vector<Service> declared_services() {
             kms_service(),        acm_pca_service(),
             ec2_service(),        logs_service(),
             cloudwatch_service(), application_autoscaling_service(),
-            firehose_service(),   riparium_service()};
+            firehose_service(),   lambda_service(),
+            riparium_service()};
 }
 
 std::vector<std::string> declaration_errors(const Service& service, const ServiceModel& model) {

@@ -55,6 +55,8 @@ std::vector<Service> declared_services();
 std::vector<std::string> declaration_errors(const Service& service, const ServiceModel& model);
 
 // Defined in services/.
+Service lambda_service();
+std::vector<Operation> function_operations();
 std::vector<Operation> cloudwatch_alarm_operations();
 std::vector<Operation> cluster_operations(), update_operations(), configuration_operations(),
     topic_operations(), access_operations(), replicator_operations(), cost_operations();

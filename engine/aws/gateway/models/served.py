@@ -15,6 +15,10 @@ def each(names, value=ALL):
 
 REQUIRED = {'required': True}
 
+MAPPING_SETTINGS = ('FunctionName Enabled BatchSize MaximumBatchingWindowInSeconds FilterCriteria DestinationConfig MaximumRetryAttempts '
+                    'MaximumRecordAgeInSeconds BisectBatchOnFunctionError FunctionResponseTypes SourceAccessConfigurations KMSKeyArn '
+                    'AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig ProvisionedPollerConfig MetricsConfig LoggingConfig')
+
 # The names in botocore, where they differ from the name in a SigV4 credential scope.
 BOTOCORE_NAMES = {'monitoring': 'cloudwatch'}
 
@@ -47,6 +51,11 @@ OPERATIONS = {
         'CreateRole': 'RoleName AssumeRolePolicyDocument PermissionsBoundary',
         'CreatePolicy': 'PolicyName PolicyDocument',
         'SimulatePrincipalPolicy': 'PolicySourceArn ActionNames ResourceArns ResourcePolicy',
+    },
+    'lambda': {
+        **each('GetEventSourceMapping ListEventSourceMappings DeleteEventSourceMapping ListTags TagResource UntagResource'),
+        'CreateEventSourceMapping': 'EventSourceArn SelfManagedEventSource Topics StartingPosition StartingPositionTimestamp Tags ' + MAPPING_SETTINGS,
+        'UpdateEventSourceMapping': 'UUID ' + MAPPING_SETTINGS,
     },
     'sts': {
         'GetCallerIdentity': ALL,
@@ -118,6 +127,13 @@ OVERRIDES = {
                                           'topicReplication'},
         'replicationInfoList[].consumerGroupReplication': {'only': 'consumerGroupsToExclude consumerGroupsToReplicate '
                                                                    'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
+    },
+    'lambda': {
+        # The handlers reject a schema registry.
+        'SchemaRegistryConfig': {'only': 'SchemaRegistryURI EventRecordFormat'},
+        # botocore's pattern needs two characters, but Kafka allows one.
+        'Topics[]': {'pattern': '[a-zA-Z0-9_.-]+'},
+        **each('Filters[].Pattern SourceAccessConfigurations[].Type SourceAccessConfigurations[].URI', REQUIRED),
     },
     # On AWS the user defaults to the caller.
     'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName DeleteAccessKey.UserName', REQUIRED),

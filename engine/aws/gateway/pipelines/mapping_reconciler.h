@@ -1,13 +1,20 @@
 // Runs one poller for each enabled event source mapping in the account store. Thread: gateway. Private to
-// engine/aws/gateway.
+// engine/aws/gateway. Source: decision 0079.
 #pragma once
 
 #include "aws/pipelines/function.h"
-#include "aws/pipelines/status.h"
+#include "aws/pipelines/lambda/mapping_monitor.h"
+
+#include <optional>
+
+namespace pipelines {
+class Poller;
+}
 
 namespace gateway {
 
 class AwsGateway;
+struct EventSourceMapping;
 
 class MappingReconciler {
 public:
@@ -20,6 +27,32 @@ public:
     std::vector<pipelines::PipelineStatus> statuses() const;
     /// Returns how to invoke a function: its local target if it has one, and otherwise the emulator.
     pipelines::FunctionTarget function_target(const std::string& function_arn) const;
+
+    /// Lambda's State of a stored mapping.
+    std::string state(const std::string& uuid) const;
+    /// Never null.
+    std::shared_ptr<const pipelines::MappingMonitor> monitor(const std::string& uuid) const;
+
+private:
+    struct Running {
+        std::shared_ptr<pipelines::MappingMonitor> monitor = std::make_shared<pipelines::MappingMonitor>();
+        std::shared_ptr<pipelines::Poller> poller;
+    };
+    /// What the emulator has said about a function. A configuration stays when a later lookup fails.
+    struct FunctionLookup {
+        std::optional<pipelines::FunctionConfiguration> configuration;
+        std::optional<pipelines::AwsError> error;
+        base::Instant due{};
+    };
+
+    void reconcile_mapping(const std::string& uuid, const EventSourceMapping* mapping, Running& running);
+    /// Starts a lookup in the background if one is due.
+    const FunctionLookup& look_up_function(const std::string& arn);
+    std::string role_of(const EventSourceMapping& mapping) const;
+
+    AwsGateway& gateway_;
+    std::map<std::string, Running> running_; ///< By UUID. A deleted mapping stays until it has stopped.
+    std::map<std::string, FunctionLookup> functions_; ///< By ARN.
 };
 
 } // namespace gateway

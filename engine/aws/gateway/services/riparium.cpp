@@ -369,6 +369,7 @@ Service riparium_service() {
          {"ExportCluster", aws_json, reads, needs("riparium:ExportCluster", cluster_resource),
           export_cluster},
          {"ImportCluster", aws_json, writes, needs("riparium:ImportCluster", any_resource), import_cluster}}};
+    std::ranges::move(function_operations(), std::back_inserter(service.operations));
     std::ranges::move(cost_operations(), std::back_inserter(service.operations));
     return service;
 }

@@ -83,6 +83,7 @@ void AccountStore::fields(base::JsonFields& f) {
     f("rates", rates);
     f("iam", iam);
     msk.fields(f);
+    lambda.fields(f);
     secrets_manager.fields(f);
     kms.fields(f);
     acm_pca.fields(f);

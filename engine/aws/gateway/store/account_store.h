@@ -3,6 +3,7 @@
 #pragma once
 
 #include "aws/gateway/store/firehose_store.h"
+#include "aws/gateway/store/lambda_store.h"
 #include "aws/gateway/store/msk_store.h"
 #include "aws/gateway/store/service_stores.h"
 
@@ -53,6 +54,7 @@ struct AccountStore {
     Journal journal;
     RateTable rates;
     MskStore msk;
+    LambdaStore lambda;
     IamStore iam;
     SecretsManagerStore secrets_manager;
     KmsStore kms;

@@ -1,0 +1,340 @@
+// Lambda's event source mappings for MSK and self-managed Kafka. pipelines/mapping_reconciler.h runs them.
+// All other Lambda operations are forwarded to the AWS emulator.
+#include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/operations.h"
+#include "aws/gateway/pipelines/mapping_reconciler.h"
+#include "aws/gateway/pipelines/service_role.h"
+#include "aws/gateway/service.h"
+#include "aws/gateway/upstream/upstream.h"
+#include "aws/iam/cluster_access.h"
+#include "aws/pipelines/lambda/event_filter.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+constexpr std::string_view managed_config = "AmazonManagedKafkaEventSourceConfig";
+constexpr std::string_view self_managed_config = "SelfManagedKafkaEventSourceConfig";
+
+[[noreturn]] void throw_invalid_mapping(std::string message) {
+    throw_api_error("InvalidParameterValueException", std::move(message));
+}
+
+std::string uuid_of(const std::string& mapping_arn) {
+    return mapping_arn.substr(mapping_arn.rfind(':') + 1);
+}
+
+bool is_visible(const Call& call, const EventSourceMapping& mapping) {
+    return call.by_owner || iam::region_of(mapping.arn) == call.region;
+}
+
+EventSourceMapping& mapping_of(const Call& call) {
+    const std::string resource = call.text("Resource");
+    EventSourceMapping* mapping = find_in(call.store().lambda.mappings, call.text("UUID", uuid_of(resource)));
+    if (!mapping || !is_visible(call, *mapping) || (!resource.empty() && resource != mapping->arn))
+        throw ApiError{404, "ResourceNotFoundException", "The resource you requested does not exist.", {}};
+    return *mapping;
+}
+
+/// Completes a name, "NAME:ALIAS" or a partial ARN.
+std::string full_function_arn(const std::string& name, std::string_view region) {
+    const std::size_t prefix = name.find("function:");
+    const bool is_arn = prefix == 0 || (prefix != name.npos && name[prefix - 1] == ':');
+    return fmt::format("arn:aws:lambda:{}:{}:function:{}",
+                       name.starts_with("arn:") ? iam::region_of(name) : region, iam::account_id,
+                       is_arn ? name.substr(prefix + std::string_view("function:").size()) : name);
+}
+
+/// Lambda's EventSourceMappingConfiguration. Its times are epoch seconds.
+JsonObject describe_mapping(const Call& call, const EventSourceMapping& mapping,
+                            std::string_view state = {}) {
+    const MappingReconciler& mappings = call.gateway.mappings();
+    const std::string uuid = uuid_of(mapping.arn);
+    JsonObject out = to_json(mapping.settings);
+    base::merge(out, {{"UUID", uuid},
+                      {"EventSourceMappingArn", mapping.arn},
+                      {"FunctionArn", mapping.function_arn},
+                      {"State", state.empty() ? mappings.state(uuid) : std::string(state)},
+                      {"StateTransitionReason", "USER_INITIATED"},
+                      {"LastModified", static_cast<double>(mapping.modified) / 1000},
+                      {"LastProcessingResult", mappings.monitor(uuid)->last_result()}});
+    out[mapping.settings.cluster_arn.empty() ? self_managed_config : managed_config] =
+        JsonObject{{"ConsumerGroupId", mapping.group}};
+    if (mapping.settings.starting_position == "AT_TIMESTAMP")
+        out["StartingPositionTimestamp"] = static_cast<double>(mapping.start_ms) / 1000;
+    return out;
+}
+
+void check_source_access(const MappingSettings& settings) {
+    int logins = 0;
+    for (const SourceAccess& access : settings.source_access) {
+        const bool for_msk =
+            access.type == "SASL_SCRAM_512_AUTH" || access.type == "CLIENT_CERTIFICATE_TLS_AUTH";
+        const bool is_login = for_msk || access.type == "SASL_SCRAM_256_AUTH" || access.type == "BASIC_AUTH";
+        const bool is_known =
+            is_login || access.type.starts_with("VPC_") || access.type == "SERVER_ROOT_CA_CERTIFICATE";
+        if (settings.cluster_arn.empty() ? !is_known : !for_msk)
+            throw_invalid_mapping(fmt::format(
+                "The source access type {} is not supported for this event source.", access.type));
+        if (is_login && ++logins > 1)
+            throw_invalid_mapping("SourceAccessConfigurations can have only one authentication method.");
+    }
+}
+
+void check_error_handling(const Call& call, const MappingSettings& settings) {
+    const std::string& destination = settings.destination;
+    const bool to_kafka = destination.starts_with("kafka://");
+    if (!destination.empty() && !to_kafka && !destination.starts_with("arn:aws:sqs:") &&
+        !destination.starts_with("arn:aws:sns:") && !destination.starts_with("arn:aws:s3:::"))
+        throw_invalid_mapping(
+            "The on-failure destination must be an SQS queue, an SNS topic, an S3 bucket or kafka://TOPIC.");
+    for (const std::string& topic : settings.topics)
+        if (destination == "kafka://" + topic)
+            throw_invalid_mapping("The on-failure destination cannot be the source topic.");
+    const std::int32_t age = settings.max_record_age_s.value_or(-1);
+    if (age >= 0 && age < 60) throw_invalid_mapping("MaximumRecordAgeInSeconds must be -1, or 60 to 604800.");
+    const bool gives_up = age >= 0 || settings.max_retries.value_or(-1) >= 0;
+    if (gives_up && destination.empty())
+        call.add_note(
+            "The mapping has no on-failure destination, so it keeps retrying where AWS would discard "
+            "the records.");
+    if (!settings.provisioned_pollers.empty() ||
+        !(gives_up || to_kafka || settings.bisect == true || !settings.response_types.empty()))
+        return;
+    const std::string message =
+        "On AWS, retry limits, bisecting, partial batch responses and Kafka destinations "
+        "need provisioned mode. Add a ProvisionedPollerConfig.";
+    if (call.is_strict()) throw_invalid_mapping(message);
+    call.add_note(message);
+}
+
+/// Applies the members that CreateEventSourceMapping and UpdateEventSourceMapping share.
+void apply_mapping_request(const Call& call, EventSourceMapping& mapping) {
+    MappingSettings& settings = mapping.settings;
+    // A structure replaces the old one, so an empty one removes it.
+    if (call.in.contains("FilterCriteria")) settings.filters.clear();
+    if (call.in.contains("DestinationConfig")) settings.destination.clear();
+    if (call.in.contains("ProvisionedPollerConfig")) settings.provisioned_pollers.clear();
+    call.read(settings);
+    if (array_at(settings.metrics, "Metrics").empty()) settings.metrics.clear();
+    mapping.enabled = flag_at(call.in, "Enabled", mapping.enabled);
+    mapping.modified = call.now;
+
+    const JsonObject& config =
+        object_at(call.in, settings.cluster_arn.empty() ? self_managed_config : managed_config);
+    if (call.in.contains(settings.cluster_arn.empty() ? managed_config : self_managed_config))
+        throw_invalid_mapping("The Kafka configuration is for the other type of event source.");
+    if (!object_at(config, "SchemaRegistryConfig").empty() || text_at(config, "ConsumptionMode") == "Queue")
+        throw_invalid_mapping(
+            "Riparium does not support SchemaRegistryConfig or the consumption mode Queue.");
+    if (mapping.group.empty()) mapping.group = text_at(config, "ConsumerGroupId", uuid_of(mapping.arn));
+    if (text_at(config, "ConsumerGroupId", mapping.group) != mapping.group)
+        throw_invalid_mapping("The ConsumerGroupId cannot be changed. Create another mapping.");
+    if (!text_at(call.in, "DestinationConfig.OnSuccess.Destination").empty())
+        throw_invalid_mapping("An event source mapping cannot have an on-success destination.");
+
+    if (settings.filters.size() > 10) throw_invalid_mapping("A mapping can have at most 10 filter patterns.");
+    for (const FilterPattern& filter : settings.filters)
+        if (const auto parsed = pipelines::EventFilter::parse({filter.pattern}); !parsed)
+            throw_invalid_mapping(parsed.error().detail);
+    check_source_access(settings);
+    check_error_handling(call, settings);
+}
+
+void check_unique(const Call& call, const EventSourceMapping& mapping) {
+    const MappingSettings& settings = mapping.settings;
+    for (const auto& [uuid, other] : call.store().lambda.mappings) {
+        if (other.arn == mapping.arn || other.settings.cluster_arn != settings.cluster_arn ||
+            other.settings.bootstrap_servers != settings.bootstrap_servers)
+            continue;
+        if (other.group == mapping.group ||
+            (other.function_arn == mapping.function_arn && other.settings.topics == settings.topics))
+            throw ApiError{
+                409,
+                "ResourceConflictException",
+                fmt::format("An event source mapping with this event source and {} already exists. Please "
+                            "update or delete the existing mapping with UUID {}",
+                            other.group == mapping.group ? "consumer group ID" : "function and topic", uuid),
+                {}};
+    }
+}
+
+/// Checks that the function exists, and passes on its role, which is empty for the root's permissions. The
+/// response is deferred while the emulator is asked.
+JsonObject with_function_role(Call& call, const std::string& arn,
+                              std::function<JsonObject(Call&, const std::string& role)> then) {
+    const auto checked = [arn](const Call& it, const std::string& role) {
+        return check_service_role(it, role, "lambda.amazonaws.com", arn);
+    };
+    if (const LocalFunction* own =
+            find_in(call.store().lambda.local_functions, pipelines::function_name(arn))) {
+        if (own->role_arn.empty() && call.caller != iam::root_arn)
+            throw_invalid_mapping(
+                "The local function has no role, so only the account root can use it in a mapping.");
+        return then(call, own->role_arn.empty() ? std::string() : checked(call, own->role_arn));
+    }
+    Upstream& upstream = call.gateway.upstream();
+    if (!upstream.may_have_resources())
+        throw_invalid_mapping(
+            fmt::format("Function does not exist: {}. Create it, or define a local function with "
+                        "'ripariumctl function add'.",
+                        arn));
+    upstream.run_in_background([self = call.shared_from_this(),
+                                aws = upstream.client(std::string(iam::region_of(arn))), arn, checked,
+                                then](const std::stop_token& stop) -> Upstream::Continuation {
+        return [self, arn, checked, then, found = pipelines::get_function_configuration(aws, arn, stop)] {
+            self->gateway.run(self, [&](Call& again) {
+                if (!found && found.error().status == 404)
+                    throw_invalid_mapping("Function does not exist: " + arn);
+                if (!found) throw ApiError{503, "ServiceException", found.error().message, {}};
+                return then(again, checked(again, found->role_arn));
+            });
+        };
+    });
+    call.is_deferred = true;
+    return {};
+}
+
+void check_event_source(const Call& call) {
+    const std::string source = call.text("EventSourceArn");
+    if (source.empty() ==
+        texts_at(call.in, "SelfManagedEventSource.Endpoints.KAFKA_BOOTSTRAP_SERVERS").empty())
+        throw_invalid_mapping(
+            "Specify either EventSourceArn, or SelfManagedEventSource with KAFKA_BOOTSTRAP_SERVERS.");
+    if (!source.empty() && !call.store().msk.clusters.contains(source))
+        throw_invalid_mapping(
+            fmt::format("The event source {} is not an MSK cluster of this account.", source));
+    for (const char* member : {"Topics", "StartingPosition"})
+        if (!call.in.contains(member))
+            throw_invalid_mapping(fmt::format("A Kafka event source needs the parameter {}.", member));
+    if ((call.text("StartingPosition") == "AT_TIMESTAMP") != call.in.contains("StartingPositionTimestamp"))
+        throw_invalid_mapping("StartingPositionTimestamp must be given with AT_TIMESTAMP, and only then.");
+}
+
+void add_mapping_tags(const Call& call, EventSourceMapping& mapping) {
+    call.read("Tags", mapping.tags);
+    try {
+        check_tags(mapping.tags);
+    } catch (const ApiError& error) {
+        throw_invalid_mapping(error.message);
+    }
+}
+
+JsonObject create_mapping(Call& call) {
+    check_event_source(call);
+    const std::string name = call.text("FunctionName");
+    if (const std::string arn = call.text("EventSourceArn", name); call.by_owner && arn.starts_with("arn:"))
+        call.region = iam::region_of(arn);
+    EventSourceMapping mapping{.arn = call.arn("lambda", "event-source-mapping:" + random_uuid()),
+                               .function_arn = full_function_arn(name, call.region)};
+    apply_mapping_request(call, mapping);
+    add_mapping_tags(call, mapping);
+    // Records that arrive before the poller's first fetch must not be skipped, even after a restart.
+    mapping.start_ms =
+        mapping.settings.starting_position == "LATEST" ? call.now : call.number("StartingPositionTimestamp");
+    return with_function_role(call, mapping.function_arn, [mapping](Call& again, const std::string& role) {
+        check_unique(again, mapping);
+        EventSourceMapping& stored = again.store().lambda.mappings[uuid_of(mapping.arn)] = mapping;
+        stored.role_arn = role;
+        return describe_mapping(again, stored, "Creating");
+    });
+}
+
+JsonObject apply_mapping_update(Call& call) {
+    EventSourceMapping& mapping = mapping_of(call);
+    const bool was_enabled = mapping.enabled;
+    apply_mapping_request(call, mapping);
+    check_unique(call, mapping);
+    return describe_mapping(call, mapping,
+                            mapping.enabled == was_enabled ? "Updating"
+                            : mapping.enabled              ? "Enabling"
+                                                           : "Disabling");
+}
+
+JsonObject update_mapping(Call& call) {
+    const EventSourceMapping& mapping = mapping_of(call);
+    const std::string arn =
+        full_function_arn(call.text("FunctionName", mapping.function_arn), iam::region_of(mapping.arn));
+    // Anyone but the root must be allowed to use the role, because a change can redirect what it reads.
+    const bool only_switches = call.in.size() == 2 && call.in.contains("Enabled");
+    if (arn == mapping.function_arn && (call.caller == iam::root_arn || only_switches))
+        return apply_mapping_update(call);
+    return with_function_role(call, arn, [arn](Call& again, const std::string& role) {
+        mapping_of(again).function_arn = arn;
+        mapping_of(again).role_arn = role;
+        return apply_mapping_update(again);
+    });
+}
+
+JsonObject get_mapping(Call& call) {
+    return describe_mapping(call, mapping_of(call));
+}
+
+JsonObject delete_mapping(Call& call) {
+    JsonObject out = describe_mapping(call, mapping_of(call), "Deleting");
+    call.store().lambda.mappings.erase(call.text("UUID"));
+    return out;
+}
+
+/// The marker is the UUID of the next mapping.
+JsonObject list_mappings(Call& call) {
+    const auto& mappings = call.store().lambda.mappings;
+    JsonArray page;
+    JsonObject out;
+    for (auto it = mappings.lower_bound(call.text("Marker")); it != mappings.end() && out.empty(); ++it) {
+        const EventSourceMapping& mapping = it->second;
+        const std::string function = call.text("FunctionName", mapping.function_arn);
+        if (!is_visible(call, mapping) ||
+            call.text("EventSourceArn", mapping.settings.cluster_arn) != mapping.settings.cluster_arn ||
+            full_function_arn(function, iam::region_of(mapping.arn)) != mapping.function_arn)
+            continue;
+        if (std::ssize(page) < call.number("MaxItems", 100))
+            page.push_back(describe_mapping(call, mapping));
+        else
+            out["NextMarker"] = it->first;
+    }
+    out["EventSourceMappings"] = std::move(page);
+    return out;
+}
+
+JsonObject list_mapping_tags(Call& call) {
+    return {{"Tags", to_json(mapping_of(call).tags)}};
+}
+
+JsonObject tag_mapping(Call& call) {
+    add_mapping_tags(call, mapping_of(call));
+    return {};
+}
+
+JsonObject untag_mapping(Call& call) {
+    EventSourceMapping& mapping = mapping_of(call);
+    for (const std::string& key : texts_at(call.in, "tagKeys")) mapping.tags.erase(key);
+    return {};
+}
+
+} // namespace
+
+Service lambda_service() {
+    using enum Protocols;
+    using enum Effect;
+    constexpr Resource mapping{Resource::Type::mapping, "UUID"}, tagged{Resource::Type::arn, "Resource"};
+    return {"lambda",
+            "InvalidParameterValueException",
+            {{"CreateEventSourceMapping", rest_json, writes,
+              needs("lambda:CreateEventSourceMapping", any_resource), create_mapping},
+             {"GetEventSourceMapping", rest_json, reads, needs("lambda:GetEventSourceMapping", mapping),
+              get_mapping},
+             {"ListEventSourceMappings", rest_json, reads,
+              needs("lambda:ListEventSourceMappings", any_resource), list_mappings},
+             {"UpdateEventSourceMapping", rest_json, writes,
+              needs("lambda:UpdateEventSourceMapping", mapping), update_mapping},
+             {"DeleteEventSourceMapping", rest_json, writes,
+              needs("lambda:DeleteEventSourceMapping", mapping), delete_mapping},
+             {"ListTags", rest_json, reads, needs("lambda:ListTags", tagged), list_mapping_tags},
+             {"TagResource", rest_json, writes, needs("lambda:TagResource", tagged), tag_mapping},
+             {"UntagResource", rest_json, writes, needs("lambda:UntagResource", tagged), untag_mapping}}};
+}
+
+} // namespace gateway

@@ -1,0 +1,126 @@
+// Riparium's own operations for Lambda: local functions, and the inspection and replay of a mapping's
+// batches.
+#include "aws/gateway/account_folder.h"
+#include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/pipelines/mapping_reconciler.h"
+#include "aws/gateway/pipelines/service_role.h"
+#include "aws/gateway/service.h"
+#include "aws/gateway/upstream/upstream.h"
+#include "aws/iam/cluster_access.h"
+#include "base/utf8.h"
+
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+[[noreturn]] void deny_local_function() {
+    throw ApiError{403,
+                   "AccessDeniedException",
+                   "Only the account's owner can change local functions. Use the window, or run 'ripariumctl "
+                   "function' as the same user and with the same XDG_STATE_HOME as the account.",
+                   {}};
+}
+
+/// Over HTTP, the owner proves itself by having approved the command or the URL, which takes write access to
+/// the user's state folder. No access key is enough, because a command runs outside the emulated account.
+JsonObject put_local_function(Call& call) {
+    LocalFunction function;
+    call.read(function);
+    if (function.command.empty() == function.url.empty() || function.command.find('\0') != std::string::npos)
+        throw_api_error("ValidationException", "Specify either a command or a URL.");
+    const bool is_http = function.url.starts_with("http://") || function.url.starts_with("https://");
+    if (!function.url.empty() && (!is_http || http::host_and_port(function.url) == "the URL"))
+        throw_api_error("ValidationException",
+                        "The URL is not valid. Use one such as http://127.0.0.1:9000/.");
+    const local::ApprovalStore approvals;
+    const api::Approval approval = local_function_approval(call.gateway.options().folder, function);
+    if (!call.by_owner && (call.caller != iam::root_arn || !approvals.contains(approval)))
+        deny_local_function();
+    const std::string arn = call.arn("lambda", "function:" + call.text("name"));
+    if (!function.role_arn.empty())
+        function.role_arn = check_service_role(call, function.role_arn, "lambda.amazonaws.com", arn);
+    call.store().lambda.local_functions[call.text("name")] = function;
+    approvals.grant(approval);
+    return {{"arn", arn}};
+}
+
+JsonObject delete_local_function(Call& call) {
+    if (call.caller != iam::root_arn) deny_local_function();
+    if (call.store().lambda.local_functions.erase(call.text("name")) == 0)
+        throw_api_error("ResourceNotFoundException",
+                        fmt::format("There is no local function {}.", call.text("name")));
+    return {};
+}
+
+JsonObject list_local_functions(Call& call) {
+    JsonArray all;
+    for (const auto& [name, function] : call.store().lambda.local_functions) {
+        const bool approved =
+            local::ApprovalStore().contains(local_function_approval(call.gateway.options().folder, function));
+        JsonObject one = to_json(function);
+        base::merge(
+            one, {{"name", name}, {"arn", call.arn("lambda", "function:" + name)}, {"approved", approved}});
+        all.push_back(std::move(one));
+    }
+    return {{"functions", all}};
+}
+
+std::shared_ptr<const pipelines::BatchContent> kept_batch(const Call& call) {
+    if (!call.store().lambda.mappings.contains(call.text("id")))
+        throw_api_error("ResourceNotFoundException", fmt::format("There is no mapping {}.", call.text("id")));
+    auto content = call.gateway.mappings().monitor(call.text("id"))->content(call.number("batchId"));
+    if (!content)
+        throw_api_error(
+            "ResourceNotFoundException",
+            fmt::format("Batch {} is not kept. Only the latest batches since the account was opened are.",
+                        call.number("batchId")));
+    return content;
+}
+
+JsonObject get_batch(Call& call) {
+    const auto batch = kept_batch(call);
+    return {{"event", batch->event}, {"response", base::as_utf8(batch->response)}, {"log", batch->log}};
+}
+
+/// Invokes the mapping's current function with the batch's event. No offset changes.
+JsonObject replay_batch(Call& call) {
+    const auto batch = kept_batch(call);
+    const std::string& arn = call.store().lambda.mappings.at(call.text("id")).function_arn;
+    Upstream& upstream = call.gateway.upstream();
+    upstream.run_in_background([self = call.shared_from_this(),
+                                aws = upstream.client(std::string(iam::region_of(arn))),
+                                target = call.gateway.mappings().function_target(arn),
+                                batch](const std::stop_token& stop) -> Upstream::Continuation {
+        return [self, result = pipelines::invoke_function(aws, target, batch->event, stop)] {
+            self->gateway.run(self, [&](Call&) {
+                if (!result)
+                    throw_api_error(result.error().code.empty() ? "FunctionUnavailableException"
+                                                                : result.error().code,
+                                    "The function was not run: " + result.error().message);
+                return JsonObject{{"response", base::as_utf8(result->payload)},
+                                  {"functionError", result->function_error},
+                                  {"log", result->log}};
+            });
+        };
+    });
+    call.is_deferred = true;
+    return {};
+}
+
+} // namespace
+
+std::vector<Operation> function_operations() {
+    using enum Protocols;
+    using enum Effect;
+    return {{"PutLocalFunction", aws_json, writes, needs("riparium:PutLocalFunction", any_resource),
+             put_local_function},
+            {"DeleteLocalFunction", aws_json, writes, needs("riparium:DeleteLocalFunction", any_resource),
+             delete_local_function},
+            {"ListLocalFunctions", aws_json, reads, needs("riparium:ListLocalFunctions", any_resource),
+             list_local_functions},
+            {"GetBatch", aws_json, reads, needs("riparium:GetBatch", any_resource), get_batch},
+            {"ReplayBatch", aws_json, reads, needs("riparium:ReplayBatch", any_resource), replay_batch}};
+}
+
+} // namespace gateway
