@@ -46,9 +46,11 @@ void validate_parameters(const base::JsonObject& given) {
 
 void evaluate_expression(std::string_view text) {
     try {
-        const auto results = gateway::evaluate_math({{"e", std::string(text)}, {"m1", "", {"m", 60, {{0, 1}, {120, 0}}}}}, {0, 300});
+        const auto results = gateway::evaluate_math(
+            {{"e", std::string(text)}, {"m1", "", {"m", 60, {{0, 1}, {120, 0}}}}}, {0, 300});
         for (const gateway::MetricSeries& series : results[0])
-            for (const auto& [time, value] : series.points) RIPARIUM_ASSERT(std::isfinite(value), "a datapoint is not a number");
+            for (const auto& [time, value] : series.points)
+                RIPARIUM_ASSERT(std::isfinite(value), "a datapoint is not a number");
     } catch (const gateway::MathError& error) {
         RIPARIUM_ASSERT(!error.message.empty(), "an error of metric math has no message");
     }
