@@ -1,0 +1,271 @@
+#!/usr/bin/env python3
+"""Tests Firehose through boto3, with a fake upstream that has only S3's PutObject and Lambda's Invoke."""
+import base64
+import gzip
+import http.server
+import io
+import json
+import os
+import pathlib
+import struct
+import subprocess
+import threading
+import unittest
+import urllib.parse
+import zipfile
+
+import aws
+import confluent_kafka
+import snappy
+from aws import Account, expect_error, policy
+from raw_client import until
+from server import CTL, Folder
+
+ROLE = 'arn:aws:iam::000000000000:role/only-on-aws'
+NEWLINE = {'Type': 'AppendDelimiterToRecord'}
+
+
+class Upstream(http.server.ThreadingHTTPServer):
+    """`buckets` has a dict of objects for each bucket. `functions` has a callable for each name."""
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        protocol_version = 'HTTP/1.1'
+
+        def respond(self, status, body=b'', headers=()):
+            self.send_response(status)
+            for header in ('Content-Length', len(body)), *headers:
+                self.send_header(*header)
+            self.end_headers()
+            self.wfile.write(body)
+
+        def do_PUT(self):
+            body = self.rfile.read(int(self.headers['Content-Length']))
+            _, bucket, key = urllib.parse.unquote(self.path).split('/', 2)
+            if bucket == 'unreachable' and bucket not in self.server.buckets:
+                self.close_connection = True
+            elif bucket not in self.server.buckets:
+                self.respond(404, b'<Error><Code>NoSuchBucket</Code><Message>No bucket.</Message></Error>')
+            else:
+                self.server.buckets[bucket][key] = body
+                self.respond(200)
+
+        def do_POST(self):
+            event = json.loads(self.rfile.read(int(self.headers['Content-Length'])))
+            function = self.server.functions[urllib.parse.unquote(self.path).split('/')[3].split(':')[-1]]
+            try:
+                self.respond(200, json.dumps(function(event)).encode())
+            except ZeroDivisionError:
+                self.respond(200, b'{"errorMessage": "division by zero"}', [('X-Amz-Function-Error', 'Unhandled')])
+
+        def log_message(self, *_):
+            pass
+
+    def __init__(self):
+        super().__init__(('127.0.0.1', 0), self.Handler)
+        self.buckets, self.functions, self.url = {}, {}, f'http://127.0.0.1:{self.server_port}'
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+def processors(*items):
+    return {'Enabled': True, 'Processors': list(items)}
+
+
+def function_processor(name):
+    parameters = {'LambdaArn': f'arn:aws:lambda:us-east-1:000000000000:function:{name}', 'NumberOfRetries': '1'}
+    return {'Type': 'Lambda', 'Parameters': [{'ParameterName': key, 'ParameterValue': value} for key, value in parameters.items()]}
+
+
+def hadoop_snappy(data):
+    plain = b''
+    while data:
+        _, size = struct.unpack('>II', data[:8])
+        plain, data = plain + snappy.uncompress(data[8:8 + size]), data[8 + size:]
+    return plain
+
+
+class Firehose(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.upstream = Upstream()
+        cls.addClassCleanup(cls.upstream.server_close)
+        aws.serve(cls, '--upstream', cls.upstream.url)
+
+    def setUp(self):
+        self.firehose = self.account.client('firehose')
+
+    def create(self, name, source=None, has_bucket=True, **destination):
+        """Creates a stream that writes to the bucket of the same name."""
+        if has_bucket:
+            self.upstream.buckets[name] = {}
+        source = {'DeliveryStreamType': 'MSKAsSource', 'MSKSourceConfiguration': source} if source else {}
+        self.firehose.create_delivery_stream(DeliveryStreamName=name, **source, ExtendedS3DestinationConfiguration={
+            'RoleARN': ROLE, 'BucketARN': f'arn:aws:s3:::{name}', 'BufferingHints': {'SizeInMBs': 1, 'IntervalInSeconds': 0}, **destination})
+
+    def put(self, name, *records):
+        self.firehose.put_record_batch(DeliveryStreamName=name, Records=[{'Data': record} for record in records])
+
+    def describe(self, name):
+        return self.firehose.describe_delivery_stream(DeliveryStreamName=name)['DeliveryStreamDescription']
+
+    def await_problem(self, name, code):
+        until(lambda: self.describe(name).get('FailureDescription', {'Details': ':'})['Details'].split(':')[0] == code, f'the problem "{code}"')
+
+    def content(self, bucket, prefix=''):
+        return b''.join(body for key, body in sorted(dict(self.upstream.buckets[bucket]).items()) if key.startswith(prefix))
+
+    def await_content(self, bucket, expected, prefix=''):
+        until(lambda: len(self.content(bucket, prefix)) >= len(expected), f'{expected[:50]} in {bucket}')
+        self.assertEqual(self.content(bucket, prefix), expected)
+
+    def role(self, name):
+        """Returns the ARN of a role without permissions, and a function that allows it one action."""
+        iam = self.account.client('iam')
+        trust = {'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'firehose.amazonaws.com'}}]}
+        arn = iam.create_role(RoleName=name, AssumeRolePolicyDocument=json.dumps({'Version': '2012-10-17', **trust}))['Role']['Arn']
+        return arn, lambda action, resource='*': iam.put_role_policy(
+            RoleName=name, PolicyName=action.split(':')[1], PolicyDocument=policy(('Allow', action, resource)))
+
+    def test_life_cycle(self):
+        stream = {'DeliveryStreamName': 'cycle'}
+        self.create('cycle', Prefix='a/')
+        self.assertEqual(expect_error(self.create, 'cycle')[1], 'ResourceInUseException')
+        change = {**stream, 'CurrentDeliveryStreamVersionId': '1', 'DestinationId': self.describe('cycle')['Destinations'][0]['DestinationId'],
+                  'ExtendedS3DestinationUpdate': {'CustomTimeZone': 'Asia/Tokyo'}}
+        self.firehose.update_destination(**change)
+        self.assertEqual(expect_error(self.firehose.update_destination, **change)[1], 'ConcurrentModificationException')
+        described = self.describe('cycle')['Destinations'][0]['ExtendedS3DestinationDescription']
+        self.assertEqual([described[key] for key in ('Prefix', 'CustomTimeZone', 'S3BackupMode')], ['a/', 'Asia/Tokyo', 'Disabled'])
+        self.firehose.tag_delivery_stream(**stream, Tags=[{'Key': key, 'Value': 'v'} for key in 'abc'])
+        self.firehose.untag_delivery_stream(**stream, TagKeys=['a'])
+        tags = self.firehose.list_tags_for_delivery_stream(**stream, Limit=1)
+        self.assertEqual((tags['Tags'], tags['HasMoreTags']), ([{'Key': 'b', 'Value': 'v'}], True))
+        self.firehose.start_delivery_stream_encryption(**stream)
+        self.assertTrue(self.firehose.put_record(**stream, Record={'Data': b'x'})['Encrypted'])
+        self.firehose.stop_delivery_stream_encryption(**stream)
+        self.assertEqual(self.describe('cycle')['DeliveryStreamEncryptionConfiguration'], {'Status': 'DISABLED'})
+        self.await_content('cycle', b'x')
+        self.assertRegex(*self.upstream.buckets['cycle'], r'^a/\d{4}/\d\d/\d\d/\d\d/cycle-2-\d{4}(-\d\d){5}-[-0-9a-f]{36}$')
+        self.assertIn('cycle', self.firehose.list_delivery_streams(Limit=100)['DeliveryStreamNames'])
+        self.assertEqual(self.account.client('firehose', region='eu-west-1').list_delivery_streams()['DeliveryStreamNames'], [])
+        self.firehose.delete_delivery_stream(**stream)
+        self.assertEqual(expect_error(self.describe, 'cycle')[1], 'ResourceNotFoundException')
+
+    def test_what_is_not_supported_is_rejected(self):
+        backup = {'RoleARN': ROLE, 'BucketARN': 'arn:aws:s3:::b'}
+        for cause, request in {
+                'HttpEndpoint': {'HttpEndpointDestinationConfiguration': {'EndpointConfiguration': {'Url': 'https://a'}, 'S3Configuration': backup}},
+                'stream types': {'DeliveryStreamType': 'KinesisStreamAsSource', 'S3DestinationConfiguration': backup},
+                'dynamic partitioning': {'ExtendedS3DestinationConfiguration': {**backup, 'DynamicPartitioningConfiguration': {'Enabled': True}}},
+                'Exactly one': {}}.items():
+            _, code, message = expect_error(self.firehose.create_delivery_stream, DeliveryStreamName='no', **request)
+            self.assertEqual(code, 'InvalidArgumentException')
+            self.assertIn(cause, message)
+
+    def test_a_batch_holds_four_megabytes(self):
+        self.create('large')
+        records = [bytes([number]) * 1_000_000 for number in range(5)]
+        self.assertEqual(expect_error(self.put, 'large', *records[:4], records[4][:200_000])[1], 'InvalidArgumentException')
+        self.put('large', *records[:4])
+        self.await_content('large', b''.join(records[:4]))
+        self.assertEqual(len(self.upstream.buckets['large']), 2)
+
+    def test_other_programs_read_every_format(self):
+        data = os.urandom(1000) * 100
+        formats = {'GZIP': ('.gz', gzip.decompress), 'ZIP': ('.zip', lambda body: (file := zipfile.ZipFile(io.BytesIO(body))).read(*file.namelist())),
+                   'Snappy': ('.snappy', snappy.StreamDecompressor().decompress), 'HADOOP_SNAPPY': ('.hsnappy', hadoop_snappy)}
+        for name in formats:
+            self.create(name, CompressionFormat=name)
+            self.put(name, data)
+        for name, (extension, decompress) in formats.items():
+            self.assertEqual(decompress(until(lambda: self.content(name), name)), data)
+            self.assertTrue(min(self.upstream.buckets[name]).endswith(extension))
+
+    def test_delivery_waits_for_the_permission_the_upstream_and_the_bucket(self):
+        role, allow = self.role('writer')
+        self.create('unreachable', has_bucket=False, RoleARN=role, Prefix='raw/')
+        self.put('unreachable', b'a')
+        self.await_problem('unreachable', 'S3.AccessDenied')
+        allow('s3:PutObject', 'arn:aws:s3:::*/raw/*')
+        self.await_problem('unreachable', 'S3.ServiceUnavailable')
+        self.firehose.update_destination(DeliveryStreamName='unreachable', CurrentDeliveryStreamVersionId='1', DestinationId='destinationId-000000000001',
+                                         ExtendedS3DestinationUpdate={'BucketARN': 'arn:aws:s3:::late'})
+        self.await_problem('unreachable', 'S3.NoSuchBucket')
+        self.upstream.buckets['late'] = {}
+        self.await_content('late', b'a')
+        self.await_problem('unreachable', '')
+
+    def test_a_function_transforms_records_and_its_failures_go_to_the_error_prefix(self):
+        def upper(event):
+            results = {b'drop': 'Dropped', b'fail': 'ProcessingFailed'}
+            return {'records': [{'recordId': record['recordId'], 'result': results.get(data, 'Ok'), 'data': base64.b64encode(data.upper()).decode()}
+                                for record in event['records'] for data in [base64.b64decode(record['data'])]]}
+        role, allow = self.role('transformer')
+        allow('s3:PutObject')
+        self.create('upper', RoleARN=role, Prefix='ok/', ErrorOutputPrefix='bad/', ProcessingConfiguration=processors(function_processor('f'), NEWLINE),
+                    S3BackupMode='Enabled', S3BackupConfiguration={'RoleARN': role, 'BucketARN': 'arn:aws:s3:::upper', 'Prefix': 'backup/'})
+        self.upstream.functions['f'] = upper
+        self.put('upper', b'a', b'drop', b'fail', b'b')
+        self.await_problem('upper', 'Lambda.InvokeAccessDenied')
+        allow('lambda:InvokeFunction')
+        self.await_content('upper', b'A\nB\n', 'ok/')
+        for data, function, code in (b'crash', lambda _: 1 / 0, 'Lambda.FunctionError'), (b'junk', lambda _: 'junk', 'Lambda.JsonProcessingException'):
+            self.upstream.functions['f'] = function
+            self.put('upper', data)
+            until(lambda: data in self.content('upper', 'backup/'), 'the backup')
+            self.await_problem('upper', code)
+        failures = map(json.loads, self.content('upper', 'bad/processing-failed/').splitlines())
+        self.assertEqual([(base64.b64decode(line['rawData']), line['errorCode'], line['attemptsMade']) for line in failures], [
+            (b'fail', 'Lambda.ProcessingFailedStatus', 1), (b'crash', 'Lambda.FunctionError', 2), (b'junk', 'Lambda.JsonProcessingException', 2)])
+        self.upstream.functions['f'] = upper
+        self.put('upper', b'c')
+        self.await_content('upper', b'A\nB\nC\n', 'ok/')
+        self.await_problem('upper', '')
+
+    def test_nothing_is_lost_to_kill_9(self):
+        with Folder() as folder, Account(folder, '--upstream', self.upstream.url) as account:
+            self.firehose = account.client('firehose')
+            cluster = account.create('source', Provisioned=aws.provisioned(**aws.PLAIN))
+            account.kafka.create_topic(ClusterArn=cluster, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+
+            def produce(*values):
+                producer = confluent_kafka.Producer({'bootstrap.servers': account.brokers(cluster), 'enable.idempotence': True, 'log_level': 0})
+                for value in values:
+                    producer.produce('orders', value)
+                self.assertEqual(producer.flush(60), 0)
+            produce(b'before')
+            source = {'MSKClusterARN': cluster, 'TopicName': 'orders', 'AuthenticationConfiguration': {'RoleARN': ROLE, 'Connectivity': 'PRIVATE'}}
+            self.create('topic', source, has_bucket=False, ProcessingConfiguration=processors(NEWLINE))
+            self.create('direct', has_bucket=False)
+            self.assertEqual(expect_error(self.put, 'topic', b'x')[1], 'InvalidArgumentException')
+            produce(b'a', None, b'b')
+            self.put('direct', b'c', b'd')
+            self.await_problem('topic', 'S3.NoSuchBucket')
+            account.kill()
+            self.upstream.buckets.update(topic={}, direct={})
+            self.firehose = account.start().client('firehose')
+            self.await_content('direct', b'cd')
+            self.await_content('topic', b'a\n\nb\n')
+            account.kafka.delete_cluster(ClusterArn=cluster)
+            self.await_problem('topic', 'MSK.ClusterNotFound')
+            self.firehose.delete_delivery_stream(DeliveryStreamName='direct')
+            until(lambda: not any(pathlib.Path(folder, 'firehose').iterdir()), 'the spool is removed')
+
+    def test_the_command_line(self):
+        def ctl(*words, code=0):
+            done = subprocess.run([CTL, 'firehose', *words, '--data-dir', self.account.folder], capture_output=True, text=True)
+            self.assertEqual(done.returncode, code, done.stderr)
+            return done.stdout + done.stderr
+        ctl('create', 'cli', '--bucket', 'cli', '--prefix', 'p/', '--buffer-interval', '0', '--newline')
+        self.put('cli', b'a')
+        until(lambda: 'Create the bucket' in ctl('describe', 'cli'), 'the fix')
+        self.upstream.buckets['cli'] = {}
+        self.await_content('cli', b'a\n')
+        until(lambda: json.loads(ctl('describe', 'cli', '--output', 'json'))['deliveredRecords'] == 1, 'the count')
+        self.assertIn('s3://cli/p/', ctl('list'))
+        self.assertIn('no cluster', ctl('create', 'other', '--bucket', 'b', '--cluster', 'none', '--topic', 't', code=1))
+        ctl('delete', 'cli')
+        self.assertIn('firehose list', ctl('describe', 'cli', code=1))
+
+
+if __name__ == '__main__':
+    unittest.main()
