@@ -1,0 +1,46 @@
+#pragma once
+// Calls the endpoint of a running AWS account as its root, with the key and the port from the account's
+// folder. The calls block. An error is ready for report_failure().
+
+#include "app/ctl/command.h"
+#include "base/clock.h"
+#include "base/json_members.h"
+#include "base/result.h"
+
+#include <filesystem>
+
+namespace ctl {
+
+inline constexpr Option account_option{
+    "--account", "DIR",
+    "Use the AWS account in this folder, as given to 'aws serve' (default: the window's account)"};
+
+class AccountClient {
+public:
+    /// Reads the folder that --account names. It does not connect yet.
+    static base::Result<AccountClient> open(const Invocation& call);
+
+    const std::filesystem::path& folder() const { return folder_; }
+    /// Returns the ARN of the cluster with this name or ARN.
+    base::Result<std::string> cluster_arn(const std::string& name) const;
+
+    /// Calls an operation of a service with the JSON protocol, such as "riparium" or "firehose".
+    base::Result<base::JsonObject> call(const std::string& service, const std::string& operation,
+                                        const base::JsonObject& input,
+                                        const std::string& region = "us-east-1",
+                                        base::Duration timeout = std::chrono::seconds(90)) const;
+    /// Calls an operation of a REST service, such as "lambda". `path` is URL-encoded and has no query.
+    base::Result<base::JsonObject> call_rest(const std::string& service, const std::string& method,
+                                             const std::string& path, const base::JsonObject& input,
+                                             const std::string& region) const;
+
+private:
+    struct Request;
+    base::Result<base::JsonObject> send(const Request& request) const;
+
+    std::filesystem::path folder_;
+    std::string host_, key_id_, secret_key_;
+    std::vector<std::pair<std::string, std::string>> clusters_; ///< Names and ARNs.
+};
+
+} // namespace ctl

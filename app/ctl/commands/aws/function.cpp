@@ -1,0 +1,107 @@
+// ripariumctl function add, list and remove: Lambda functions that run as a local command or behind a URL.
+
+#include "app/ctl/commands/aws/account_client.h"
+#include "app/ctl/option_values.h"
+#include "app/ctl/output.h"
+#include "app/ctl/table.h"
+#include "aws/gateway/account_folder.h"
+
+#include <fmt/format.h>
+
+namespace ctl {
+
+namespace {
+
+/// The account runs elsewhere, so relative paths need the user's current folder.
+std::string command_in_current_folder(const std::string& command) {
+    std::error_code error;
+    std::string quoted;
+    for (const char c : std::filesystem::current_path(error).string())
+        quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return fmt::format("cd '{}' || exit; {}", quoted, command);
+}
+
+int function_add(const Invocation& call) {
+    gateway::LocalFunction function{.command = call.value("--command").value_or(""),
+                                    .url = call.value("--url").value_or(""),
+                                    .role_arn = call.value("--role").value_or("")};
+    if (function.command.empty() == function.url.empty())
+        return usage_error("function add requires either --command COMMAND or --url URL.");
+    if (!function.command.empty()) function.command = command_in_current_folder(function.command);
+    ValueReader values(call);
+    function.timeout_s =
+        (values.duration_ms("--timeout", 1000, 86'400'000, function.timeout_s * 1000) + 999) / 1000;
+    if (!values.ok()) return exit_usage;
+    const auto account = AccountClient::open(call);
+    if (!account) return report_failure(account.error().detail);
+
+    // The approval is what proves to the account that its owner is calling.
+    const local::ApprovalStore approvals;
+    const api::Approval approval = gateway::local_function_approval(account->folder(), function);
+    const bool was_approved = approvals.contains(approval);
+    if (const auto stored = approvals.set(approval, true); !stored)
+        return report_failure(stored.error().detail);
+    base::JsonObject input = base::to_json(function);
+    input["name"] = call.arguments[0];
+    if (const auto put = account->call("riparium", "PutLocalFunction", input); !put) {
+        (void)approvals.set(approval, was_approved);
+        return report_failure(put.error().detail);
+    }
+    return report_done(fmt::format("Added the local function {}.", call.arguments[0]));
+}
+
+int function_list(const Invocation& call) {
+    const auto account = AccountClient::open(call);
+    const auto listed = account ? account->call("riparium", "ListLocalFunctions", {}) : account.error();
+    if (!listed) return report_failure(listed.error().detail);
+    const base::JsonArray& functions = base::array_at(*listed, "functions");
+    if (call.wants_json()) return print_json(functions);
+    if (functions.empty()) return print("No local functions. Add one with 'ripariumctl function add'.\n");
+    Table table{"NAME", "STATE", "TIMEOUT", "TARGET"};
+    for (const base::Json& item : functions) {
+        const base::JsonObject& function = item.as_object();
+        table.row({base::text_at(function, "name"),
+                   base::flag_at(function, "approved") ? "approved" : "blocked",
+                   fmt::format("{}s", base::number_at(function, "timeoutSeconds")),
+                   base::text_at(function, "command") + base::text_at(function, "url")});
+    }
+    return print(table.text());
+}
+
+int function_remove(const Invocation& call) {
+    const auto account = AccountClient::open(call);
+    const auto removed = account
+                             ? account->call("riparium", "DeleteLocalFunction", {{"name", call.arguments[0]}})
+                             : account.error();
+    if (!removed) return report_failure(removed.error().detail);
+    return report_done(fmt::format("Removed the local function {}.", call.arguments[0]));
+}
+
+} // namespace
+
+// clang-format off
+Commands function_commands() {
+    return {
+        {section::aws, "function add", "NAME", "Define a Lambda function as a local command or URL", Target::no_cluster, function_add,
+         {{"--command", "COMMAND", "Run this shell command in the current folder, with the event on standard input"},
+          {"--url", "URL", "POST the event to this URL"},
+          {"--timeout", "DURATION", "Fail an invocation after this time, at most 24h (default: 15min)"},
+          {"--role", "ARN", "Read Kafka with this IAM role (default: the role that the mapping already has, or the account root)"},
+          account_option},
+         "Event source mappings and Firehose transformations invoke it. It replaces a local function of the same name, and overrides one in the AWS emulator, so that "
+         "a handler can run under a debugger. An invocation succeeds with exit code 0 or an HTTP status of 2xx.\n"
+         "  ripariumctl function add orders --url http://127.0.0.1:9000/ --timeout 2h\n"
+         "  ripariumctl function add orders --command 'python3 handler.py' --account account"},
+        {section::aws, "function list", "", "List the local functions", Target::no_cluster, function_list,
+         {account_option, output_option},
+         "A function from someone else's account folder is blocked until you approve it with `approval grant`.\n"
+         "  ripariumctl function list"},
+        {section::aws, "function remove", "NAME", "Remove a local function", Target::no_cluster, function_remove,
+         {account_option},
+         "Its mappings then invoke the AWS emulator's function of that name.\n"
+         "  ripariumctl function remove orders"},
+    };
+}
+// clang-format on
+
+} // namespace ctl
