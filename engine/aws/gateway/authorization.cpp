@@ -27,15 +27,20 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
         if (std::string key = key_arn(call, id); !key.empty()) return key;
         break;
     case Resource::Type::user:
-        return iam::user_arn(id);
+        return call.store().iam.arn_of("user", id, call.text("Path", "/"));
     case Resource::Type::role:
-        return iam::role_arn(id);
+        return call.store().iam.arn_of("role", id, call.text("Path", "/"));
     case Resource::Type::policy:
-        return fmt::format("arn:aws:iam::{}:policy/{}", iam::account_id, id);
+        return call.store().iam.arn_of("policy", id, call.text("Path", "/"));
+    case Resource::Type::profile:
+        return call.store().iam.arn_of("instance-profile", id, call.text("Path", "/"));
     case Resource::Type::alarm:
         return call.arn("cloudwatch", "alarm:" + id);
     case Resource::Type::log_group:
-        return call.arn("logs", fmt::format("log-group:{}:*", id));
+        return call.arn("logs", fmt::format("log-group:{}:{}", log_group_name(id),
+                                            call.in.contains("logStreamName")
+                                                ? "log-stream:" + call.text("logStreamName")
+                                                : "*"));
     }
     return id.starts_with("arn:") ? id : "*";
 }
@@ -45,6 +50,15 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
     throw ApiError{403, is_json ? "AccessDeniedException" : "AccessDenied", std::move(message), {}};
 }
 
+/// Returns the policy of a secret or a KMS key. It never applies to the root, which could not repair it.
+std::optional<iam::Policy> secret_or_key_policy(const Call& call, const std::string& resource) {
+    const Secret* secret = find_in(call.store().secrets_manager.secrets, resource);
+    const KmsKey* key = find_in(call.store().kms.keys, resource);
+    if (call.caller == iam::root_arn || (!secret && !key)) return std::nullopt;
+    auto policy = iam::Policy::parse(secret ? secret->policy : key->policy, iam::Policy::Kind::resource);
+    return policy ? std::optional(std::move(*policy)) : std::nullopt;
+}
+
 void require_action(const Call& call, const std::string& action, const std::string& resource,
                     std::string_view passed_to_service = {}) {
     const bool repairs_policy =
@@ -52,6 +66,8 @@ void require_action(const Call& call, const std::string& action, const std::stri
     const auto cluster = call.store().msk.clusters.contains(resource) && !repairs_policy
                              ? call.gateway.cluster_access(resource)
                              : nullptr;
+    const std::optional<iam::Policy> policy =
+        cluster ? cluster->policy : secret_or_key_policy(call, resource);
     const JsonObject tags = call.tags_of(call.text("clusterArn", resource));
     const iam::Decision decision =
         call.gateway.identity_store().decide({.caller = call.caller,
@@ -62,7 +78,7 @@ void require_action(const Call& call, const std::string& action, const std::stri
                                               .region = call.region,
                                               .tags = &tags,
                                               .passed_to_service = passed_to_service},
-                                             cluster && cluster->policy ? &*cluster->policy : nullptr);
+                                             policy ? &*policy : nullptr);
     if (!decision.allowed) deny_access(call, denial_message(call.caller, action, resource, decision));
 }
 
@@ -98,7 +114,9 @@ std::string denial_message(std::string_view caller, std::string_view action, std
                            const iam::Decision& decision) {
     return fmt::format(
         "User: {} is not authorized to perform: {} on resource: {} {}", caller, action, resource,
-        !decision.denied ? fmt::format("because no identity-based policy allows the {} action", action)
+        decision.deciding_statement.starts_with("permissions boundary")
+            ? fmt::format("because its permissions boundary does not allow the {} action", action)
+        : !decision.denied ? fmt::format("because no identity-based policy allows the {} action", action)
         : decision.deciding_statement.starts_with("cluster policy:")
             ? "with an explicit deny in a resource-based policy"
             : "with an explicit deny in an identity-based policy");
@@ -136,8 +154,8 @@ void require_action_in(const Call& call, const std::string& cluster_arn, Resourc
         deny_access(call, std::move(denial));
 }
 
-void require_api_action(const Call& call, const std::string& action) {
-    if (!call.by_owner) require_action(call, action, "*");
+void require_api_action(const Call& call, const std::string& action, const std::string& resource) {
+    if (!call.by_owner) require_action(call, action, resource);
 }
 
 bool may_describe(const Call& call, std::string_view topic) {
@@ -146,7 +164,11 @@ bool may_describe(const Call& call, std::string_view topic) {
 }
 
 void require_pass_role(const Call& call, const std::string& role_arn, std::string_view service_principal) {
-    require_action(call, "iam:PassRole", role_arn, service_principal);
+    // A policy may name the role by its path, which `role_arn` can lack.
+    const std::string name = role_arn.substr(role_arn.rfind('/') + 1);
+    const IamStore& store = call.store().iam;
+    require_action(call, "iam:PassRole", store.roles.contains(name) ? store.arn_of("role", name) : role_arn,
+                   service_principal);
 }
 
 std::string replicator_denial(AwsGateway& gateway, const std::string& role_arn,

@@ -23,9 +23,9 @@ void require_cluster_action(const Call& call, wire::ResourceType type, wire::Acl
 /// Like require_cluster_action(), but for another cluster, such as one that the call creates.
 void require_action_in(const Call& call, const std::string& cluster_arn, wire::ResourceType type,
                        wire::AclOperation operation, std::string_view name = {});
-/// Throws AccessDenied unless the caller may perform an API action that names no resource, such as
-/// kafka:CreateClusterV2. The account's owner always may.
-void require_api_action(const Call& call, const std::string& action);
+/// Throws AccessDenied unless the caller may perform an API action, such as kafka:CreateClusterV2, on the
+/// resource. The account's owner always may.
+void require_api_action(const Call& call, const std::string& action, const std::string& resource = "*");
 /// Whether the caller may describe a topic of the cluster that the call names.
 bool may_describe(const Call& call, std::string_view topic);
 /// Throws AccessDenied unless the caller may pass the role to the service (iam:PassRole).

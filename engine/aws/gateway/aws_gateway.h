@@ -32,6 +32,7 @@ public:
     const AccountOptions& options() const { return options_; }
     /// Whether the port is bound to loopback.
     bool is_local() const { return options_.address.starts_with("127."); }
+    storage::Disk& disk() { return disk_; }
     const base::Clock& clock() const { return clock_; }
     base::TimestampMs now() const { return clock_.wall_ms(); }
 

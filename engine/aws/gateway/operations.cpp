@@ -200,6 +200,7 @@ void scale_storage(AwsGateway& gateway) {
         RIPARIUM_ASSERT(cluster, "a scalable target has outlived its cluster");
         const ClusterReconciler* reconciler = gateway.reconciler(arn);
         if (!scaling.policy || !reconciler ||
+            flag_at(scaling.target.other_members, "SuspendedState.DynamicScalingOutSuspended") ||
             !storage_cooldown_elapsed(store.settings, *cluster, gateway.now()))
             continue;
         const msk::ClusterInfo info = live_cluster_info(gateway, *cluster);

@@ -52,6 +52,9 @@ std::string secret_arn(const Call& call, const std::string& id);
 /// Returns the ARN for a key's ID, ARN or alias, or an empty string.
 std::string key_arn(const Call& call, const std::string& id);
 
+/// Returns the name for a log group's name or ARN.
+std::string log_group_name(const std::string& id);
+
 /// Implements CreateClusterV2 and returns the new entry.
 Cluster& create_cluster(Call& call, const JsonObject& request);
 /// Implements CreateConfiguration and returns the ARN.

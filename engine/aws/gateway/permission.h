@@ -19,6 +19,7 @@ struct Resource {
         user,      ///< This type and the following ones: the member is the resource's name.
         role,      ///< An IAM role.
         policy,    ///< A managed IAM policy.
+        profile,   ///< An IAM instance profile.
         alarm,     ///< A CloudWatch alarm.
         log_group, ///< A CloudWatch Logs group.
     };

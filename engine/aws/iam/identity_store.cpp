@@ -1,5 +1,6 @@
 #include "aws/iam/identity_store.h"
 
+#include "aws/iam/aws_managed_policies.h"
 #include "aws/iam/sigv4.h"
 #include "base/base64.h"
 #include "base/text.h"
@@ -22,6 +23,17 @@ std::string role_arn(std::string_view name) {
     return fmt::format("arn:aws:iam::{}:role/{}", account_id, name);
 }
 
+namespace {
+
+/// Returns an empty string for an unknown policy, which grants nothing.
+std::string managed_document(const base::JsonObject& account, const std::string& name_or_arn) {
+    if (const AwsManagedPolicy* policy = find_aws_managed_policy(name_or_arn)) return policy->document;
+    const base::Json* own = object_at(account, "policies").if_contains(name_or_arn);
+    return own && own->is_string() ? std::string(own->get_string()) : std::string();
+}
+
+} // namespace
+
 base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& document) {
     IdentityStore directory;
     directory.any_credentials = base::flag_at(document, "anyCredentials", true);
@@ -40,10 +52,17 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
             Identity& identity = directory.identities_[arn];
             for (const auto& key : object_at(stored, "keys"))
                 directory.keys_[key.key()] = {arn, text_of(key.value()), std::nullopt};
+            for (const auto& key : object_at(stored, "inactiveKeys")) directory.keys_[key.key()] = {};
+            identity.arn_with_path =
+                arn.substr(0, arn.find('/')) + base::text_at(stored, "path", "/") + std::string(entry.key());
+            if (const std::string name = base::text_at(stored, "boundary"); !name.empty()) {
+                auto boundary = Policy::parse(managed_document(document, name), Policy::Kind::identity);
+                identity.boundary = boundary ? std::move(*boundary) : Policy();
+            }
             base::JsonObject texts = object_at(stored, "policies");
             for (const std::string& name : base::texts_at(stored, "attached"))
-                if (const base::Json* managed = object_at(document, "policies").if_contains(name))
-                    texts["policy/" + name] = *managed;
+                if (const std::string managed = managed_document(document, name); !managed.empty())
+                    texts[name.starts_with("arn:") ? name : "policy/" + name] = managed;
             for (const auto& text : texts) {
                 auto policy = Policy::parse(text_of(text.value()), Policy::Kind::identity);
                 if (!policy) return policy.error();
@@ -94,7 +113,21 @@ IdentityStore::find_principal(const std::string& access_key, const std::string& 
     return token.empty() ? AuthError::unknown_key : AuthError::unknown_token;
 }
 
-Decision IdentityStore::decide(const RequestContext& context, const Policy* resource_policy) const {
+const IdentityStore::Identity* IdentityStore::find_identity(std::string_view arn) const {
+    const auto found = identities_.find(without_path(arn));
+    return found == identities_.end() ? nullptr : &found->second;
+}
+
+RequestContext IdentityStore::with_principal(RequestContext context) const {
+    if (const Identity* own = find_identity(principal_arn(context.caller)))
+        context.principal_with_path = own->arn_with_path;
+    return context;
+}
+
+Decision IdentityStore::decide(const RequestContext& request, const Policy* resource_policy) const {
+    const Identity* own = find_identity(principal_arn(request.caller));
+    RequestContext context = request;
+    if (own) context.principal_with_path = own->arn_with_path;
     Decision decision{.allowed = context.caller == root_arn};
     const auto apply_policy = [&](std::string_view name, const Policy& policy) {
         const Policy::Evaluation ruling = policy.evaluate(context);
@@ -103,25 +136,29 @@ Decision IdentityStore::decide(const RequestContext& context, const Policy* reso
         if (allows && (decision.allowed || !ruling.names_caller)) return;
         decision = {allows, !allows, fmt::format("{}: {}", name, ruling.statement->name)};
     };
-    if (const auto own = identities_.find(principal_arn(context.caller)); own != identities_.end())
-        for (const auto& [name, policy] : own->second.policies) apply_policy(name, policy);
+    if (own)
+        for (const auto& [name, policy] : own->policies) apply_policy(name, policy);
     else if (context.caller != root_arn)
         return decision; // The identity was deleted after it authenticated.
     if (resource_policy) apply_policy("cluster policy", *resource_policy);
-    return decision;
+    if (!decision.allowed || !own || !own->boundary) return decision;
+    const Statement* limit = own->boundary->evaluate(context).statement;
+    if (!limit) return {false, false, "permissions boundary"};
+    return limit->allows ? decision : Decision{false, true, "permissions boundary: " + limit->name};
 }
 
 bool IdentityStore::may_assume(const RequestContext& context) const {
-    const auto role = identities_.find(context.resource);
-    if (role == identities_.end()) return false;
-    const Statement* trusts = role->second.trust.evaluate(context).statement;
-    return trusts && decide(context, &role->second.trust).allowed;
+    const Identity* role = find_identity(context.resource);
+    if (!role) return false;
+    RequestContext on_role = with_principal(context);
+    on_role.resource = role->arn_with_path;
+    return role->trust.evaluate(on_role).statement && decide(on_role, &role->trust).allowed;
 }
 
 bool IdentityStore::trusts_service(const RequestContext& context) const {
-    const auto role = identities_.find(context.resource);
-    if (role == identities_.end()) return false;
-    const Policy::Evaluation ruling = role->second.trust.evaluate(context);
+    const Identity* role = find_identity(context.resource);
+    if (!role) return false;
+    const Policy::Evaluation ruling = role->trust.evaluate(context);
     return ruling.statement && ruling.statement->allows && ruling.names_caller;
 }
 

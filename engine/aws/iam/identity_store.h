@@ -5,6 +5,9 @@
 //     "users": { "alice": { "keys": { "AKIA...": "secret" }, "policies": { "writes": "{...}" } } },
 //     "roles": { "app": { "trust": "{...}", "policies": {}, "attached": ["reads"] } },
 //     "policies": { "reads": "{...}" }, "deletedKeys": ["AKIA..."] }
+//
+// A user or role may also have "path", "boundary" and "inactiveKeys". An attached policy or a boundary is the
+// name of one of "policies", or the ARN of an AWS managed policy.
 #pragma once
 
 #include "aws/iam/policy.h"
@@ -53,23 +56,30 @@ public:
     Credentials issue_session_credentials(const std::string& arn, std::string access_key,
                                           base::TimestampMs until) const;
 
-    /// Evaluates the caller's policies and `resource_policy`. An explicit deny overrides any allow.
+    /// Evaluates the caller's policies and `resource_policy`. An explicit deny overrides any allow, and the
+    /// caller's permissions boundary must allow the request too.
     Decision decide(const RequestContext& context, const Policy* resource_policy = nullptr) const;
     /// `context.resource` is the role, whose trust policy must allow the call.
     bool may_assume(const RequestContext& context) const;
     /// Whether the role `context.resource` exists and trusts the service principal `context.caller`.
     bool trusts_service(const RequestContext& context) const;
-    bool contains(std::string_view arn) const { return identities_.contains(arn); }
+    bool contains(std::string_view arn) const { return find_identity(arn) != nullptr; }
 
 private:
     struct Identity {
         std::map<std::string, Policy> policies;
         Policy trust;
+        std::optional<Policy> boundary;
+        std::string arn_with_path;
     };
+    /// Accepts an ARN with or without its path. Returns null if it is unknown.
+    const Identity* find_identity(std::string_view arn) const;
+    /// Returns `context` with the caller's full ARN.
+    RequestContext with_principal(RequestContext context) const;
     std::string sign_claim(std::string_view purpose, std::string_view text) const;
 
     std::string session_key_;
-    std::map<std::string, Identity, std::less<>> identities_; ///< by ARN
+    std::map<std::string, Identity, std::less<>> identities_; ///< by ARN without the path
     std::map<std::string, Principal> keys_;
 };
 

@@ -72,6 +72,7 @@ std::string read_statement(const JsonObject& object, Policy::Kind kind, Statemen
                                               : "Missing required field Principal.";
     statement.principals = base::texts_at(object, "Principal");
     if (statement.principals.empty()) statement.principals = base::texts_at(object, "Principal.AWS");
+    for (std::string& principal : statement.principals) principal = without_path(principal);
     for (std::string& service : base::texts_at(object, "Principal.Service"))
         statement.principals.push_back(std::move(service));
     return read_conditions(object, statement);
@@ -87,13 +88,21 @@ std::string principal_arn(std::string_view caller) {
     return fmt::format("arn:aws:iam::{}:role/{}", account_id, rest.substr(0, rest.find('/')));
 }
 
+std::string without_path(std::string_view arn) {
+    const std::size_t slash = arn.find('/');
+    const std::string_view head = arn.substr(0, slash);
+    if (slash == arn.npos || !(head.ends_with(":role") || head.ends_with(":user"))) return std::string(arn);
+    return fmt::format("{}{}", head, arn.substr(arn.rfind('/')));
+}
+
 constexpr std::string_view tag_key = "aws:resourcetag/";
 
 std::optional<std::string> RequestContext::value_of(std::string_view key) const {
     const std::string name = base::lower_case(key);
     const bool is_user = caller.find(":user/") != caller.npos;
     if (name == "aws:username" && is_user) return std::string(caller.substr(caller.rfind('/') + 1));
-    if (name == "aws:principalarn") return principal_arn(caller);
+    if (name == "aws:principalarn")
+        return principal_with_path.empty() ? principal_arn(caller) : std::string(principal_with_path);
     if (name == "aws:principalaccount") return std::string(account_id);
     if (name == "aws:principaltype") return is_user ? "User" : caller == root_arn ? "Account" : "AssumedRole";
     if (name == "aws:sourceip" || name == "aws:vpcsourceip") return std::string(source_ip);

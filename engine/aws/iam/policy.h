@@ -27,6 +27,7 @@ struct RequestContext {
     bool secure_transport = false;                  ///< aws:SecureTransport: the request came over TLS
     std::string_view passed_to_service = {};        ///< iam:PassedToService, for iam:PassRole
     std::string_view source_arn = {};               ///< aws:SourceArn, when a service assumes a role
+    std::string_view principal_with_path = {};      ///< aws:PrincipalArn. IdentityStore sets it.
 
     static bool is_known_key(std::string_view key);
     /// Returns the value of a context key such as "aws:username" (case-insensitive), if present.
@@ -34,6 +35,9 @@ struct RequestContext {
 };
 /// Returns the role's ARN for an assumed-role session, and `caller` itself otherwise.
 std::string principal_arn(std::string_view caller);
+/// Turns ".../role/apps/NAME" into ".../role/NAME", and likewise for a user. Other text is unchanged. Names
+/// are unique in the account, so callers and principals are compared without their paths.
+std::string without_path(std::string_view arn);
 
 /// Wildcard match: "*" matches any text and "?" any character.
 bool matches(std::string_view pattern, std::string_view text, bool any_case = false);

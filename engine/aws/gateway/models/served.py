@@ -37,40 +37,68 @@ OPERATIONS = {
                                  'topicReplication logDelivery',
     },
     'iam': {
-        **each('GetUser DeleteUser PutUserPolicy GetUserPolicy DeleteUserPolicy CreateAccessKey DeleteAccessKey GetRole DeleteRole '
-               'UpdateAssumeRolePolicy PutRolePolicy GetRolePolicy DeleteRolePolicy DeletePolicy AttachUserPolicy AttachRolePolicy '
-               'DetachUserPolicy DetachRolePolicy'),
-        **each('ListUsers ListRoles ListPolicies', ''),
-        **each('ListUserPolicies ListAccessKeys ListAttachedUserPolicies', 'UserName'),
-        **each('ListRolePolicies ListAttachedRolePolicies', 'RoleName'),
-        'CreateUser': 'UserName PermissionsBoundary',
-        'CreateRole': 'RoleName AssumeRolePolicyDocument PermissionsBoundary',
-        'CreatePolicy': 'PolicyName PolicyDocument',
+        **each('CreateUser GetUser UpdateUser DeleteUser TagUser UntagUser PutUserPolicy GetUserPolicy DeleteUserPolicy CreateAccessKey '
+               'UpdateAccessKey DeleteAccessKey DeleteLoginProfile CreateRole GetRole UpdateRole UpdateRoleDescription DeleteRole TagRole '
+               'UntagRole UpdateAssumeRolePolicy PutRolePolicy GetRolePolicy DeleteRolePolicy'),
+        **each('CreatePolicy GetPolicy DeletePolicy TagPolicy UntagPolicy CreatePolicyVersion GetPolicyVersion SetDefaultPolicyVersion '
+               'DeletePolicyVersion AttachUserPolicy AttachRolePolicy DetachUserPolicy DetachRolePolicy PutUserPermissionsBoundary '
+               'PutRolePermissionsBoundary DeleteUserPermissionsBoundary DeleteRolePermissionsBoundary'),
+        **each('CreateInstanceProfile GetInstanceProfile DeleteInstanceProfile AddRoleToInstanceProfile RemoveRoleFromInstanceProfile '
+               'TagInstanceProfile UntagInstanceProfile'),
+        **each('ListUsers ListRoles ListInstanceProfiles', 'PathPrefix'),
+        **each('ListUserPolicies ListAccessKeys ListAttachedUserPolicies ListUserTags ListGroupsForUser ListMFADevices ListSSHPublicKeys '
+               'ListSigningCertificates ListServiceSpecificCredentials', 'UserName'),
+        **each('ListRolePolicies ListAttachedRolePolicies ListRoleTags ListInstanceProfilesForRole', 'RoleName'),
+        **each('ListPolicyTags ListPolicyVersions', 'PolicyArn'),
+        'ListInstanceProfileTags': 'InstanceProfileName',
+        'ListVirtualMFADevices': 'AssignmentStatus',
+        'ListPolicies': 'Scope OnlyAttached PathPrefix',
+        'ListEntitiesForPolicy': 'PolicyArn EntityFilter',
         'SimulatePrincipalPolicy': 'PolicySourceArn ActionNames ResourceArns ResourcePolicy',
     },
     'sts': {
         'GetCallerIdentity': ALL,
-        'AssumeRole': 'RoleArn RoleSessionName DurationSeconds ExternalId Policy',
+        'AssumeRole': 'RoleArn RoleSessionName DurationSeconds ExternalId Policy PolicyArns',
         'GetSessionToken': 'DurationSeconds',
     },
     'secretsmanager': {
-        **each('GetSecretValue DescribeSecret DeleteSecret RestoreSecret'),
+        **each('GetSecretValue DescribeSecret DeleteSecret RestoreSecret UpdateSecretVersionStage TagResource UntagResource '
+               'GetRandomPassword'),
+        **each('GetResourcePolicy DeleteResourcePolicy', 'SecretId'),
+        'PutResourcePolicy': 'SecretId ResourcePolicy BlockPublicPolicy',
+        'ListSecretVersionIds': 'SecretId IncludeDeprecated',
         'CreateSecret': 'Name Tags Description KmsKeyId ClientRequestToken SecretString',
         'UpdateSecret': 'SecretId Description KmsKeyId ClientRequestToken SecretString',
         'PutSecretValue': 'SecretId VersionStages ClientRequestToken SecretString',
         'ListSecrets': 'MaxResults NextToken IncludePlannedDeletion Filters',
     },
-    'kms': {'CreateKey': 'Description', 'DescribeKey': 'KeyId', 'ListKeys': '', 'CreateAlias': ALL},
+    'kms': {
+        **each('UpdateKeyDescription EnableKey DisableKey ScheduleKeyDeletion CancelKeyDeletion GetKeyPolicy PutKeyPolicy '
+               'EnableKeyRotation DisableKeyRotation GetKeyRotationStatus TagResource UntagResource CreateAlias UpdateAlias DeleteAlias'),
+        **each('DescribeKey ListResourceTags ListAliases', 'KeyId'),
+        'CreateKey': 'Description Policy BypassPolicyLockoutSafetyCheck KeyUsage KeySpec CustomerMasterKeySpec Origin MultiRegion Tags',
+        'ListKeys': '',
+    },
     'acm-pca': {
-        **each('DescribeCertificateAuthority GetCertificateAuthorityCertificate GetCertificate'),
-        'CreateCertificateAuthority': '',
+        **each('DescribeCertificateAuthority UpdateCertificateAuthority DeleteCertificateAuthority RestoreCertificateAuthority '
+               'GetCertificateAuthorityCsr ImportCertificateAuthorityCertificate GetCertificateAuthorityCertificate GetCertificate '
+               'RevokeCertificate TagCertificateAuthority UntagCertificateAuthority'),
+        'CreateCertificateAuthority': 'CertificateAuthorityConfiguration RevocationConfiguration CertificateAuthorityType '
+                                      'KeyStorageSecurityStandard UsageMode Tags',
         'ListCertificateAuthorities': 'MaxResults NextToken',
-        'IssueCertificate': 'CertificateAuthorityArn Csr Validity',
+        'ListTags': 'CertificateAuthorityArn',
+        'IssueCertificate': 'CertificateAuthorityArn Csr Validity TemplateArn',
     },
     'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': ''},
     'logs': {
-        **each('CreateLogGroup DeleteLogGroup', 'logGroupName'),
-        'DescribeLogGroups': 'logGroupNamePrefix limit nextToken',
+        **each('CreateLogGroup DeleteLogGroup PutRetentionPolicy DeleteRetentionPolicy PutLogGroupDeletionProtection TagResource '
+               'UntagResource ListTagsForResource TagLogGroup UntagLogGroup ListTagsLogGroup CreateLogStream DeleteLogStream'),
+        'AssociateKmsKey': 'logGroupName kmsKeyId',
+        'DisassociateKmsKey': 'logGroupName',
+        'DescribeLogGroups': 'logGroupNamePrefix logGroupNamePattern logGroupIdentifiers limit nextToken',
+        'DescribeLogStreams': 'logGroupName logStreamNamePrefix orderBy descending limit nextToken',
+        'PutLogEvents': 'logGroupName logStreamName logEvents',
+        'GetLogEvents': 'logGroupName logStreamName startTime endTime startFromHead limit nextToken',
         'FilterLogEvents': 'logGroupName logStreamNames logStreamNamePrefix startTime endTime filterPattern limit nextToken',
     },
     'monitoring': {
@@ -83,11 +111,10 @@ OPERATIONS = {
         'DeleteAlarms': ALL,
     },
     'application-autoscaling': {
-        **each('DeregisterScalableTarget DeleteScalingPolicy', 'ServiceNamespace ResourceId ScalableDimension'),
-        'RegisterScalableTarget': 'ServiceNamespace ResourceId ScalableDimension MinCapacity MaxCapacity RoleARN',
+        **each('RegisterScalableTarget DeregisterScalableTarget DeleteScalingPolicy TagResource UntagResource ListTagsForResource'),
         'PutScalingPolicy': 'ServiceNamespace ResourceId ScalableDimension PolicyName PolicyType TargetTrackingScalingPolicyConfiguration',
-        'DescribeScalableTargets': 'ServiceNamespace ResourceIds NextToken',
-        'DescribeScalingPolicies': 'ServiceNamespace ResourceId NextToken',
+        'DescribeScalableTargets': 'ServiceNamespace ResourceIds ScalableDimension MaxResults NextToken',
+        'DescribeScalingPolicies': 'ServiceNamespace ResourceId ScalableDimension PolicyNames MaxResults NextToken',
     },
 }
 
@@ -115,7 +142,8 @@ OVERRIDES = {
                                                                    'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
     },
     # On AWS the user defaults to the caller.
-    'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName DeleteAccessKey.UserName', REQUIRED),
+    'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName UpdateAccessKey.UserName DeleteAccessKey.UserName',
+                REQUIRED),
     'sts': {
         # AWS's minimum is 900 seconds. Shorter sessions let users test expiry.
         'DurationSeconds': {'min': 1},
@@ -130,10 +158,23 @@ OVERRIDES = {
         'Filters[].Key': {**REQUIRED, 'enum': ['name', 'description', 'tag-key', 'tag-value', 'all']},
         'Filters[].Values': REQUIRED,
     },
-    # Only relative validity periods are emulated.
-    'acm-pca': {'Validity.Value': {'max': 36500}, 'Validity.Type': {'enum': ['DAYS', 'MONTHS', 'YEARS']}},
+    # Only symmetric encryption keys are emulated.
+    'kms': {
+        **each('KeySpec CustomerMasterKeySpec', {'enum': ['SYMMETRIC_DEFAULT']}),
+        'KeyUsage': {'enum': ['ENCRYPT_DECRYPT']},
+        'Origin': {'enum': ['AWS_KMS']},
+        # The API reference states this range, but botocore does not.
+        'PendingWindowInDays': {'min': 7, 'max': 30},
+    },
+    'acm-pca': {
+        # Only relative validity periods are emulated.
+        'Validity.Value': {'max': 36500},
+        'Validity.Type': {'enum': ['DAYS', 'MONTHS', 'YEARS']},
+        'CertificateAuthorityConfiguration': {'only': 'KeyAlgorithm SigningAlgorithm Subject'},
+        'UpdateCertificateAuthority.Status': {'enum': ['ACTIVE', 'DISABLED']},
+    },
     # logGroupIdentifier, the alternative, is not emulated.
-    'logs': {'FilterLogEvents.logGroupName': REQUIRED},
+    'logs': {'logGroupName': REQUIRED},
     'monitoring': {
         # Metric math, percentiles, units and anomaly detection are not emulated.
         'MetricDataQueries[]': {'only': 'Id Label ReturnData MetricStat'},
@@ -149,10 +190,13 @@ OVERRIDES = {
     'application-autoscaling': {
         **each('RegisterScalableTarget.ServiceNamespace DeregisterScalableTarget.ServiceNamespace PutScalingPolicy.ServiceNamespace '
                'DeleteScalingPolicy.ServiceNamespace', {'enum': ['kafka']}),
+        # botocore has no minimum here, and an empty page would never end.
+        'MaxResults': {'min': 1},
         'ScalableDimension': {'enum': ['kafka:broker-storage:VolumeSize']},
         **each('MinCapacity MaxCapacity', {'min': 1, 'max': 16384}),
         'PolicyType': {**REQUIRED, 'enum': ['TargetTrackingScaling']},
-        'TargetTrackingScalingPolicyConfiguration': {**REQUIRED, 'only': 'TargetValue DisableScaleIn PredefinedMetricSpecification'},
+        'TargetTrackingScalingPolicyConfiguration': {**REQUIRED, 'only': 'TargetValue DisableScaleIn PredefinedMetricSpecification '
+                                                                         'ScaleInCooldown ScaleOutCooldown'},
         'PredefinedMetricSpecification': {**REQUIRED, 'only': 'PredefinedMetricType'},
         'PredefinedMetricType': {'enum': ['KafkaBrokerStorageUtilization']},
     },

@@ -1,6 +1,8 @@
 // Application Auto Scaling for broker storage. scale_storage() applies the policies.
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/services/resource_tags.h"
+#include "aws/iam/cluster_access.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -18,12 +20,37 @@ std::string scalable_cluster(const Call& call) {
 }
 
 StorageScaling& registered_scaling(const Call& call) {
-    StorageScaling* scaling = find_in(call.store().auto_scaling.clusters, scalable_cluster(call));
+    StorageScaling* scaling = find_in(call.store().auto_scaling.clusters, call.text("ResourceId"));
     if (!scaling)
         throw_api_error(
             "ObjectNotFoundException",
             fmt::format("No scalable target registered for resource ID: {}", call.text("ResourceId")));
     return *scaling;
+}
+
+/// A cluster has one target, so its ARN is derived from the cluster's.
+std::string scalable_target_arn(const std::string& cluster_arn) {
+    std::string id = cluster_arn.substr(cluster_arn.rfind('/') + 1);
+    std::erase(id, '-');
+    return fmt::format("arn:aws:application-autoscaling:{}:{}:scalable-target/{}",
+                       iam::region_of(cluster_arn), iam::account_id, id);
+}
+
+ResourceTags& scalable_target_tags(const Call& call) {
+    for (auto& [arn, scaling] : call.store().auto_scaling.clusters)
+        if (scalable_target_arn(arn) == call.text("ResourceARN")) return scaling.tags;
+    throw_api_error("ResourceNotFoundException",
+                    fmt::format("The scalable target {} does not exist.", call.text("ResourceARN")));
+}
+
+JsonObject change_target_tags(Call& call) {
+    add_resource_tags(call, scalable_target_tags(call));
+    remove_resource_tags(call, scalable_target_tags(call));
+    return {};
+}
+
+JsonObject list_target_tags(Call& call) {
+    return {{"Tags", to_json(scalable_target_tags(call))}};
 }
 
 JsonObject register_target(Call& call) {
@@ -35,9 +62,11 @@ JsonObject register_target(Call& call) {
             {"CreationTime", call.time(call.now)},
             {"RoleARN",
              "arn:aws:iam::000000000000:role/AWSServiceRoleForApplicationAutoScaling_KafkaCluster"}};
+    add_resource_tags(call, entry->second.tags);
+    call.in.erase("Tags");
     call.read(target);
     if (!target.max_gib) throw_api_error("ValidationException", "A new scalable target needs a MaxCapacity.");
-    return {};
+    return {{"ScalableTargetARN", scalable_target_arn(entry->first)}};
 }
 
 JsonObject put_scaling_policy(Call& call) {
@@ -47,6 +76,7 @@ JsonObject put_scaling_policy(Call& call) {
         throw_api_error("ValidationException", "The target utilization must be between 10 and 80 percent.");
     std::optional<ScalingPolicy>& policy = registered_scaling(call).policy;
     const bool is_new = !policy || policy->name != call.text("PolicyName");
+    if (policy) policy->other_members.erase("TargetTrackingScalingPolicyConfiguration");
     call.read(policy);
     if (is_new) {
         policy->arn = call.arn("autoscaling",
@@ -70,20 +100,31 @@ std::vector<const StorageScaling*> selected_scaling(const Call& call) {
 
 JsonObject describe_scalable_targets(Call& call) {
     JsonArray all;
-    for (const StorageScaling* scaling : selected_scaling(call)) all.push_back(to_json(scaling->target));
+    for (const StorageScaling* scaling : selected_scaling(call)) {
+        JsonObject target{{"SuspendedState", JsonObject{{"DynamicScalingInSuspended", false},
+                                                        {"DynamicScalingOutSuspended", false},
+                                                        {"ScheduledScalingSuspended", false}}}};
+        base::merge(target, to_json(scaling->target));
+        target["ScalableTargetARN"] = scalable_target_arn(text_at(target, "ResourceId"));
+        all.push_back(std::move(target));
+    }
     return call.page("ScalableTargets", all);
 }
 
 JsonObject describe_scaling_policies(Call& call) {
     JsonArray all;
+    const std::vector<std::string> names = texts_at(call.in, "PolicyNames");
     for (const StorageScaling* scaling : selected_scaling(call))
-        if (scaling->policy) all.push_back(to_json(*scaling->policy));
+        if (scaling->policy && (names.empty() || std::ranges::count(names, scaling->policy->name) > 0))
+            all.push_back(to_json(*scaling->policy));
     return call.page("ScalingPolicies", all);
 }
 
 JsonObject delete_scaling_policy(Call& call) {
-    if (!std::exchange(registered_scaling(call).policy, std::nullopt))
+    std::optional<ScalingPolicy>& policy = registered_scaling(call).policy;
+    if (!policy || policy->name != call.text("PolicyName"))
         throw_api_error("ObjectNotFoundException", "No scaling policy found.");
+    policy.reset();
     return {};
 }
 
@@ -98,6 +139,7 @@ JsonObject deregister_target(Call& call) {
 Service application_autoscaling_service() {
     using enum Protocols;
     using enum Effect;
+    constexpr Resource target{Resource::Type::arn, "ResourceARN"};
     return {
         "application-autoscaling",
         "ValidationException",
@@ -105,6 +147,12 @@ Service application_autoscaling_service() {
           needs("application-autoscaling:RegisterScalableTarget", any_resource), register_target},
          {"DeregisterScalableTarget", aws_json, writes,
           needs("application-autoscaling:DeregisterScalableTarget", any_resource), deregister_target},
+         {"TagResource", aws_json, writes, needs("application-autoscaling:TagResource", target),
+          change_target_tags},
+         {"UntagResource", aws_json, writes, needs("application-autoscaling:UntagResource", target),
+          change_target_tags},
+         {"ListTagsForResource", aws_json, reads,
+          needs("application-autoscaling:ListTagsForResource", target), list_target_tags},
          {"PutScalingPolicy", aws_json, writes,
           needs("application-autoscaling:PutScalingPolicy", any_resource), put_scaling_policy},
          {"DeleteScalingPolicy", aws_json, writes,

@@ -1,9 +1,12 @@
-// IAM: users, roles, policies and access keys.
+// IAM: users, roles, inline policies, access keys and instance profiles.
+#include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
-#include "aws/gateway/service.h"
+#include "aws/gateway/services/iam_entities.h"
+#include "aws/gateway/services/resource_tags.h"
 #include "aws/iam/cluster_access.h"
 #include "aws/iam/sigv4.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -20,212 +23,267 @@ std::map<std::string, IamIdentity>& identities_of(const Call& call) {
     return kind_of(call) == "Role" ? call.store().iam.roles : call.store().iam.users;
 }
 
-[[noreturn]] void no_such_entity(std::string_view what, std::string_view name) {
-    throw ApiError{404, "NoSuchEntity", fmt::format("The {} with name {} cannot be found.", what, name), {}};
-}
-
-IamIdentity& identity_of(const Call& call) {
-    const std::string name = call.text(kind_of(call) + "Name");
-    IamIdentity* found = find_in(identities_of(call), name);
-    if (!found) no_such_entity(kind_of(call) == "Role" ? "role" : "user", name);
-    return *found;
-}
-
-std::string checked_policy(const Call& call, const char* parameter, iam::Policy::Kind kind) {
-    if (const auto policy = iam::Policy::parse(call.text(parameter), kind); !policy)
-        throw_api_error("MalformedPolicyDocument", policy.error().detail);
-    return call.text(parameter);
+[[noreturn]] void throw_entity_exists(std::string_view kind, std::string_view name) {
+    throw ApiError{
+        409, "EntityAlreadyExists", fmt::format("{} with name {} already exists.", kind, name), {}};
 }
 
 JsonObject identity_json(const Call& call, const std::string& kind, const std::string& name,
                          const IamIdentity& identity) {
-    JsonObject attributes{{"Path", "/"},
-                          {"Arn", kind == "Role" ? iam::role_arn(name) : iam::user_arn(name)},
-                          {"CreateDate", call.time(identity.created)}};
-    attributes[kind + "Name"] = name;
-    attributes[kind + "Id"] = identity.id;
-    if (kind == "Role") attributes["AssumeRolePolicyDocument"] = iam::percent_encoded(identity.trust_policy);
-    return attributes;
+    JsonObject out = iam_entity_json(call, kind, name, identity);
+    if (!identity.permissions_boundary.empty())
+        out["PermissionsBoundary"] = {
+            {"PermissionsBoundaryType", "Policy"},
+            {"PermissionsBoundaryArn", referenced_policy_arn(call, identity.permissions_boundary)}};
+    if (kind != "Role") return out;
+    out["AssumeRolePolicyDocument"] = iam::percent_encoded(identity.trust_policy);
+    out["MaxSessionDuration"] = identity.max_session_seconds.value_or(3600);
+    return out;
 }
 
 JsonObject get_identity(Call& call) {
     const std::string kind = kind_of(call);
-    return {{kind, identity_json(call, kind, call.text(kind + "Name"), identity_of(call))}};
+    return {{kind, identity_json(call, kind, call.text(kind + "Name"), iam_identity_of(call))}};
 }
 
 JsonObject create_identity(Call& call) {
     const std::string kind = kind_of(call), name = call.text(kind + "Name");
     check_iam_name(name);
-    if (call.in.contains("PermissionsBoundary"))
-        throw_api_error("ValidationError",
-                        "Riparium does not support permissions boundaries. Omit PermissionsBoundary.");
-    if (identities_of(call).contains(name))
-        throw ApiError{
-            409, "EntityAlreadyExists", fmt::format("{} with name {} already exists.", kind, name), {}};
-    IamIdentity identity;
-    identity.id = (kind == "Role" ? "AROA" : "AIDA") + random_id(17);
-    identity.created = call.now;
+    if (identities_of(call).contains(name)) throw_entity_exists(kind, name);
+    IamIdentity& identity = identities_of(call)[name];
+    init_iam_entity(call, identity, kind == "Role" ? "AROA" : "AIDA");
     if (kind == "Role")
-        identity.trust_policy = checked_policy(call, "AssumeRolePolicyDocument", iam::Policy::Kind::trust);
-    identities_of(call)[name] = std::move(identity);
+        identity.trust_policy =
+            checked_iam_policy(call, "AssumeRolePolicyDocument", iam::Policy::Kind::trust);
+    call.read("MaxSessionDuration", identity.max_session_seconds);
+    if (call.in.contains("PermissionsBoundary"))
+        identity.permissions_boundary = policy_reference(call, call.text("PermissionsBoundary"));
     return get_identity(call);
 }
 
+JsonObject update_iam_role(Call& call) {
+    call.read("Description", iam_identity_of(call).description);
+    call.read("MaxSessionDuration", iam_identity_of(call).max_session_seconds);
+    return get_identity(call);
+}
+
+JsonObject update_iam_user(Call& call) {
+    IamIdentity user = iam_identity_of(call);
+    const std::string name = call.text("NewUserName", call.text("UserName"));
+    check_iam_name(name);
+    call.read("NewPath", user.path);
+    IamStore& store = call.store().iam;
+    // As on AWS, the caller needs the permission for the new name too: policies may grant access by name.
+    require_api_action(call, "iam:UpdateUser",
+                       fmt::format("arn:aws:iam::{}:user{}{}", iam::account_id, user.path, name));
+    store.users.erase(call.text("UserName"));
+    if (!store.users.emplace(name, std::move(user)).second) throw_entity_exists("User", name);
+    return {};
+}
+
 JsonObject delete_identity(Call& call) {
-    const IamIdentity& identity = identity_of(call);
+    const IamIdentity& identity = iam_identity_of(call);
     if (!call.by_owner && (!identity.access_keys.empty() || !identity.inline_policies.empty() ||
                            !identity.attached_policies.empty()))
         throw ApiError{
             409, "DeleteConflict", "Cannot delete entity, must delete policies and access keys first.", {}};
+    for (auto& [name, profile] : call.store().iam.instance_profiles) {
+        if (profile.role.empty() || profile.role != call.text("RoleName")) continue;
+        if (!call.by_owner)
+            throw ApiError{409,
+                           "DeleteConflict",
+                           "Cannot delete entity, must remove roles from instance profile first.",
+                           {}};
+        profile.role.clear();
+    }
     for (const auto& [id, secret] : identity.access_keys) call.store().iam.deleted_keys.push_back(id);
     identities_of(call).erase(call.text(kind_of(call) + "Name"));
     return {};
 }
 
-JsonObject list_users(Call& call) {
+JsonObject list_iam_identities(Call& call) {
+    const std::string kind = call.operation->name == "ListRoles" ? "Role" : "User";
     JsonArray all;
-    for (const auto& [name, user] : call.store().iam.users)
-        all.push_back(identity_json(call, "User", name, user));
-    return {{"Users", all}, {"IsTruncated", false}};
+    for (const auto& [name, identity] : kind == "Role" ? call.store().iam.roles : call.store().iam.users)
+        if (identity.path.starts_with(call.text("PathPrefix")))
+            all.push_back(identity_json(call, kind, name, identity));
+    return iam_list(kind + 's', all);
 }
 
-JsonObject list_roles(Call& call) {
-    JsonArray all;
-    for (const auto& [name, role] : call.store().iam.roles)
-        all.push_back(identity_json(call, "Role", name, role));
-    return {{"Roles", all}, {"IsTruncated", false}};
+/// Lists what a user cannot have here. Tools ask for these lists before they delete a user.
+JsonObject list_absent_user_items(Call& call) {
+    if (call.in.contains("UserName")) iam_identity_of(call);
+    const std::string_view operation = call.operation->name;
+    return iam_list(operation == "ListGroupsForUser" ? "Groups"
+                    : operation == "ListSigningCertificates"
+                        ? "Certificates"
+                        : operation.substr(std::string_view("List").size()),
+                    {});
 }
 
 JsonObject put_inline_policy(Call& call) {
     check_iam_name(call.text("PolicyName"));
-    const std::string document = checked_policy(call, "PolicyDocument", iam::Policy::Kind::identity);
-    identity_of(call).inline_policies[call.text("PolicyName")] = document;
+    const std::string document = checked_iam_policy(call, "PolicyDocument", iam::Policy::Kind::identity);
+    iam_identity_of(call).inline_policies[call.text("PolicyName")] = document;
     return {};
 }
 
 JsonObject get_inline_policy(Call& call) {
-    const std::string* document = find_in(identity_of(call).inline_policies, call.text("PolicyName"));
-    if (!document) no_such_entity("policy", call.text("PolicyName"));
+    const std::string* document = find_in(iam_identity_of(call).inline_policies, call.text("PolicyName"));
+    if (!document) throw_no_such_entity("policy", call.text("PolicyName"));
     JsonObject out = call.in;
     out["PolicyDocument"] = iam::percent_encoded(*document);
     return out;
 }
 
 JsonObject delete_inline_policy(Call& call) {
-    if (identity_of(call).inline_policies.erase(call.text("PolicyName")) == 0)
-        no_such_entity("policy", call.text("PolicyName"));
+    if (iam_identity_of(call).inline_policies.erase(call.text("PolicyName")) == 0)
+        throw_no_such_entity("policy", call.text("PolicyName"));
     return {};
 }
 
 JsonObject list_inline_policies(Call& call) {
     JsonArray names;
-    for (const auto& [name, document] : identity_of(call).inline_policies) names.emplace_back(name);
-    return {{"PolicyNames", names}, {"IsTruncated", false}};
-}
-
-// Managed policies have only one version. AWS managed policies are not emulated.
-
-const std::string managed_prefix = fmt::format("arn:aws:iam::{}:policy/", iam::account_id);
-
-std::string managed_policy_name(const Call& call) {
-    const std::string arn = call.text("PolicyArn"),
-                      name = arn.substr(std::min(arn.size(), managed_prefix.size()));
-    if (arn.starts_with("arn:aws:iam::aws:"))
-        throw ApiError{404,
-                       "NoSuchEntity",
-                       "Riparium does not include AWS managed policies. Create a policy with CreatePolicy.",
-                       {}};
-    if (!arn.starts_with(managed_prefix) || !call.store().iam.managed_policies.contains(name))
-        no_such_entity("policy", arn);
-    return name;
-}
-
-JsonObject managed_policy_json(const std::string& name) {
-    return {{"PolicyName", name},
-            {"Arn", managed_prefix + name},
-            {"DefaultVersionId", "v1"},
-            {"IsAttachable", true}};
-}
-
-JsonObject create_managed_policy(Call& call) {
-    const std::string name = call.text("PolicyName");
-    check_iam_name(name);
-    const std::string document = checked_policy(call, "PolicyDocument", iam::Policy::Kind::identity);
-    if (!call.store().iam.managed_policies.emplace(name, document).second)
-        throw ApiError{
-            409, "EntityAlreadyExists", fmt::format("A policy called {} already exists.", name), {}};
-    return {{"Policy", managed_policy_json(name)}};
-}
-
-JsonObject delete_managed_policy(Call& call) {
-    const std::string name = managed_policy_name(call);
-    IamStore& store = call.store().iam;
-    for (const auto* identities : {&store.users, &store.roles})
-        for (const auto& [identity_name, identity] : *identities)
-            if (std::ranges::count(identity.attached_policies, name) > 0)
-                throw ApiError{409, "DeleteConflict", "Cannot delete a policy attached to entities.", {}};
-    store.managed_policies.erase(name);
-    return {};
-}
-
-JsonObject list_managed_policies(Call& call) {
-    JsonArray all;
-    for (const auto& [name, document] : call.store().iam.managed_policies)
-        all.push_back(managed_policy_json(name));
-    return {{"Policies", all}, {"IsTruncated", false}};
-}
-
-template <bool attach>
-JsonObject attach_managed_policy(Call& call) {
-    const std::string name = managed_policy_name(call);
-    std::vector<std::string>& names = identity_of(call).attached_policies;
-    if (std::erase(names, name) == 0 && !attach) no_such_entity("attached policy", name);
-    if (attach) names.push_back(name);
-    return {};
-}
-
-JsonObject list_attached_policies(Call& call) {
-    JsonArray all;
-    for (const std::string& name : identity_of(call).attached_policies)
-        all.push_back(JsonObject{{"PolicyName", name}, {"PolicyArn", managed_prefix + name}});
-    return {{"AttachedPolicies", all}, {"IsTruncated", false}};
+    for (const auto& [name, document] : iam_identity_of(call).inline_policies) names.emplace_back(name);
+    return iam_list("PolicyNames", names);
 }
 
 JsonObject update_trust_policy(Call& call) {
-    const std::string document = checked_policy(call, "PolicyDocument", iam::Policy::Kind::trust);
-    identity_of(call).trust_policy = document;
+    const std::string document = checked_iam_policy(call, "PolicyDocument", iam::Policy::Kind::trust);
+    iam_identity_of(call).trust_policy = document;
     return {};
+}
+
+JsonObject access_key_json(const Call& call, const IamIdentity& user, const std::string& id) {
+    const base::TimestampMs* created = find_in(user.key_dates, id);
+    return {{"UserName", call.text("UserName")},
+            {"AccessKeyId", id},
+            {"Status", user.inactive_keys.contains(id) ? "Inactive" : "Active"},
+            {"CreateDate", call.time(created ? *created : user.created)}};
 }
 
 JsonObject create_access_key(Call& call) {
-    auto& keys = identity_of(call).access_keys;
-    if (keys.size() >= 2)
+    IamIdentity& user = iam_identity_of(call);
+    if (user.access_keys.size() >= 2)
         throw ApiError{409, "LimitExceeded", "Cannot exceed quota for AccessKeysPerUser: 2", {}};
-    const std::string id = "AKIA" + random_id(16), secret = random_id(40);
-    keys[id] = secret;
-    return {{"AccessKey", JsonObject{{"UserName", call.text("UserName")},
-                                     {"AccessKeyId", id},
-                                     {"SecretAccessKey", secret},
-                                     {"Status", "Active"}}}};
+    const std::string id = "AKIA" + random_id(16);
+    user.key_dates[id] = call.now;
+    JsonObject key = access_key_json(call, user, id);
+    key["SecretAccessKey"] = user.access_keys[id] = random_id(40);
+    return {{"AccessKey", key}};
 }
 
 JsonObject list_access_keys(Call& call) {
+    const IamIdentity& user = iam_identity_of(call);
     JsonArray all;
-    for (const auto& [id, secret] : identity_of(call).access_keys)
-        all.push_back(
-            JsonObject{{"UserName", call.text("UserName")}, {"AccessKeyId", id}, {"Status", "Active"}});
-    return {{"AccessKeyMetadata", all}, {"IsTruncated", false}};
+    for (const auto& [id, secret] : user.access_keys) all.push_back(access_key_json(call, user, id));
+    return iam_list("AccessKeyMetadata", all);
 }
 
-JsonObject delete_access_key(Call& call) {
-    if (identity_of(call).access_keys.erase(call.text("AccessKeyId")) == 0)
-        no_such_entity("access key", call.text("AccessKeyId"));
-    call.store().iam.deleted_keys.push_back(call.text("AccessKeyId"));
+JsonObject update_access_key(Call& call) {
+    IamIdentity& user = iam_identity_of(call);
+    const std::string id = call.text("AccessKeyId");
+    if (!user.access_keys.contains(id)) throw_no_such_entity("access key", id);
+    user.inactive_keys.erase(id);
+    if (call.text("Status") != "Active") user.inactive_keys.insert(id);
     return {};
 }
 
+JsonObject delete_access_key(Call& call) {
+    IamIdentity& user = iam_identity_of(call);
+    const std::string id = call.text("AccessKeyId");
+    if (user.access_keys.erase(id) == 0) throw_no_such_entity("access key", id);
+    user.key_dates.erase(id);
+    user.inactive_keys.erase(id);
+    call.store().iam.deleted_keys.push_back(id);
+    return {};
+}
+
+InstanceProfile& instance_profile_of(const Call& call) {
+    const std::string name = call.text("InstanceProfileName");
+    InstanceProfile* profile = find_in(call.store().iam.instance_profiles, name);
+    if (!profile) throw_no_such_entity("instance profile", name);
+    return *profile;
+}
+
+JsonObject instance_profile_json(const Call& call, const std::string& name, const InstanceProfile& profile) {
+    JsonObject out = iam_entity_json(call, "InstanceProfile", name, profile);
+    JsonArray& roles = make_array_at(out, "Roles");
+    if (const IamIdentity* role = find_in(call.store().iam.roles, profile.role))
+        roles.push_back(identity_json(call, "Role", profile.role, *role));
+    return out;
+}
+
+JsonObject get_instance_profile(Call& call) {
+    return {{"InstanceProfile",
+             instance_profile_json(call, call.text("InstanceProfileName"), instance_profile_of(call))}};
+}
+
+JsonObject create_instance_profile(Call& call) {
+    const auto [entry, is_new] =
+        call.store().iam.instance_profiles.try_emplace(call.text("InstanceProfileName"));
+    if (!is_new) throw_entity_exists("Instance profile", entry->first);
+    init_iam_entity(call, entry->second, "AIPA");
+    return get_instance_profile(call);
+}
+
+JsonObject delete_instance_profile(Call& call) {
+    if (!instance_profile_of(call).role.empty())
+        throw ApiError{409,
+                       "DeleteConflict",
+                       "Cannot delete entity, must remove roles from instance profile first.",
+                       {}};
+    call.store().iam.instance_profiles.erase(call.text("InstanceProfileName"));
+    return {};
+}
+
+JsonObject list_instance_profiles(Call& call) {
+    if (call.in.contains("RoleName")) iam_identity_of(call);
+    JsonArray all;
+    for (const auto& [name, profile] : call.store().iam.instance_profiles)
+        if (call.text("RoleName", profile.role) == profile.role &&
+            profile.path.starts_with(call.text("PathPrefix")))
+            all.push_back(instance_profile_json(call, name, profile));
+    return iam_list("InstanceProfiles", all);
+}
+
+JsonObject add_role_to_profile(Call& call) {
+    iam_identity_of(call);
+    require_pass_role(call, iam::role_arn(call.text("RoleName")), "ec2.amazonaws.com");
+    if (!std::exchange(instance_profile_of(call).role, call.text("RoleName")).empty())
+        throw ApiError{
+            409, "LimitExceeded", "Cannot exceed quota for InstanceSessionsPerInstanceProfile: 1", {}};
+    return {};
+}
+
+JsonObject remove_role_from_profile(Call& call) {
+    if (std::exchange(instance_profile_of(call).role, {}) != call.text("RoleName"))
+        throw_no_such_entity("role", call.text("RoleName"));
+    return {};
+}
+
+ResourceTags& iam_tags_of(const Call& call) {
+    if (call.in.contains("InstanceProfileName")) return instance_profile_of(call).tags;
+    if (!call.in.contains("PolicyArn")) return iam_identity_of(call).tags;
+    ManagedPolicy* policy =
+        find_in(call.store().iam.policy_details, policy_reference(call, call.text("PolicyArn")));
+    if (!policy) throw_api_error("InvalidInput", "Tags are not supported for AWS managed policies.");
+    return policy->tags;
+}
+
+/// The input has Tags to add, or TagKeys to remove.
+JsonObject change_iam_tags(Call& call) {
+    add_resource_tags(call, iam_tags_of(call));
+    remove_resource_tags(call, iam_tags_of(call));
+    return {};
+}
+
+JsonObject list_iam_tags(Call& call) {
+    return iam_list("Tags", resource_tag_list(iam_tags_of(call)));
+}
+
 JsonObject simulate_policy(Call& call) {
-    const std::string who = call.text("PolicySourceArn");
+    const std::string who = iam::without_path(call.text("PolicySourceArn"));
     std::vector<std::string> resources = texts_at(call.in, "ResourceArns");
     if (resources.empty()) resources = {"*"};
     if (resources.size() * array_at(call.in, "ActionNames").size() > 1000)
@@ -233,8 +291,9 @@ JsonObject simulate_policy(Call& call) {
                         "A simulation can evaluate at most 1000 combinations of action and resource.");
     std::optional<iam::Policy> resource_policy;
     if (call.in.contains("ResourcePolicy"))
-        resource_policy = *iam::Policy::parse(
-            checked_policy(call, "ResourcePolicy", iam::Policy::Kind::resource), iam::Policy::Kind::resource);
+        resource_policy =
+            *iam::Policy::parse(checked_iam_policy(call, "ResourcePolicy", iam::Policy::Kind::resource),
+                                iam::Policy::Kind::resource);
     JsonArray results;
     for (const std::string& action : texts_at(call.in, "ActionNames"))
         for (const std::string& resource : resources) {
@@ -264,7 +323,126 @@ JsonObject simulate_policy(Call& call) {
     return {{"EvaluationResults", results}, {"IsTruncated", false}};
 }
 
+std::vector<Operation> iam_user_operations() {
+    using enum Protocols;
+    using enum Effect;
+    constexpr Resource user{Resource::Type::user, "UserName"};
+    return {
+        {"CreateUser", aws_query, writes, needs("iam:CreateUser", user), create_identity},
+        {"GetUser", aws_query, reads, needs("iam:GetUser", user), get_identity},
+        {"UpdateUser", aws_query, writes, needs("iam:UpdateUser", user), update_iam_user},
+        {"DeleteUser", aws_query, writes, needs("iam:DeleteUser", user), delete_identity},
+        {"ListUsers", aws_query, reads, needs("iam:ListUsers", any_resource), list_iam_identities},
+        {"TagUser", aws_query, writes, needs("iam:TagUser", user), change_iam_tags},
+        {"UntagUser", aws_query, writes, needs("iam:UntagUser", user), change_iam_tags},
+        {"ListUserTags", aws_query, reads, needs("iam:ListUserTags", user), list_iam_tags},
+        {"PutUserPolicy", aws_query, writes, needs("iam:PutUserPolicy", user), put_inline_policy},
+        {"GetUserPolicy", aws_query, reads, needs("iam:GetUserPolicy", user), get_inline_policy},
+        {"DeleteUserPolicy", aws_query, writes, needs("iam:DeleteUserPolicy", user), delete_inline_policy},
+        {"ListUserPolicies", aws_query, reads, needs("iam:ListUserPolicies", user), list_inline_policies},
+        {"CreateAccessKey", aws_query, writes, needs("iam:CreateAccessKey", user), create_access_key},
+        {"ListAccessKeys", aws_query, reads, needs("iam:ListAccessKeys", user), list_access_keys},
+        {"UpdateAccessKey", aws_query, writes, needs("iam:UpdateAccessKey", user), update_access_key},
+        {"DeleteAccessKey", aws_query, writes, needs("iam:DeleteAccessKey", user), delete_access_key},
+        {"ListGroupsForUser", aws_query, reads, needs("iam:ListGroupsForUser", user), list_absent_user_items},
+        {"ListMFADevices", aws_query, reads, needs("iam:ListMFADevices", user), list_absent_user_items},
+        {"ListVirtualMFADevices", aws_query, reads, needs("iam:ListVirtualMFADevices", any_resource),
+         list_absent_user_items},
+        {"ListSSHPublicKeys", aws_query, reads, needs("iam:ListSSHPublicKeys", user), list_absent_user_items},
+        {"ListSigningCertificates", aws_query, reads, needs("iam:ListSigningCertificates", user),
+         list_absent_user_items},
+        {"ListServiceSpecificCredentials", aws_query, reads,
+         needs("iam:ListServiceSpecificCredentials", user), list_absent_user_items},
+        {"DeleteLoginProfile", aws_query, reads, needs("iam:DeleteLoginProfile", user),
+         [](Call& call) -> JsonObject { throw_no_such_entity("login profile", call.text("UserName")); }}};
+}
+
+std::vector<Operation> iam_role_operations() {
+    using enum Protocols;
+    using enum Effect;
+    constexpr Resource role{Resource::Type::role, "RoleName"};
+    constexpr Resource profile{Resource::Type::profile, "InstanceProfileName"};
+    return {
+        {"CreateRole", aws_query, writes, needs("iam:CreateRole", role), create_identity},
+        {"GetRole", aws_query, reads, needs("iam:GetRole", role), get_identity},
+        {"UpdateRole", aws_query, writes, needs("iam:UpdateRole", role), update_iam_role},
+        {"UpdateRoleDescription", aws_query, writes, needs("iam:UpdateRoleDescription", role),
+         update_iam_role},
+        {"DeleteRole", aws_query, writes, needs("iam:DeleteRole", role), delete_identity},
+        {"ListRoles", aws_query, reads, needs("iam:ListRoles", any_resource), list_iam_identities},
+        {"TagRole", aws_query, writes, needs("iam:TagRole", role), change_iam_tags},
+        {"UntagRole", aws_query, writes, needs("iam:UntagRole", role), change_iam_tags},
+        {"ListRoleTags", aws_query, reads, needs("iam:ListRoleTags", role), list_iam_tags},
+        {"UpdateAssumeRolePolicy", aws_query, writes, needs("iam:UpdateAssumeRolePolicy", role),
+         update_trust_policy},
+        {"PutRolePolicy", aws_query, writes, needs("iam:PutRolePolicy", role), put_inline_policy},
+        {"GetRolePolicy", aws_query, reads, needs("iam:GetRolePolicy", role), get_inline_policy},
+        {"DeleteRolePolicy", aws_query, writes, needs("iam:DeleteRolePolicy", role), delete_inline_policy},
+        {"ListRolePolicies", aws_query, reads, needs("iam:ListRolePolicies", role), list_inline_policies},
+        {"CreateInstanceProfile", aws_query, writes, needs("iam:CreateInstanceProfile", profile),
+         create_instance_profile},
+        {"GetInstanceProfile", aws_query, reads, needs("iam:GetInstanceProfile", profile),
+         get_instance_profile},
+        {"DeleteInstanceProfile", aws_query, writes, needs("iam:DeleteInstanceProfile", profile),
+         delete_instance_profile},
+        {"ListInstanceProfiles", aws_query, reads, needs("iam:ListInstanceProfiles", any_resource),
+         list_instance_profiles},
+        {"ListInstanceProfilesForRole", aws_query, reads, needs("iam:ListInstanceProfilesForRole", role),
+         list_instance_profiles},
+        {"AddRoleToInstanceProfile", aws_query, writes, needs("iam:AddRoleToInstanceProfile", profile),
+         add_role_to_profile},
+        {"RemoveRoleFromInstanceProfile", aws_query, writes,
+         needs("iam:RemoveRoleFromInstanceProfile", profile), remove_role_from_profile},
+        {"TagInstanceProfile", aws_query, writes, needs("iam:TagInstanceProfile", profile), change_iam_tags},
+        {"UntagInstanceProfile", aws_query, writes, needs("iam:UntagInstanceProfile", profile),
+         change_iam_tags},
+        {"ListInstanceProfileTags", aws_query, reads, needs("iam:ListInstanceProfileTags", profile),
+         list_iam_tags}};
+}
+
 } // namespace
+
+void throw_no_such_entity(std::string_view what, std::string_view name) {
+    throw ApiError{404, "NoSuchEntity", fmt::format("The {} with name {} cannot be found.", what, name), {}};
+}
+
+IamIdentity& iam_identity_of(const Call& call) {
+    const std::string name = call.text(kind_of(call) + "Name");
+    IamIdentity* found = find_in(identities_of(call), name);
+    if (!found) throw_no_such_entity(kind_of(call) == "Role" ? "role" : "user", name);
+    return *found;
+}
+
+std::string checked_iam_policy(const Call& call, const char* parameter, iam::Policy::Kind kind) {
+    if (const auto policy = iam::Policy::parse(call.text(parameter), kind); !policy)
+        throw_api_error("MalformedPolicyDocument", policy.error().detail);
+    return call.text(parameter);
+}
+
+void init_iam_entity(const Call& call, IamEntity& entity, std::string_view id_prefix) {
+    entity.id = std::string(id_prefix) + random_id(17);
+    entity.created = call.now;
+    entity.path = call.text("Path", "/");
+    entity.description = call.text("Description");
+    add_resource_tags(call, entity.tags);
+}
+
+JsonObject iam_entity_json(const Call& call, const std::string& kind, const std::string& name,
+                           const IamEntity& entity) {
+    const std::string type = kind == "InstanceProfile" ? "instance-profile" : base::lower_case(kind);
+    JsonObject out{{"Path", entity.path},
+                   {"Arn", call.store().iam.arn_of(type, name)},
+                   {"CreateDate", call.time(entity.created)}};
+    out[kind + "Name"] = name;
+    out[kind + "Id"] = entity.id;
+    if (!entity.description.empty()) out["Description"] = entity.description;
+    if (!entity.tags.empty()) out["Tags"] = resource_tag_list(entity.tags);
+    return out;
+}
+
+JsonObject iam_list(std::string_view name, JsonArray items) {
+    return {{name, std::move(items)}, {"IsTruncated", false}};
+}
 
 void check_iam_name(const std::string& name) {
     const auto fits = [](unsigned char c) {
@@ -281,52 +459,18 @@ void check_iam_name(const std::string& name) {
 Service iam_service() {
     using enum Protocols;
     using enum Effect;
-    constexpr Resource user{Resource::Type::user, "UserName"};
-    constexpr Resource role{Resource::Type::role, "RoleName"};
-    constexpr Resource new_policy{Resource::Type::policy, "PolicyName"};
     constexpr Resource policy{Resource::Type::arn, "PolicyArn"};
     constexpr Resource principal{Resource::Type::arn, "PolicySourceArn"};
-    return {
-        "iam",
-        "ValidationError",
-        {{"CreateUser", aws_query, writes, needs("iam:CreateUser", user), create_identity},
-         {"GetUser", aws_query, reads, needs("iam:GetUser", user), get_identity},
-         {"DeleteUser", aws_query, writes, needs("iam:DeleteUser", user), delete_identity},
-         {"ListUsers", aws_query, reads, needs("iam:ListUsers", any_resource), list_users},
-         {"PutUserPolicy", aws_query, writes, needs("iam:PutUserPolicy", user), put_inline_policy},
-         {"GetUserPolicy", aws_query, reads, needs("iam:GetUserPolicy", user), get_inline_policy},
-         {"DeleteUserPolicy", aws_query, writes, needs("iam:DeleteUserPolicy", user), delete_inline_policy},
-         {"ListUserPolicies", aws_query, reads, needs("iam:ListUserPolicies", user), list_inline_policies},
-         {"CreateAccessKey", aws_query, writes, needs("iam:CreateAccessKey", user), create_access_key},
-         {"ListAccessKeys", aws_query, reads, needs("iam:ListAccessKeys", user), list_access_keys},
-         {"DeleteAccessKey", aws_query, writes, needs("iam:DeleteAccessKey", user), delete_access_key},
-         {"CreateRole", aws_query, writes, needs("iam:CreateRole", role), create_identity},
-         {"GetRole", aws_query, reads, needs("iam:GetRole", role), get_identity},
-         {"DeleteRole", aws_query, writes, needs("iam:DeleteRole", role), delete_identity},
-         {"ListRoles", aws_query, reads, needs("iam:ListRoles", any_resource), list_roles},
-         {"UpdateAssumeRolePolicy", aws_query, writes, needs("iam:UpdateAssumeRolePolicy", role),
-          update_trust_policy},
-         {"PutRolePolicy", aws_query, writes, needs("iam:PutRolePolicy", role), put_inline_policy},
-         {"GetRolePolicy", aws_query, reads, needs("iam:GetRolePolicy", role), get_inline_policy},
-         {"DeleteRolePolicy", aws_query, writes, needs("iam:DeleteRolePolicy", role), delete_inline_policy},
-         {"ListRolePolicies", aws_query, reads, needs("iam:ListRolePolicies", role), list_inline_policies},
-         {"CreatePolicy", aws_query, writes, needs("iam:CreatePolicy", new_policy), create_managed_policy},
-         {"DeletePolicy", aws_query, writes, needs("iam:DeletePolicy", policy), delete_managed_policy},
-         {"ListPolicies", aws_query, reads, needs("iam:ListPolicies", any_resource), list_managed_policies},
-         {"AttachUserPolicy", aws_query, writes, needs("iam:AttachUserPolicy", user),
-          attach_managed_policy<true>},
-         {"AttachRolePolicy", aws_query, writes, needs("iam:AttachRolePolicy", role),
-          attach_managed_policy<true>},
-         {"DetachUserPolicy", aws_query, writes, needs("iam:DetachUserPolicy", user),
-          attach_managed_policy<false>},
-         {"DetachRolePolicy", aws_query, writes, needs("iam:DetachRolePolicy", role),
-          attach_managed_policy<false>},
-         {"ListAttachedUserPolicies", aws_query, reads, needs("iam:ListAttachedUserPolicies", user),
-          list_attached_policies},
-         {"ListAttachedRolePolicies", aws_query, reads, needs("iam:ListAttachedRolePolicies", role),
-          list_attached_policies},
-         {"SimulatePrincipalPolicy", aws_query, reads, needs("iam:SimulatePrincipalPolicy", principal),
-          simulate_policy}}};
+    Service service{"iam",
+                    "ValidationError",
+                    {{"TagPolicy", aws_query, writes, needs("iam:TagPolicy", policy), change_iam_tags},
+                     {"UntagPolicy", aws_query, writes, needs("iam:UntagPolicy", policy), change_iam_tags},
+                     {"ListPolicyTags", aws_query, reads, needs("iam:ListPolicyTags", policy), list_iam_tags},
+                     {"SimulatePrincipalPolicy", aws_query, reads,
+                      needs("iam:SimulatePrincipalPolicy", principal), simulate_policy}}};
+    for (const auto family : {iam_user_operations, iam_role_operations, managed_policy_operations})
+        std::ranges::move(family(), std::back_inserter(service.operations));
+    return service;
 }
 
 } // namespace gateway

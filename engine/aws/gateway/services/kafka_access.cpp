@@ -25,7 +25,9 @@ std::string secret_error(const Call& call, const std::string& arn,
     if (std::ranges::count(associated, arn) > 0)
         return "The provided secret is already associated with this cluster.";
     if (!secret->name.starts_with("AmazonMSK_")) return "The name of the secret must begin with AmazonMSK_.";
-    if (secret->kms_key.empty()) return "The secret must be encrypted with a customer managed key.";
+    const KmsKey* key = call.store().kms.find(secret->kms_key);
+    if (secret->kms_key.empty() || (key && key->aws_managed))
+        return "The secret must be encrypted with a customer managed key.";
     if (scram_username_of(secret).empty())
         return R"(The secret must be JSON: {"username": "...", "password": "..."}.)";
     for (const std::string& other : associated)

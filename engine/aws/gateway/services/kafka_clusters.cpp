@@ -45,6 +45,10 @@ void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObj
     if (key.ends_with(msk::default_key)) key.clear();
     if (const auto violation = msk::validate_provisioned(provisioned))
         throw_bad_request(violation->parameter, violation->message);
+    if (const KmsKey* known = call.store().kms.find(key); known && known->disabled)
+        throw_bad_request(
+            "dataVolumeKMSKeyId",
+            fmt::format("The key {} is disabled or pending deletion. Enable it first.", known->arn));
     resolve_dependencies(call, provisioned);
     if (!key.empty())
         cluster.master_key =

@@ -163,7 +163,7 @@ JsonObject list_all_identities(Call& call) {
             JsonObject one = only(to_json(identity), {"policies", "attached", "trust"});
             base::merge(one, {{"name", name},
                               {"kind", users ? "User" : "Role"},
-                              {"arn", users ? iam::user_arn(name) : iam::role_arn(name)}});
+                              {"arn", call.store().iam.arn_of(users ? "user" : "role", name)}});
             for (const auto& [id, secret] : identity.access_keys) make_array_at(one, "keys").emplace_back(id);
             all.push_back(std::move(one));
         }

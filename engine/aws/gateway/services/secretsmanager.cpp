@@ -1,7 +1,10 @@
 // Secrets Manager. A secret that is associated with a cluster becomes one of its SCRAM users.
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/services/resource_tags.h"
+#include "aws/iam/policy.h"
 #include "base/text.h"
+#include "io/net/tls/secure_random.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -28,19 +31,45 @@ JsonObject secret_names(const Secret& secret) {
     return {{"ARN", secret.arn}, {"Name", secret.name}};
 }
 
+/// The input has Tags to add, or TagKeys to remove.
+void change_secret_tags(const Call& call, Secret& secret) {
+    ResourceTags tags;
+    for (const SecretTag& tag : secret.tags.value_or(std::vector<SecretTag>()))
+        tags[tag.key.value_or("")] = tag.value.value_or("");
+    add_resource_tags(call, tags);
+    remove_resource_tags(call, tags);
+    secret.tags.emplace();
+    for (const auto& [key, value] : tags) secret.tags->push_back({key, value});
+}
+
+/// The versions that exist, each with its staging label.
+std::vector<std::pair<const char*, const SecretVersion*>> staged_versions(const Secret& secret) {
+    std::vector<std::pair<const char*, const SecretVersion*>> versions;
+    if (!secret.current.id.empty()) versions.emplace_back("AWSCURRENT", &secret.current);
+    if (!secret.previous.id.empty()) versions.emplace_back("AWSPREVIOUS", &secret.previous);
+    return versions;
+}
+
+/// A retried request has the same token and value, and must not displace the previous version.
+void add_secret_version(const Call& call, Secret& secret) {
+    const SecretVersion version{call.text("ClientRequestToken", random_uuid()), call.text("SecretString")};
+    if (version == secret.current || version == secret.previous) return;
+    if (version.id == secret.current.id || version.id == secret.previous.id)
+        throw_api_error("ResourceExistsException",
+                        "A version with this ClientRequestToken already exists with another value.");
+    secret.previous = std::exchange(secret.current, version);
+}
+
 JsonObject change_secret(const Call& call, Secret& secret) {
     if (texts_at(call.in, "VersionStages") != std::vector<std::string>{"AWSCURRENT"} &&
         call.in.contains("VersionStages"))
         throw_api_error("InvalidParameterException",
                         "Riparium supports only the staging labels AWSCURRENT and AWSPREVIOUS.");
-    if (call.in.contains("SecretString"))
-        secret.previous =
-            std::exchange(secret.current, SecretVersion{call.text("ClientRequestToken", random_uuid()),
-                                                        call.text("SecretString")});
+    if (call.in.contains("SecretString")) add_secret_version(call, secret);
     call.read("Description", secret.description);
-    call.read("Tags", secret.tags);
-    if (const std::string key = call.text("KmsKeyId"); !key.empty()) {
-        if (!call.store().kms.find(key) && call.is_strict())
+    if (call.in.contains("Tags")) change_secret_tags(call, secret);
+    if (const std::string key = call.text("KmsKeyId"); call.in.contains("KmsKeyId")) {
+        if (!key.empty() && !call.store().kms.find(key) && call.is_strict())
             throw_api_error("InvalidParameterException", fmt::format("The key {} does not exist.", key));
         secret.kms_key = key;
     }
@@ -72,17 +101,23 @@ JsonObject create_secret(Call& call) {
 JsonObject secret_summary(const Call& call, const Secret& secret) {
     JsonObject out = only(to_json(secret), {"ARN", "Name", "Description", "KmsKeyId", "Tags"});
     out["CreatedDate"] = call.time(secret.created);
+    const char* const stages =
+        call.operation->name == "ListSecrets" ? "SecretVersionsToStages" : "VersionIdsToStages";
+    for (const auto& [stage, version] : staged_versions(secret))
+        base::make_object_at(out, stages)[version->id] = base::array_of({stage});
     if (secret.deleted) out["DeletedDate"] = call.time(*secret.deleted);
     return out;
 }
 
 JsonObject secret_value(Call& call) {
     const Secret& secret = secret_of(call);
-    for (const auto& [stage, version] :
-         {std::pair{"AWSCURRENT", &secret.current}, {"AWSPREVIOUS", &secret.previous}}) {
+    if (const KmsKey* key = call.store().kms.find(secret.kms_key); key && key->disabled)
+        throw_api_error(
+            "DecryptionFailure",
+            fmt::format("Secrets Manager can't decrypt the secret value: {} is disabled.", key->arn));
+    for (const auto& [stage, version] : staged_versions(secret)) {
         const std::string& id = version->id;
-        if (id.empty() || call.text("VersionStage", stage) != stage || call.text("VersionId", id) != id)
-            continue;
+        if (call.text("VersionStage", stage) != stage || call.text("VersionId", id) != id) continue;
         return {{"ARN", secret.arn},
                 {"Name", secret.name},
                 {"CreatedDate", call.time(secret.created)},
@@ -160,6 +195,87 @@ JsonObject restore_secret(Call& call) {
     return secret_names(secret);
 }
 
+JsonObject list_secret_versions(Call& call) {
+    const Secret& secret = any_secret_of(call);
+    JsonObject out = secret_names(secret);
+    JsonArray& versions = make_array_at(out, "Versions");
+    for (const auto& [stage, version] : staged_versions(secret))
+        versions.push_back(JsonObject{{"VersionId", version->id},
+                                      {"VersionStages", base::array_of({stage})},
+                                      {"CreatedDate", call.time(secret.created)}});
+    return out;
+}
+
+JsonObject move_version_stage(Call& call) {
+    Secret& secret = secret_of(call);
+    const std::string stage = call.text("VersionStage"), from = call.text("RemoveFromVersionId"),
+                      to = call.text("MoveToVersionId");
+    if (stage == "AWSCURRENT" && from == secret.current.id && to == secret.previous.id && !to.empty())
+        std::swap(secret.current, secret.previous);
+    else if (stage == "AWSPREVIOUS" && from == secret.previous.id && to.empty())
+        secret.previous = {};
+    else
+        throw_api_error("InvalidParameterException",
+                        "Riparium can only move AWSCURRENT to the previous version, or remove AWSPREVIOUS.");
+    return secret_names(secret);
+}
+
+JsonObject get_secret_policy(Call& call) {
+    const Secret& secret = secret_of(call);
+    JsonObject out = secret_names(secret);
+    if (!secret.policy.empty()) out["ResourcePolicy"] = secret.policy;
+    return out;
+}
+
+JsonObject put_secret_policy(Call& call) {
+    const auto policy = iam::Policy::parse(call.text("ResourcePolicy"), iam::Policy::Kind::resource);
+    if (!policy) throw_api_error("MalformedPolicyDocumentException", policy.error().detail);
+    for (const iam::Statement& it : policy->statements)
+        if (flag_at(call.in, "BlockPublicPolicy") && it.allows && it.conditions.empty() &&
+            std::ranges::count(it.principals, "*") > 0)
+            throw_api_error("PublicPolicyException", "The resource policy grants access to everyone.");
+    secret_of(call).policy = call.text("ResourcePolicy");
+    return secret_names(secret_of(call));
+}
+
+JsonObject delete_secret_policy(Call& call) {
+    secret_of(call).policy.clear();
+    return secret_names(secret_of(call));
+}
+
+JsonObject tag_secret(Call& call) {
+    change_secret_tags(call, secret_of(call));
+    return {};
+}
+
+std::size_t random_below(std::size_t bound) {
+    return base::load_be<std::uint64_t>(net::secure_random(8).data()) % bound;
+}
+
+JsonObject random_password(Call& call) {
+    std::string alphabet = flag_at(call.in, "IncludeSpace") ? " " : "", password;
+    const std::pair<const char*, std::string> types[] = {
+        {"ExcludeLowercase", "abcdefghijklmnopqrstuvwxyz"},
+        {"ExcludeUppercase", "ABCDEFGHIJKLMNOPQRSTUVWXYZ"},
+        {"ExcludeNumbers", "0123456789"},
+        {"ExcludePunctuation", R"(!"#$%&'()*+,-./:;<=>?@[\]^_`{|}~)"}};
+    const std::string excluded = call.text("ExcludeCharacters");
+    const auto insert_one_of = [&](const std::string& characters) {
+        password.insert(random_below(password.size() + 1), 1, characters[random_below(characters.size())]);
+    };
+    for (auto [flag, characters] : types) {
+        std::erase_if(characters, [&](char c) { return excluded.find(c) != excluded.npos; });
+        if (flag_at(call.in, flag) || characters.empty()) continue;
+        alphabet += characters;
+        if (flag_at(call.in, "RequireEachIncludedType", true)) insert_one_of(characters);
+    }
+    const auto length = static_cast<std::size_t>(call.number("PasswordLength", 32));
+    if (alphabet.empty() || password.size() > length)
+        throw_api_error("InvalidParameterException", "No password has this length and these characters.");
+    while (password.size() < length) insert_one_of(alphabet);
+    return {{"RandomPassword", password}};
+}
+
 } // namespace
 
 std::string secret_arn(const Call& call, const std::string& id) {
@@ -184,6 +300,20 @@ Service secretsmanager_service() {
           [](Call& call) { return secret_summary(call, any_secret_of(call)); }},
          {"ListSecrets", aws_json, reads, needs("secretsmanager:ListSecrets", any_resource), list_secrets},
          {"DeleteSecret", aws_json, writes, needs("secretsmanager:DeleteSecret", secret), delete_secret},
+         {"ListSecretVersionIds", aws_json, reads, needs("secretsmanager:ListSecretVersionIds", secret),
+          list_secret_versions},
+         {"UpdateSecretVersionStage", aws_json, writes,
+          needs("secretsmanager:UpdateSecretVersionStage", secret), move_version_stage},
+         {"GetResourcePolicy", aws_json, reads, needs("secretsmanager:GetResourcePolicy", secret),
+          get_secret_policy},
+         {"PutResourcePolicy", aws_json, writes, needs("secretsmanager:PutResourcePolicy", secret),
+          put_secret_policy},
+         {"DeleteResourcePolicy", aws_json, writes, needs("secretsmanager:DeleteResourcePolicy", secret),
+          delete_secret_policy},
+         {"TagResource", aws_json, writes, needs("secretsmanager:TagResource", secret), tag_secret},
+         {"UntagResource", aws_json, writes, needs("secretsmanager:UntagResource", secret), tag_secret},
+         {"GetRandomPassword", aws_json, reads, needs("secretsmanager:GetRandomPassword", any_resource),
+          random_password},
          {"RestoreSecret", aws_json, writes, needs("secretsmanager:RestoreSecret", secret), restore_secret}}};
 }
 

@@ -31,7 +31,10 @@ JsonObject assume_role(Call& call) {
                        fmt::format("User: {} is not authorized to perform: sts:AssumeRole on resource: {}",
                                    call.caller, role),
                        {}};
-    if (call.in.contains("Policy"))
+    if (!call.by_owner && call.number("DurationSeconds") > known->max_session_seconds.value_or(3600))
+        throw_api_error("ValidationError",
+                        "The requested DurationSeconds exceeds the MaxSessionDuration set for this role.");
+    if (call.in.contains("Policy") || call.in.contains("PolicyArns"))
         throw_api_error("ValidationError", "Riparium does not support session policies. Omit them, and "
                                            "restrict the role's policies instead.");
     const std::string arn = fmt::format("arn:aws:sts::{}:assumed-role/{}/{}", iam::account_id, name, session);
@@ -57,7 +60,7 @@ JsonObject caller_identity(Call& call) {
         parts.size() < 2 ? nullptr : find_in(parts.size() > 2 ? store.roles : store.users, parts[1]);
     const std::string id = known ? known->id : std::string(iam::account_id);
     return {{"Account", iam::account_id},
-            {"Arn", call.caller},
+            {"Arn", parts.size() == 2 ? store.arn_of("user", parts[1]) : call.caller},
             {"UserId", parts.size() > 2 ? id + ':' + parts[2] : id}};
 }
 

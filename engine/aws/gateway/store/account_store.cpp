@@ -101,6 +101,7 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
     if (const auto read = read_scaling(base::object_at(json.get_object(), "clusters"), store.auto_scaling);
         !read)
         return read.error();
+    store.iam.complete_policy_details();
     assign_replicator_roles(base::object_at(json.get_object(), "replicators"), store);
     // An entry without a description can still be listed and deleted.
     for (auto& [arn, cluster] : store.msk.clusters)

@@ -4,25 +4,6 @@
 
 namespace gateway {
 
-void IamIdentity::fields(base::JsonFields& f) {
-    f("id", id);
-    f("created", created);
-    f.if_set("trust", trust_policy);
-    f.if_set("keys", access_keys);
-    f.if_set("policies", inline_policies);
-    f.if_set("attached", attached_policies);
-}
-
-void IamStore::fields(base::JsonFields& f) {
-    f("anyCredentials", any_credentials);
-    f("sessionKey", session_key);
-    f("root.keys", root_keys);
-    f.if_set("users", users);
-    f.if_set("roles", roles);
-    f.if_set("policies", managed_policies);
-    f.if_set("deletedKeys", deleted_keys);
-}
-
 void SecretVersion::fields(base::JsonFields& f) {
     f.if_set("VersionId", id);
     f.if_set("SecretString", value);
@@ -48,6 +29,7 @@ void Secret::fields(base::JsonFields& f) {
     f("Tags", tags);
     current.fields(f);
     f.if_set("previous", previous);
+    f.if_set("policy", policy);
     f("deleted", deleted);
     f("until", recoverable_until);
 }
@@ -68,6 +50,13 @@ void KmsKey::fields(base::JsonFields& f) {
     f("Description", description);
     f("created", created);
     f.if_set("aliases", aliases);
+    f.if_set("policy", policy);
+    f.if_set("tags", tags);
+    f.if_set("disabled", disabled);
+    f.if_set("multiRegion", multi_region);
+    f.if_set("awsManaged", aws_managed);
+    f("rotationDays", rotation_days);
+    f("deletionDate", deletion_date);
 }
 
 KmsKey* KmsStore::find(const std::string& id) {
@@ -89,6 +78,15 @@ void KmsStore::fields(base::JsonFields& f) {
 void PrivateCa::fields(base::JsonFields& f) {
     f("Arn", arn);
     f.if_set("issued", certificates);
+    f.if_set("revoked", revoked);
+    f.if_set("settings", settings);
+    f.if_set("created", created);
+    f("restorableUntil", restorable_until);
+    f.if_set("disabled", disabled);
+    f.if_set("signingRequest", signing_request);
+    f.if_set("certificate", imported_certificate);
+    f.if_set("chain", imported_chain);
+    f.if_set("tags", tags);
 }
 
 void AcmPcaStore::fields(base::JsonFields& f) {
@@ -143,6 +141,11 @@ void CloudWatchStore::fields(base::JsonFields& f) {
 void LogGroup::fields(base::JsonFields& f) {
     f("logGroupName", name);
     f("creationTime", created);
+    f("retentionInDays", retention_days);
+    f.if_set("kmsKeyId", kms_key);
+    f("logGroupClass", log_class);
+    f("deletionProtectionEnabled", deletion_protection);
+    f.if_set("tags", tags);
 }
 
 void LogsStore::fields(base::JsonFields& f) {
@@ -164,6 +167,7 @@ void ScalingPolicy::fields(base::JsonFields& f) {
 void StorageScaling::fields(base::JsonFields& f) {
     f("target", target);
     f("policy", policy);
+    f.if_set("tags", tags);
 }
 
 } // namespace gateway

@@ -1,42 +1,14 @@
-// The stored state of each AWS service other than MSK. STS stores nothing, because its tokens are signed.
-// Plain values; any thread. Private to engine/aws/gateway.
+// The stored state of each AWS service other than MSK and IAM. STS stores nothing, because its tokens are
+// signed. Plain values; any thread. Private to engine/aws/gateway.
 #pragma once
 
+#include "aws/gateway/store/iam_store.h"
 #include "base/clock.h"
 #include "base/json_fields.h"
 
 #include <map>
 
 namespace gateway {
-
-// ---- IAM
-
-/// A user or a role.
-struct IamIdentity {
-    std::string id;
-    base::TimestampMs created = 0;
-    std::string trust_policy;                           ///< Roles only.
-    std::map<std::string, std::string> access_keys;     ///< Secret keys by ID. Users only.
-    std::map<std::string, std::string> inline_policies; ///< Documents by name.
-    std::vector<std::string> attached_policies;         ///< Names of managed policies.
-
-    void fields(base::JsonFields& f);
-    bool operator==(const IamIdentity&) const = default;
-};
-
-/// Its JSON is the document that iam::IdentityStore reads. A cluster that starts without the gateway reads it
-/// from account.json.
-struct IamStore {
-    bool any_credentials = true; ///< An unknown access key acts as the root.
-    std::string session_key;     ///< Signs session tokens.
-    std::map<std::string, std::string> root_keys;
-    std::map<std::string, IamIdentity> users, roles;     ///< By name.
-    std::map<std::string, std::string> managed_policies; ///< Documents by name.
-    std::vector<std::string> deleted_keys;               ///< Rejected even with `any_credentials`.
-
-    void fields(base::JsonFields& f);
-    bool operator==(const IamStore&) const = default;
-};
 
 // ---- Secrets Manager
 
@@ -65,6 +37,7 @@ struct Secret {
     std::string kms_key; ///< Empty for the AWS managed key.
     std::optional<std::vector<SecretTag>> tags;
     SecretVersion current, previous;
+    std::string policy; ///< The resource policy, or empty.
     std::optional<base::TimestampMs> deleted, recoverable_until;
 
     /// Whether it is deleted and its recovery window has ended.
@@ -92,6 +65,12 @@ struct KmsKey {
     std::string arn, id, description;
     base::TimestampMs created = 0;
     std::set<std::string> aliases = {};
+    std::string policy = {}; ///< Empty for the default key policy.
+    ResourceTags tags = {};
+    bool disabled = false, multi_region = false, aws_managed = false;
+    std::optional<std::int64_t> rotation_days = {}; ///< Set while rotation is enabled.
+    std::optional<base::TimestampMs> deletion_date =
+        {}; ///< Set while deletion is pending; implies `disabled`.
 
     void fields(base::JsonFields& f);
     bool operator==(const KmsKey&) const = default;
@@ -113,6 +92,13 @@ struct KmsStore {
 struct PrivateCa {
     std::string arn;
     std::map<std::string, std::string> certificates; ///< PEM by ARN.
+    std::set<std::string> revoked;                   ///< The ARNs of certificates.
+    base::JsonObject settings; ///< The members of AWS's CertificateAuthority that requests have set.
+    base::TimestampMs created = 0;
+    std::optional<base::TimestampMs> restorable_until; ///< Set while it is deleted.
+    bool disabled = false;
+    std::string signing_request, imported_certificate, imported_chain; ///< PEM, or empty.
+    ResourceTags tags;
 
     void fields(base::JsonFields& f);
     bool operator==(const PrivateCa&) const = default;
@@ -181,9 +167,14 @@ struct CloudWatchStore {
 
 // ---- CloudWatch Logs
 
+/// The group's streams and events are in files of their own (log_files.h).
 struct LogGroup {
     std::string name;
     base::TimestampMs created = 0;
+    std::optional<std::int32_t> retention_days = {};
+    std::string kms_key = {}, log_class = "STANDARD";
+    bool deletion_protection = false;
+    ResourceTags tags = {};
 
     void fields(base::JsonFields& f);
     bool operator==(const LogGroup&) const = default;
@@ -218,6 +209,7 @@ struct ScalingPolicy {
 struct StorageScaling {
     ScalableTarget target;
     std::optional<ScalingPolicy> policy;
+    ResourceTags tags;
 
     void fields(base::JsonFields& f);
     bool operator==(const StorageScaling&) const = default;
