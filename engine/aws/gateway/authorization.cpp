@@ -21,6 +21,8 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
         return "*";
     case Resource::Type::arn:
         break;
+    case Resource::Type::mapping:
+        return call.arn("lambda", "event-source-mapping:" + id);
     case Resource::Type::secret:
         return secret_arn(call, id);
     case Resource::Type::key:
@@ -34,6 +36,10 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
         return call.store().iam.arn_of("policy", id, call.text("Path", "/"));
     case Resource::Type::profile:
         return call.store().iam.arn_of("instance-profile", id, call.text("Path", "/"));
+    case Resource::Type::dashboard:
+        return fmt::format("arn:aws:cloudwatch::{}:dashboard/{}", iam::account_id, id);
+    case Resource::Type::delivery_stream:
+        return call.arn("firehose", "deliverystream/" + id);
     case Resource::Type::alarm:
         return call.arn("cloudwatch", "alarm:" + id);
     case Resource::Type::log_group:

@@ -15,6 +15,10 @@ def each(names, value=ALL):
 
 REQUIRED = {'required': True}
 
+MAPPING_SETTINGS = ('FunctionName Enabled BatchSize MaximumBatchingWindowInSeconds FilterCriteria DestinationConfig MaximumRetryAttempts '
+                    'MaximumRecordAgeInSeconds BisectBatchOnFunctionError FunctionResponseTypes SourceAccessConfigurations KMSKeyArn '
+                    'AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig ProvisionedPollerConfig MetricsConfig LoggingConfig')
+
 # The names in botocore, where they differ from the name in a SigV4 credential scope.
 BOTOCORE_NAMES = {'monitoring': 'cloudwatch'}
 
@@ -56,6 +60,11 @@ OPERATIONS = {
         'ListEntitiesForPolicy': 'PolicyArn EntityFilter',
         'SimulatePrincipalPolicy': 'PolicySourceArn ActionNames ResourceArns ResourcePolicy',
     },
+    'lambda': {
+        **each('GetEventSourceMapping ListEventSourceMappings DeleteEventSourceMapping ListTags TagResource UntagResource'),
+        'CreateEventSourceMapping': 'EventSourceArn SelfManagedEventSource Topics StartingPosition StartingPositionTimestamp Tags ' + MAPPING_SETTINGS,
+        'UpdateEventSourceMapping': 'UUID ' + MAPPING_SETTINGS,
+    },
     'sts': {
         'GetCallerIdentity': ALL,
         'AssumeRole': 'RoleArn RoleSessionName DurationSeconds ExternalId Policy PolicyArns',
@@ -89,6 +98,9 @@ OPERATIONS = {
         'ListTags': 'CertificateAuthorityArn',
         'IssueCertificate': 'CertificateAuthorityArn Csr Validity TemplateArn',
     },
+    'firehose': each('CreateDeliveryStream DescribeDeliveryStream ListDeliveryStreams UpdateDestination DeleteDeliveryStream PutRecord '
+                     'PutRecordBatch TagDeliveryStream UntagDeliveryStream ListTagsForDeliveryStream StartDeliveryStreamEncryption '
+                     'StopDeliveryStreamEncryption'),
     'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': ''},
     'logs': {
         **each('CreateLogGroup DeleteLogGroup PutRetentionPolicy DeleteRetentionPolicy PutLogGroupDeletionProtection TagResource '
@@ -105,10 +117,12 @@ OPERATIONS = {
         'GetMetricStatistics': 'Namespace MetricName Dimensions StartTime EndTime Period Statistics',
         'GetMetricData': 'MetricDataQueries StartTime EndTime ScanBy',
         'ListMetrics': 'Namespace MetricName Dimensions NextToken',
-        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions Namespace MetricName Dimensions Period '
-                          'Statistic EvaluationPeriods DatapointsToAlarm Threshold ComparisonOperator TreatMissingData',
-        'DescribeAlarms': 'AlarmNames AlarmNamePrefix StateValue NextToken',
-        'DeleteAlarms': ALL,
+        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions InsufficientDataActions Namespace MetricName '
+                          'Dimensions Period Unit Statistic ExtendedStatistic EvaluateLowSampleCountPercentile EvaluationPeriods '
+                          'DatapointsToAlarm Threshold ThresholdMetricId ComparisonOperator TreatMissingData Metrics Tags',
+        'DescribeAlarms': 'AlarmNames AlarmNamePrefix AlarmTypes StateValue ActionPrefix MaxRecords NextToken',
+        'SetAlarmState': 'AlarmName StateValue StateReason',
+        **each('DeleteAlarms PutDashboard GetDashboard ListDashboards DeleteDashboards ListTagsForResource TagResource UntagResource'),
     },
     'application-autoscaling': {
         **each('RegisterScalableTarget DeregisterScalableTarget DeleteScalingPolicy TagResource UntagResource ListTagsForResource'),
@@ -141,6 +155,13 @@ OVERRIDES = {
         'replicationInfoList[].consumerGroupReplication': {'only': 'consumerGroupsToExclude consumerGroupsToReplicate '
                                                                    'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
     },
+    'lambda': {
+        # The handlers reject a schema registry.
+        'SchemaRegistryConfig': {'only': 'SchemaRegistryURI EventRecordFormat'},
+        # botocore's pattern needs two characters, but Kafka allows one.
+        'Topics[]': {'pattern': '[a-zA-Z0-9_.-]+'},
+        **each('Filters[].Pattern SourceAccessConfigurations[].Type SourceAccessConfigurations[].URI', REQUIRED),
+    },
     # On AWS the user defaults to the caller.
     'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName UpdateAccessKey.UserName DeleteAccessKey.UserName',
                 REQUIRED),
@@ -157,6 +178,18 @@ OVERRIDES = {
         'PutSecretValue.SecretString': REQUIRED,
         'Filters[].Key': {**REQUIRED, 'enum': ['name', 'description', 'tag-key', 'tag-value', 'all']},
         'Filters[].Values': REQUIRED,
+    },
+    'firehose': {
+        # The handlers reject these sources and destinations, and format conversion, so their members do not matter.
+        **{name + 'Destination' + suffix: {'only': ''} for suffix in ('Configuration', 'Update') for name in
+           'Redshift Elasticsearch Amazonopensearchservice AmazonOpenSearchServerless Splunk HttpEndpoint Snowflake Iceberg'.split()},
+        **each('KinesisStreamSourceConfiguration DatabaseSourceConfiguration', {'only': ''}),
+        'DataFormatConversionConfiguration': {'only': 'Enabled'},
+        # The account's owner may leave roles out. The handlers require them of other callers.
+        **each('RoleARN AuthenticationConfiguration', {'required': None}),
+        # botocore's pattern also allows a backslash. The other one does not match the names of all time zones.
+        'TopicName': {'pattern': '[a-zA-Z0-9._-]+'},
+        'CustomTimeZone': {'pattern': '[a-zA-Z0-9/_+-]*'},
     },
     # Only symmetric encryption keys are emulated.
     'kms': {
@@ -176,13 +209,14 @@ OVERRIDES = {
     # logGroupIdentifier, the alternative, is not emulated.
     'logs': {'logGroupName': REQUIRED},
     'monitoring': {
-        # Metric math, percentiles, units and anomaly detection are not emulated.
-        'MetricDataQueries[]': {'only': 'Id Label ReturnData MetricStat'},
-        'MetricStat': {'only': 'Metric Period Stat'},
-        **each('Statistics Metric.Namespace Metric.MetricName PutMetricAlarm.Namespace PutMetricAlarm.MetricName PutMetricAlarm.Period '
-               'Statistic EvaluationPeriods Threshold', REQUIRED),
-        'ComparisonOperator': {**REQUIRED, 'enum': ['GreaterThanThreshold', 'GreaterThanOrEqualToThreshold', 'LessThanThreshold',
-                                                    'LessThanOrEqualToThreshold']},
+        # Percentiles are stored in alarms, but not computed.
+        **each('Statistics EvaluationPeriods ComparisonOperator', REQUIRED),
+        # The API reference states these limits, but botocore does not.
+        'MetricDataQueries': {'max': 500},
+        # The label of an expression is copied to each of its series.
+        **each('MetricDataQueries[].Label Metrics[].Label', {'max': 1024}),
+        **each('MetricDataQueries[].Id Metrics[].Id', {'pattern': '[a-z][a-zA-Z0-9_]*'}),
+        'PutDashboard.DashboardName': {'pattern': '[a-zA-Z0-9_-]{1,255}'},
         # botocore has no limits here, and the handlers multiply these numbers.
         **each('Period PutMetricAlarm.EvaluationPeriods DatapointsToAlarm', {'max': 86400}),
     },

@@ -83,10 +83,12 @@ void AccountStore::fields(base::JsonFields& f) {
     f("rates", rates);
     f("iam", iam);
     msk.fields(f);
+    lambda.fields(f);
     secrets_manager.fields(f);
     kms.fields(f);
     acm_pca.fields(f);
     ec2.fields(f);
+    firehose.fields(f);
     cloudwatch.fields(f);
     logs.fields(f);
 }
@@ -106,6 +108,7 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
     // An entry without a description can still be listed and deleted.
     for (auto& [arn, cluster] : store.msk.clusters)
         if (!cluster.info.serverless && !cluster.info.provisioned) cluster.info.provisioned.emplace();
+    if (const auto checked = store.firehose.check(); !checked) return checked.error();
     if (const auto checked = store.msk.check(); !checked) return checked.error();
     return store;
 }
