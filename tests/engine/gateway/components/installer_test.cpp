@@ -1,5 +1,7 @@
 #include "services/components/installer.h"
 
+#include "aws/gateway/account.h"
+#include "base/json_members.h"
 #include "services/components/cache_layout.h"
 #include "services/components/child_process.h"
 #include "support/test_program.h"
@@ -72,6 +74,38 @@ for name in ('one', 'two'):
 
         QVERIFY(components::remove(component, cache_));
         QVERIFY(!exists(layout.root));
+    }
+
+    void the_owner_sees_progress_a_cancellation_and_a_failure() {
+        qputenv("XDG_CACHE_HOME", cache_.c_str());
+        gateway::AccountOptions options;
+        options.folder = index_ / "account";
+        options.listen = false;
+        options.host = [](const gateway::HostRequest&) {};
+        const auto account = gateway::Account::open(std::move(options)).value();
+        const auto call = [&](const char* operation, const char* json = R"({"name": "aws-emulator"})") {
+            const auto response = std::make_shared<std::promise<std::string>>();
+            account->call("riparium", operation, json,
+                          [response](bool, std::string text) { response->set_value(std::move(text)); });
+            return base::parse_object(response->get_future().get()).value();
+        };
+        const auto shown = [&](const char* member) {
+            return base::text_at(call("ListComponents", "{}").at("components").at(0).as_object(), member);
+        };
+        QVERIFY(call("InstallComponent").empty());
+        QCOMPARE(shown("state"), "INSTALLING");
+        QVERIFY(call("CancelComponentInstall").empty());
+        QTRY_COMPARE_WITH_TIMEOUT(shown("state"), "NOT_INSTALLED", 30000);
+        QCOMPARE(shown("error"), "");
+
+        QVERIFY(call("InstallComponent").empty());
+        QTRY_VERIFY_WITH_TIMEOUT(shown("error").starts_with("Cannot download"), 60000);
+        const std::filesystem::path downloads = components::default_cache_folder() / "aws-emulator";
+        QVERIFY(exists(downloads));
+        QVERIFY(call("RemoveComponent").empty());
+        QVERIFY(!exists(downloads));
+        QCOMPARE(base::text_at(call("InstallComponent", R"({"name": "other"})"), "__type"),
+                 "ResourceNotFoundException");
     }
 };
 
