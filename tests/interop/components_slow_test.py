@@ -18,6 +18,7 @@ from server import CTL, Folder
 HANDLER = '''
 import os, subprocess, boto3
 def handler(event, context):
+    print('Hello')
     sleeper = subprocess.Popen(['sleep', '600'], start_new_session=True)
     return {'pids': [os.getpid(), sleeper.pid], 'environment': dict(os.environ), 'boto3': boto3.__file__}
 '''
@@ -70,7 +71,7 @@ class EmulatorTest(unittest.TestCase):
         [socket] = self.folder.rglob('*.sock')
         self.assertEqual(socket.parent.stat().st_mode & 0o777, 0o700)
         self.assertGreater(process['memoryBytes'], 10e6)
-        self.assertIn('Ready', '\n'.join(self.account.call_raw('GetComponentLog', name='aws-emulator')['lines']))
+        until(lambda: '[probe] Hello' in self.account.call_raw('GetComponentLog', name='aws-emulator')['lines'], "the function's output")
         self.assertIn('it is running', subprocess.run([CTL, 'components', 'remove', 'aws-emulator'], capture_output=True, text=True).stderr)
         with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
             self.account.call_raw('RemoveComponent', name='aws-emulator')
