@@ -45,6 +45,8 @@ constexpr std::array kinds{
     ValueKind{"DIR", "a folder", Completion::folders},
     ValueKind{"PATH", "a cluster file, a data folder or an AWS account folder", Completion::files},
     ValueKind{"COMPONENT", "a name from 'components list'", Completion::component_names},
+    ValueKind{"FUNCTION", "the name or ARN of a Lambda function", Completion::nothing},
+    ValueKind{"MAPPING", "a UUID or a function from 'mapping list'", Completion::nothing},
     ValueKind{"APPROVAL-ID", "an ID from 'approval list'", Completion::nothing},
     ValueKind{"CERTIFICATE", "a file with a certificate", Completion::files},
     ValueKind{"KEY-FILE", "a file with its key", Completion::files},

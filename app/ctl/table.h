@@ -15,6 +15,7 @@ inline constexpr std::string_view kafka = "Topics, records, groups and configs (
 inline constexpr std::string_view nodes = "Nodes and fault injection (local cluster)";
 inline constexpr std::string_view security = "Certificates and encryption at rest (local cluster)";
 inline constexpr std::string_view monitoring = "Metrics, alarms, logs and request capture (local cluster)";
+inline constexpr std::string_view aws = "Lambda and Firehose (AWS account)";
 inline constexpr std::string_view other = "Other commands";
 } // namespace section
 
@@ -52,11 +53,13 @@ Commands copy_commands();
 Commands export_kafka_commands();
 Commands fault_commands();
 Commands fault_rule_commands();
+Commands function_commands();
 Commands group_commands();
 Commands group_reset_commands();
 Commands help_commands();
 Commands key_commands();
 Commands logs_commands();
+Commands mapping_commands();
 Commands metrics_commands();
 Commands node_commands();
 Commands produce_commands();
