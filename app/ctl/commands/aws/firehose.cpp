@@ -1,0 +1,203 @@
+// ripariumctl firehose: streams that deliver records to S3.
+
+#include "app/ctl/commands/aws/account_client.h"
+#include "app/ctl/option_values.h"
+#include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
+#include "app/ctl/table.h"
+#include "aws/iam/cluster_access.h"
+
+#include <fmt/format.h>
+
+namespace ctl {
+
+namespace {
+
+/// The stream that the first argument names by its name or ARN.
+struct SelectedStream {
+    AccountClient account;
+    pipelines::PipelineStatus status;
+
+    static base::Result<SelectedStream> find(const Invocation& call) {
+        auto account = AccountClient::open(call);
+        auto all = account ? account->pipeline_statuses("firehose") : account.error();
+        if (!all) return all.error();
+        const std::string& name = call.arguments[0];
+        std::erase_if(*all,
+                      [&](const pipelines::PipelineStatus& it) { return it.id != name && it.arn != name; });
+        if (all->size() == 1) return SelectedStream{std::move(*account), std::move(all->front())};
+        return base::Error(kafka::ErrorCode::resource_not_found,
+                           all->empty()
+                               ? fmt::format("There is no stream {}. See 'ripariumctl firehose list'.", name)
+                               : fmt::format("Several regions have a stream {}. Use an ARN, such as {}.",
+                                             name, all->front().arn));
+    }
+
+    base::Result<base::JsonObject> send(const std::string& operation) const {
+        return account.call("firehose", operation, {{"DeliveryStreamName", status.id}}, status.region);
+    }
+};
+
+/// Returns nullopt after printing a usage error.
+std::optional<base::JsonObject> firehose_destination(const Invocation& call, const std::string& region) {
+    base::JsonObject destination{{"BucketARN", "arn:aws:s3:::" + *call.value("--bucket")}};
+    for (const auto& [option, member] : {std::pair{"--prefix", "Prefix"},
+                                         {"--error-prefix", "ErrorOutputPrefix"},
+                                         {"--compression", "CompressionFormat"},
+                                         {"--time-zone", "CustomTimeZone"},
+                                         {"--role", "RoleARN"}})
+        if (const auto text = call.value(option)) destination[member] = *text;
+    const auto megabytes = positive_int_option(call, "--buffer-mb", 5);
+    if (!megabytes) return std::nullopt;
+    ValueReader values(call);
+    const std::int32_t interval_ms = values.duration_ms("--buffer-interval", 0, 900'000, 300'000);
+    if (!values.ok()) return std::nullopt;
+    destination["BufferingHints"] = {{"SizeInMBs", *megabytes},
+                                     {"IntervalInSeconds", (interval_ms + 999) / 1000}};
+    base::JsonArray processors;
+    if (auto function = call.value("--function")) {
+        if (!function->starts_with("arn:"))
+            function = fmt::format("arn:aws:lambda:{}:{}:function:{}", region, iam::account_id, *function);
+        base::JsonObject processor{{"Type", "Lambda"}};
+        base::make_array_at(processor, "Parameters")
+            .push_back(base::JsonObject{{"ParameterName", "LambdaArn"}, {"ParameterValue", *function}});
+        processors.push_back(std::move(processor));
+    }
+    if (call.has("--newline")) processors.push_back(base::JsonObject{{"Type", "AppendDelimiterToRecord"}});
+    destination["ProcessingConfiguration"] = {{"Enabled", !processors.empty()}, {"Processors", processors}};
+    return destination;
+}
+
+int firehose_create(const Invocation& call) {
+    if (!call.has("--bucket")) return usage_error("firehose create requires --bucket NAME.");
+    if (call.has("--cluster") != call.has("--topic") ||
+        (call.has("--from-beginning") && !call.has("--topic")))
+        return usage_error("To read a topic, give both --cluster NAME and --topic TOPIC.");
+    const auto account = AccountClient::open(call);
+    if (!account) return report_failure(account.error().detail);
+    base::JsonObject request{{"DeliveryStreamName", call.arguments[0]}};
+    std::string region = "us-east-1";
+    if (const auto cluster = call.value("--cluster")) {
+        const auto arn = account->cluster_arn(*cluster);
+        if (!arn) return report_failure(arn.error().detail);
+        region = iam::region_of(*arn);
+        base::JsonObject source{{"MSKClusterARN", *arn}, {"TopicName", *call.value("--topic")}};
+        base::make_at(source, "AuthenticationConfiguration.Connectivity") = "PRIVATE";
+        if (const auto role = call.value("--role"))
+            base::make_at(source, "AuthenticationConfiguration.RoleARN") = *role;
+        if (call.has("--from-beginning")) source["ReadFromTimestamp"] = 0;
+        request["DeliveryStreamType"] = "MSKAsSource";
+        request["MSKSourceConfiguration"] = std::move(source);
+    }
+    auto destination = firehose_destination(call, region);
+    if (!destination) return exit_usage;
+    request["ExtendedS3DestinationConfiguration"] = std::move(*destination);
+    const auto created = account->call("firehose", "CreateDeliveryStream", request, region);
+    if (!created) return report_failure(created.error().detail);
+    return call.wants_json() ? print_json(*created)
+                             : print(base::text_at(*created, "DeliveryStreamARN") + '\n');
+}
+
+int firehose_list(const Invocation& call) {
+    const auto account = AccountClient::open(call);
+    const auto all = account ? account->pipeline_statuses("firehose") : account.error();
+    if (!all) return report_failure(all.error().detail);
+    base::JsonArray json;
+    Table table{"NAME", "STATE", "SOURCE", "DESTINATION", "LAG", "DELIVERED", "FAILED", "PROBLEM"};
+    for (const pipelines::PipelineStatus& status : *all) {
+        base::JsonObject one = base::to_json(status);
+        one.erase("batches");
+        one.erase("log");
+        json.push_back(std::move(one));
+        table.row({status.id, status.state, status.topics.empty() ? "Direct PUT" : status.topics[0],
+                   status.target, std::to_string(status.lag), std::to_string(status.delivered_records),
+                   std::to_string(status.failed_records),
+                   status.problem.substr(0, status.problem.find(':'))});
+    }
+    if (call.wants_json()) return print_json(json);
+    return print(all->empty() ? "No streams. Create one with 'ripariumctl firehose create'.\n"
+                              : table.text());
+}
+
+int firehose_describe(const Invocation& call) {
+    const auto stream = SelectedStream::find(call);
+    if (!stream) return report_failure(stream.error().detail);
+    const pipelines::PipelineStatus& status = stream->status;
+    if (call.wants_json()) {
+        const auto described = stream->send("DescribeDeliveryStream");
+        if (!described) return report_failure(described.error().detail);
+        base::JsonObject json = base::to_json(status);
+        json["configuration"] = base::object_at(*described, "DeliveryStreamDescription");
+        return print_json(json);
+    }
+    std::string text;
+    const auto line = [&](std::string_view label, const std::string& value) {
+        if (!value.empty()) text += fmt::format("{:<13}{}\n", label, value);
+    };
+    line("ARN:", status.arn);
+    line("State:", status.state);
+    line("Source:", status.source.empty() ? "Direct PUT" : status.source);
+    line("Topic:", status.topics.empty() ? "" : status.topics[0]);
+    line("Group:", status.group);
+    line("Destination:", status.target);
+    line("Records:", fmt::format("{} delivered, {} failed, lag {}", status.delivered_records,
+                                 status.failed_records, status.lag));
+    line("Buffer:", pluralize(status.buffered_bytes, "byte") +
+                        (status.next_flush > 0 ? ", written by " + time_text(status.next_flush) : ""));
+    line("Problem:", status.problem);
+    line("Fix:", status.fix);
+    Table table{"TIME", "RECORDS", "BYTES", "OBJECT"};
+    for (const pipelines::BatchSummary& batch : status.batches)
+        table.row({time_text(batch.time), std::to_string(batch.records), std::to_string(batch.bytes),
+                   batch.key.empty() ? batch.error : fmt::format("s3://{}/{}", batch.bucket, batch.key)});
+    if (!status.batches.empty()) text += '\n' + table.text();
+    return print(text + pipeline_log_text(status));
+}
+
+int firehose_delete(const Invocation& call) {
+    const auto stream = SelectedStream::find(call);
+    if (!stream) return report_failure(stream.error().detail);
+    if (!confirm(call, fmt::format("Delete the stream {}? It has not delivered {}.", stream->status.id,
+                                   pluralize(stream->status.lag, "record"))))
+        return exit_failed;
+    const auto deleted = stream->send("DeleteDeliveryStream");
+    if (!deleted) return report_failure(deleted.error().detail);
+    return report_done(fmt::format("Deleted the stream {}.", stream->status.id));
+}
+
+} // namespace
+
+// clang-format off
+Commands firehose_commands() {
+    return {
+        {section::aws, "firehose create", "STREAM", "Create a Firehose stream that delivers records to S3", Target::no_cluster, firehose_create,
+         {{"--bucket", "NAME", "Write to this bucket (required)"},
+          {"--cluster", "NAME", "Read from this MSK cluster of the account, given by name or ARN (default: Direct PUT)"},
+          {"--topic", "TOPIC", "Read this topic of the cluster"},
+          {"--from-beginning", "", "Start at the earliest offset (default: with the records that follow)"},
+          {"--prefix", "PREFIX", "Start the keys with this text, which can contain !{timestamp:PATTERN}"},
+          {"--error-prefix", "PREFIX", "Write failed records under this prefix"},
+          {"--time-zone", "NAME", "Use this time zone in the keys, such as Asia/Tokyo (default: UTC)"},
+          {"--buffer-mb", "N", "Write an object when the buffer has N MB (default: 5)"},
+          {"--buffer-interval", "DURATION", "Write an object after this long at the latest, rounded up to seconds (default: 5min)"},
+          {"--compression", "UNCOMPRESSED|GZIP|ZIP|Snappy|HADOOP_SNAPPY", "Compress the objects (default: UNCOMPRESSED)"},
+          {"--newline", "", "End each record with a newline"},
+          {"--function", "FUNCTION", "Transform the records with this Lambda function"},
+          {"--role", "ARN", "Act with this role's permissions (default: the root's)"},
+          account_option, output_option},
+         "Prints the stream's ARN. Records wait until the bucket exists.\n"
+         "  ripariumctl firehose create orders --cluster shop --topic orders --bucket lake --newline --buffer-interval 10s"},
+        {section::aws, "firehose list", "", "List the Firehose streams with their lag and problems", Target::no_cluster, firehose_list,
+         {account_option, output_option},
+         "  ripariumctl firehose list --account account"},
+        {section::aws, "firehose describe", "STREAM", "Show a stream's problem, latest objects and log", Target::no_cluster, firehose_describe,
+         {account_option, output_option},
+         "  ripariumctl firehose describe orders"},
+        {section::aws, "firehose delete", "STREAM", "Delete a Firehose stream", Target::no_cluster, firehose_delete,
+         {account_option, yes_option},
+         "Its objects remain. Undelivered Direct PUT records are discarded.\n  ripariumctl firehose delete orders"},
+    };
+}
+// clang-format on
+
+} // namespace ctl
