@@ -31,7 +31,9 @@ std::optional<KafkaRelease> parse_kafka_release(std::string_view name) {
         std::max(oldest_release, static_cast<std::int16_t>(100 * (name[0] - '0') + name[2] - '0'));
     release.kraft = name.ends_with(".kraft") || release.number >= 400;
     release.tiered = name.ends_with(".tiered");
-    if (release.number > newest_msk_release || (release.kraft && release.number < oldest_kraft_release))
+    // Kafka 3.0 followed 2.8.
+    if (release.number == 209 || release.number > newest_msk_release ||
+        (release.kraft && release.number < oldest_kraft_release))
         return std::nullopt;
     return release;
 }

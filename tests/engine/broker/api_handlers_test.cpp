@@ -24,6 +24,14 @@ private slots:
             QVERIFY2(api.versions.max < info->api.unstable_since, info->name.data());
         }
     }
+    void every_release_that_can_be_selected_has_a_table() {
+        for (const char major : {'1', '2', '3', '4'})
+            for (char minor = '0'; minor <= '9'; ++minor)
+                for (const char* mode : {".0", ".x.kraft"})
+                    if (const auto release =
+                            metadata::parse_kafka_release(std::string{major, '.', minor} + mode))
+                        QVERIFY(node::find_api(broker::broker_apis(*release), 18));
+    }
     void telemetry_is_handled_but_not_advertised() {
         for (const std::int16_t key : {std::int16_t{71}, std::int16_t{72}}) {
             const auto* api = node::find_api(broker::broker_apis(), key);
@@ -49,3 +57,4 @@ private slots:
 
 RIPARIUM_TEST(ApiHandlersTest)
 #include "api_handlers_test.moc"
+#include "kafka/metadata/kafka_release.h"

@@ -16,6 +16,7 @@
 #include "ui/features/faults/operations.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/home/default_port.h"
+#include "ui/features/home/msk_status.h"
 #include "ui/features/home/stat_strip.h"
 #include "ui/features/home/top_topics.h"
 #include "ui/features/load_generators/load_generator_actions.h"
@@ -256,6 +257,7 @@ void HomePage::build() {
     auto* page = new QVBoxLayout(this);
     page->setContentsMargins(0, 0, 0, 0);
     page->setSpacing(10);
+    if (!cluster_.isExternal()) page->addWidget(makeMskStatus(cluster_, this));
     page->addWidget(statStrip_);
     page->addWidget(makeDefaultPortLabel(cluster_, this));
     page->addWidget(scroll, 1);

@@ -1,0 +1,116 @@
+"""A cluster presents its Kafka version to clients, an upgrade changes it broker by broker, and a FAILED cluster restarts."""
+import socket
+import struct
+import subprocess
+import unittest
+
+import aws
+import schema
+from raw_client import RawConnection, ctl_output, first_address, until
+from server import CTL, Folder
+
+import confluent_kafka.admin  # After aws, which selects the current client.
+
+PRODUCE, FETCH, DESCRIBE_QUORUM, CONSUMER_GROUP_HEARTBEAT, SHARE_FETCH = 0, 1, 55, 68, 78
+DIFFERENCE = 'message.timestamp.difference.max.ms'
+
+
+def max_versions(address):
+    """Returns {API key: highest version}, or None while the broker is down."""
+    try:
+        with RawConnection(address) as connection:
+            response = connection.call(18, 0)
+    except OSError:
+        return None
+    return response and {key: highest for key, _, highest in struct.iter_unpack('>hhh', response[6:])}
+
+
+def heartbeat_error(bootstrap):
+    with RawConnection(bootstrap) as connection:
+        return connection.response_fields('ConsumerGroupHeartbeat', 0, 'error_code', group_id='g')[0]
+
+
+class VersionsTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+
+    def create(self, name, version, **more):
+        arn = self.account.create(name, Provisioned=aws.provisioned(**aws.PLAIN, KafkaVersion=version, **more))
+        self.addCleanup(self.kafka.delete_cluster, ClusterArn=arn)
+        bootstrap = self.account.brokers(arn)
+        return arn, bootstrap, confluent_kafka.admin.AdminClient({'bootstrap.servers': bootstrap, 'log_level': 0})
+
+    def create_topic(self, admin, name, **config):
+        admin.create_topics([confluent_kafka.admin.NewTopic(name, 1, 2, config=config)])[name].result()
+
+    def test_a_zookeeper_version_has_its_apis_and_keys(self):
+        arn, bootstrap, admin = self.create('older', '3.6.0')
+        versions = max_versions(bootstrap)
+        self.assertEqual((versions[PRODUCE], versions[FETCH]), (9, 15))
+        self.assertFalse({DESCRIBE_QUORUM, CONSUMER_GROUP_HEARTBEAT, SHARE_FETCH} & set(versions))
+        for version, is_served in (12, True), (13, False):
+            with RawConnection(bootstrap) as connection:
+                self.assertEqual(connection.call(3, version, schema.encode('Metadata', version, {})) is not None, is_served)
+        self.create_topic(admin, 'old', **{DIFFERENCE: '86400000'})
+        with self.assertRaisesRegex(confluent_kafka.KafkaException, 'Unknown topic config name'):
+            self.create_topic(admin, 'new', **{'compression.zstd.level': '1'})
+        self.assertIsNone(aws.round_trip(bootstrap, 'old'))
+        self.assertIn(':2181', self.account.info(arn)['Provisioned']['ZookeeperConnectString'])
+
+    def test_a_retired_version_works_and_riparium_manages_it(self):
+        arn, bootstrap, admin = self.create('retired', '2.2.1')
+        self.assertEqual(max_versions(bootstrap)[PRODUCE], 7)
+        folder = self.account.data_dir('retired')
+        ctl_output(folder, 'topic', 'create', 'orders')
+        ctl_output(folder, 'produce', 'orders', stdin='one\n')
+        self.assertIsNone(aws.round_trip(bootstrap, 'orders'))
+        ctl_output(folder, 'quota', 'list')  # Kafka has this API since 2.6.
+        self.assertIn('3.9.x', self.kafka.get_compatible_kafka_versions(ClusterArn=arn)['CompatibleKafkaVersions'][0]['TargetVersions'])
+
+    def test_a_configuration_must_fit_the_version(self):
+        arn = self.kafka.create_configuration(Name='old', ServerProperties=f'log.{DIFFERENCE}=5'.encode())['Arn']
+        request = aws.provisioned(KafkaVersion='4.0.x.kraft', ConfigurationInfo={'Arn': arn, 'Revision': 1})
+        self.assertIn('not supported by Apache Kafka 4.0', aws.expect_error(self.kafka.create_cluster_v2, ClusterName='no', Provisioned=request)[2])
+
+    def test_an_upgrade_changes_the_brokers_one_at_a_time(self):
+        configuration = self.kafka.create_configuration(Name='removed', ServerProperties=f'log.{DIFFERENCE}=86400000'.encode())['Arn']
+        arn, bootstrap, admin = self.create('upgraded', '3.9.x.kraft', ConfigurationInfo={'Arn': configuration, 'Revision': 1})
+        self.create_topic(admin, 'old', **{DIFFERENCE: '86400000'})
+        self.assertEqual(heartbeat_error(bootstrap), 35)  # UNSUPPORTED_VERSION
+        self.kafka.update_cluster_kafka_version(ClusterArn=arn, CurrentVersion=self.account.info(arn)['CurrentVersion'], TargetKafkaVersion='4.0.x.kraft')
+
+        def produce_versions():
+            return [(max_versions(address) or {}).get(PRODUCE) for address in bootstrap.split(',')]
+        self.assertNotEqual(until(lambda: 12 in (seen := produce_versions()) and seen, 'a broker is upgraded'), [12, 12])
+        self.account.active(arn)
+        self.assertEqual(produce_versions(), [12, 12])
+        until(lambda: heartbeat_error(bootstrap) != 35, 'group.version is finalized')
+        ctl_output(self.account.data_dir('upgraded'), 'config', 'set', 'topic', 'old', 'max.message.bytes=5000')
+
+    def test_strict_mode_rejects_retired_versions(self):
+        self.account.call_raw('PutSettings', strict=True)
+        self.addCleanup(self.account.call_raw, 'PutSettings', strict=False)
+        error = aws.expect_error(self.kafka.create_configuration, Name='strict', KafkaVersions=['2.6.0'], ServerProperties=b'num.partitions=1')
+        self.assertIn('Unsupported KafkaVersion [2.6.0]', error[2])
+
+
+class RestartTest(unittest.TestCase):
+    def test_a_failed_cluster_restarts_once_its_addresses_are_free(self):
+        with Folder() as folder:
+            with aws.Account(folder.path) as account:
+                arn = account.create('orders', Provisioned=aws.provisioned(**aws.PLAIN))
+                bootstrap = account.brokers(arn)
+            with socket.create_server(first_address(bootstrap)) as intruder, aws.Account(folder.path) as account:
+                until(lambda: account.info(arn)['State'] == 'FAILED', 'the start fails')
+                intruder.close()
+
+                def restart():
+                    return subprocess.run([CTL, 'aws', 'restart', 'orders', '--data-dir', folder.path], capture_output=True, text=True)
+                self.assertEqual((done := restart()).returncode, 0, done.stderr)
+                self.assertEqual((account.info(arn)['State'], account.brokers(arn)), ('ACTIVE', bootstrap))
+                self.assertIn('Only a FAILED cluster', restart().stderr)
+
+
+if __name__ == '__main__':
+    unittest.main()

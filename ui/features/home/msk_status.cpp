@@ -1,0 +1,118 @@
+#include "ui/features/home/msk_status.h"
+
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/banner.h"
+#include "ui/features/msk/account_page.h"
+
+#include <QCoreApplication>
+#include <QLabel>
+#include <QVBoxLayout>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+class MskStatus : public QWidget {
+    Q_DECLARE_TR_FUNCTIONS(ui::MskStatus)
+public:
+    MskStatus(ClusterContext& cluster, QWidget* page) : QWidget(page), cluster_(cluster), page_(page) {
+        setObjectName(u"mskStatus"_s);
+        setProperty("ground", u"none"_s);
+        caption_->setTextFormat(Qt::PlainText);
+        caption_->setFont(style::font(style::Text::caption));
+        style::setTone(caption_, style::Tone::muted);
+        auto* column = new QVBoxLayout(this);
+        column->setContentsMargins(0, 0, 0, 0);
+        column->addWidget(banner_);
+        column->addWidget(caption_);
+        hide();
+        auto* clock = new QTimer(this);
+        connect(clock, &QTimer::timeout, this, [this] { poll(); });
+        clock->start(1000);
+        const auto lookUpAgain = [this] {
+            arn_.clear();
+            poll();
+        };
+        connect(&cluster.navigator(), &Navigator::moved, this, lookUpAgain, Qt::QueuedConnection);
+    }
+
+private:
+    void poll() {
+        AccountLink& account = cluster_.account();
+        if (!page_->isVisible() || !account.isOpen()) return;
+        if (!arn_.isEmpty()) return describe();
+        account.adopt(cluster_.document(), cluster_.dataDir(), this, [this](const QJsonObject& known) {
+            arn_ = textAt(known, u"clusterArn"_s);
+            describe();
+        });
+    }
+
+    void describe() {
+        cluster_.account().call(
+            u"kafka:DescribeClusterV2"_s, {{u"clusterArn"_s, arn_}}, this,
+            [this](const QJsonObject& response) { display(response["clusterInfo"_L1].toObject()); },
+            [this](const QString&) { display({}); });
+    }
+
+    /// A cluster that was created in the window has no Kafka version of its own, and gets no caption.
+    QString captionOf(const QJsonObject& info) const {
+        if (info.contains("serverless"_L1)) return u"Amazon MSK Serverless"_s;
+        const auto& config = cluster_.bridge().cluster().layout.broker_config;
+        if (info.isEmpty() || !config.contains("riparium.kafka.version")) return {};
+        return tr("Amazon MSK Provisioned, Apache Kafka %1")
+            .arg(textAt(info, u"provisioned.currentBrokerSoftwareInfo.kafkaVersion"_s));
+    }
+
+    static QString progressText(const QString& state) {
+        if (state == "CREATING"_L1)
+            return tr("CREATING: the MSK API gives out bootstrap brokers once the cluster is ACTIVE.");
+        if (state == "UPDATING"_L1 || state == "REBOOTING_BROKER"_L1)
+            return tr("%1: a cluster operation is in progress. Brokers may restart one at a time.")
+                .arg(state);
+        if (state == "DELETING"_L1) return tr("DELETING: the cluster and its data are being removed.");
+        return {};
+    }
+
+    void display(const QJsonObject& info) {
+        caption_->setText(captionOf(info));
+        caption_->setVisible(!caption_->text().isEmpty());
+        // The banner changes only with the state, so that it stays closed once it has been dismissed.
+        if (const QString state = textAt(info, u"state"_s); state != std::exchange(state_, state)) {
+            if (state == "FAILED"_L1)
+                offerRestart(textAt(info, u"stateInfo.message"_s));
+            else if (const QString text = progressText(state); !text.isEmpty())
+                banner_->progress(text);
+            else
+                banner_->hide();
+        }
+        setVisible(!caption_->isHidden() || !banner_->isHidden());
+    }
+
+    void offerRestart(const QString& cause) {
+        banner_->showMessage(Banner::Kind::bad, u"FAILED: "_s + cause, tr("Restart"), [this] {
+            cluster_.account().call(
+                u"riparium:RestartCluster"_s, {{u"clusterArn"_s, arn_}}, this,
+                [this](const QJsonObject&) {
+                    state_.clear(); // It may fail again before the next poll.
+                    describe();
+                },
+                [this](const QString& why) { offerRestart(why); });
+        });
+    }
+
+    ClusterContext& cluster_;
+    QWidget* page_;
+    Banner* banner_ = new Banner(this);
+    QLabel* caption_ = new QLabel(this);
+    QString arn_, state_;
+};
+
+} // namespace
+
+QWidget* makeMskStatus(ClusterContext& cluster, QWidget* page) {
+    return new MskStatus(cluster, page);
+}
+
+} // namespace ui
