@@ -15,6 +15,10 @@ def each(names, value=ALL):
 
 REQUIRED = {'required': True}
 
+MAPPING_SETTINGS = ('FunctionName Enabled BatchSize MaximumBatchingWindowInSeconds FilterCriteria DestinationConfig MaximumRetryAttempts '
+                    'MaximumRecordAgeInSeconds BisectBatchOnFunctionError FunctionResponseTypes SourceAccessConfigurations KMSKeyArn '
+                    'AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig ProvisionedPollerConfig MetricsConfig LoggingConfig')
+
 # The names in botocore, where they differ from the name in a SigV4 credential scope.
 BOTOCORE_NAMES = {'monitoring': 'cloudwatch'}
 
@@ -48,6 +52,11 @@ OPERATIONS = {
         'CreatePolicy': 'PolicyName PolicyDocument',
         'SimulatePrincipalPolicy': 'PolicySourceArn ActionNames ResourceArns ResourcePolicy',
     },
+    'lambda': {
+        **each('GetEventSourceMapping ListEventSourceMappings DeleteEventSourceMapping ListTags TagResource UntagResource'),
+        'CreateEventSourceMapping': 'EventSourceArn SelfManagedEventSource Topics StartingPosition StartingPositionTimestamp Tags ' + MAPPING_SETTINGS,
+        'UpdateEventSourceMapping': 'UUID ' + MAPPING_SETTINGS,
+    },
     'sts': {
         'GetCallerIdentity': ALL,
         'AssumeRole': 'RoleArn RoleSessionName DurationSeconds ExternalId Policy',
@@ -67,6 +76,9 @@ OPERATIONS = {
         'ListCertificateAuthorities': 'MaxResults NextToken',
         'IssueCertificate': 'CertificateAuthorityArn Csr Validity',
     },
+    'firehose': each('CreateDeliveryStream DescribeDeliveryStream ListDeliveryStreams UpdateDestination DeleteDeliveryStream PutRecord '
+                     'PutRecordBatch TagDeliveryStream UntagDeliveryStream ListTagsForDeliveryStream StartDeliveryStreamEncryption '
+                     'StopDeliveryStreamEncryption'),
     'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': ''},
     'logs': {
         **each('CreateLogGroup DeleteLogGroup', 'logGroupName'),
@@ -116,6 +128,13 @@ OVERRIDES = {
         'replicationInfoList[].consumerGroupReplication': {'only': 'consumerGroupsToExclude consumerGroupsToReplicate '
                                                                    'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
     },
+    'lambda': {
+        # The handlers reject a schema registry.
+        'SchemaRegistryConfig': {'only': 'SchemaRegistryURI EventRecordFormat'},
+        # botocore's pattern needs two characters, but Kafka allows one.
+        'Topics[]': {'pattern': '[a-zA-Z0-9_.-]+'},
+        **each('Filters[].Pattern SourceAccessConfigurations[].Type SourceAccessConfigurations[].URI', REQUIRED),
+    },
     # On AWS the user defaults to the caller.
     'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName DeleteAccessKey.UserName', REQUIRED),
     'sts': {
@@ -131,6 +150,18 @@ OVERRIDES = {
         'PutSecretValue.SecretString': REQUIRED,
         'Filters[].Key': {**REQUIRED, 'enum': ['name', 'description', 'tag-key', 'tag-value', 'all']},
         'Filters[].Values': REQUIRED,
+    },
+    'firehose': {
+        # The handlers reject these sources and destinations, and format conversion, so their members do not matter.
+        **{name + 'Destination' + suffix: {'only': ''} for suffix in ('Configuration', 'Update') for name in
+           'Redshift Elasticsearch Amazonopensearchservice AmazonOpenSearchServerless Splunk HttpEndpoint Snowflake Iceberg'.split()},
+        **each('KinesisStreamSourceConfiguration DatabaseSourceConfiguration', {'only': ''}),
+        'DataFormatConversionConfiguration': {'only': 'Enabled'},
+        # The account's owner may leave roles out. The handlers require them of other callers.
+        **each('RoleARN AuthenticationConfiguration', {'required': None}),
+        # botocore's pattern also allows a backslash. The other one does not match the names of all time zones.
+        'TopicName': {'pattern': '[a-zA-Z0-9._-]+'},
+        'CustomTimeZone': {'pattern': '[a-zA-Z0-9/_+-]*'},
     },
     # Only relative validity periods are emulated.
     'acm-pca': {'Validity.Value': {'max': 36500}, 'Validity.Type': {'enum': ['DAYS', 'MONTHS', 'YEARS']}},
