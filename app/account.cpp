@@ -9,7 +9,7 @@
 
 namespace app {
 
-ui::AccountPort engineAccount(QString folder) {
+ui::AccountPort engineAccount(QString folder, const QString& upstream) {
     ui::AccountPort port;
     const bool named = !folder.isEmpty();
     if (folder.isEmpty())
@@ -21,11 +21,12 @@ ui::AccountPort engineAccount(QString folder) {
     port.endpointEnabled = named || QSettings().value(setting).toBool();
     if (!named) port.storeEndpointEnabled = [](bool enabled) { QSettings().setValue(setting, enabled); };
     port.open =
-        [folder, named, listen = port.endpointEnabled](
+        [folder, upstream, named, listen = port.endpointEnabled](
             std::function<void(const ui::AccountHostRequest&)> host) -> base::Result<ui::AccountPort::Call> {
         gateway::AccountOptions options;
         options.folder = folder.toStdString();
         options.listen = listen;
+        options.upstream = upstream.toStdString();
         options.host_starts_all = named;
         options.host = [host = std::move(host)](const gateway::HostRequest& host_request) {
             host({host_request.kind == gateway::HostRequest::start,

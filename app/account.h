@@ -6,7 +6,7 @@
 namespace app {
 
 /// An empty `folder` selects the user's default account. Passing a folder also enables the account's endpoint
-/// and starts all its clusters.
-ui::AccountPort engineAccount(QString folder);
+/// and starts all its clusters. `upstream` is the URL of the user's own AWS emulator, if any.
+ui::AccountPort engineAccount(QString folder, const QString& upstream = {});
 
 } // namespace app

@@ -33,7 +33,7 @@ namespace {
 struct Arguments {
     QString document;
     bool start = false;
-    QString account;
+    QString account, upstream;
 };
 
 Arguments parse(const QCoreApplication& app) {
@@ -56,11 +56,17 @@ Arguments parse(const QCoreApplication& app) {
         u"account"_s,
         QCoreApplication::translate("main", "Use the AWS account in this folder, and enable its endpoint."),
         u"DIR"_s);
-    parser.addOptions({start, folder, account});
+    const QCommandLineOption upstream(
+        u"upstream"_s,
+        QCoreApplication::translate(
+            "main", "Forward S3, EC2, Lambda functions and other AWS services to this emulator."),
+        u"URL"_s);
+    parser.addOptions({start, folder, account, upstream});
     parser.process(app);
     const QString data =
         QString::fromStdString(local::resolve_data_dir(QDir::cleanPath(parser.value(folder)).toStdString()));
-    return {parser.positionalArguments().value(0, data), parser.isSet(start), parser.value(account)};
+    return {parser.positionalArguments().value(0, data), parser.isSet(start), parser.value(account),
+            parser.value(upstream)};
 }
 
 // --help and --version must work without a display.
@@ -104,7 +110,7 @@ int main(int argc, char** argv) {
     sessions.migration = app::engineMigration();
     sessions.keyring = app::keychain();
     sessions.contexts = app::engineContexts();
-    sessions.account = app::engineAccount(arguments.account);
+    sessions.account = app::engineAccount(arguments.account, arguments.upstream);
     app::Shell shell(std::move(sessions));
     app::quitOnSignal(&shell);
     base::log::debug("ui", "window shown {} ms after main", since.elapsed());

@@ -28,6 +28,7 @@ int aws_serve(const Invocation& call) {
             return usage_error("--port must be a number from 0 to 65535.");
     }
     options.address = call.value("--expose-unencrypted-on").value_or(options.address);
+    options.upstream = call.value("--upstream").value_or("");
     options.settings = {{"strict", call.has("--strict")},
                         {"slow", call.has("--realistic-delays")},
                         {"enforce", call.has("--enforce-throughput")},
@@ -69,6 +70,7 @@ Commands aws_serve_commands() {
           {"--port", "N", "Listen on this port, or on any free port if 0 (default: the previous port, initially 4590)"},
           {"--enforce-iam", "", "Accept only the access keys of IAM users and the root key in DIR/credentials (saved for later runs)"},
           {"--no-enforce-iam", "", "Treat unknown access keys from your own operating-system user as the account root (default)"},
+          {"--upstream", "URL", "Forward S3, EC2, Lambda functions and other AWS services to this LocalStack, Floci or moto (default: the component aws-emulator)"},
           {"--strict", "", "Reject unknown subnets, keys and other resource IDs (default: accept them with a warning)"},
           {"--realistic-delays", "", "Make operations take as long as on AWS"},
           {"--enforce-throughput", "", "Limit broker throughput to AWS's published figure for the instance type (none for t3.small)"},

@@ -1,13 +1,13 @@
-// Verifies the SigV4 signature of a request and identifies its caller.
-#include "aws/gateway/protocols.h"
+#include "aws/gateway/authentication.h"
 
 #include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/protocols.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/sigv4.h"
 #include "aws/iam/times.h"
 #include "base/text.h"
 #include "io/net/peer_user.h"
 
+#include <charconv>
 #include <fmt/format.h>
 
 namespace gateway {
@@ -27,19 +27,73 @@ std::string authorization_parameter(const std::string& authorization, const std:
     return authorization.substr(begin, authorization.find_first_of(", ", begin) - begin);
 }
 
-iam::SignedRequest to_signed_request(const HttpRequest& request, const std::string& authorization,
-                                     iam::Scope scope) {
-    const std::size_t mark = request.target.find('?');
-    iam::SignedRequest part{request.method,
-                            request.target.substr(0, mark),
-                            {},
-                            {},
-                            iam::sha256_hex(request.body),
-                            iam::value_of(request.headers, "x-amz-date"),
-                            std::move(scope)};
-    if (mark != request.target.npos) part.query = iam::parse_query_string(request.target.substr(mark + 1));
-    for (const std::string& name :
-         base::split(authorization_parameter(authorization, "SignedHeaders"), ';')) {
+iam::Scope valid_scope(const std::string& credential) {
+    const auto scope = iam::parse_credential_scope(credential);
+    const auto is_name = [](const std::string& text) {
+        return text.size() <= 32 &&
+               text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == text.npos;
+    };
+    if (!scope || !is_name(scope->region) || !is_name(base::lower_case(scope->service)))
+        forbid(
+            "IncompleteSignatureException",
+            "Credential must have exactly 5 slash-delimited elements, e.g. keyid/date/region/service/term.");
+    return *scope;
+}
+
+/// Returns a parameter of a presigned URL in milliseconds.
+base::TimestampMs presigned_seconds(const iam::Pairs& query, const char* name, std::int64_t max) {
+    const std::string text = iam::value_of(query, name);
+    std::int64_t seconds = 0;
+    std::from_chars(text.data(), text.data() + text.size(), seconds);
+    if (seconds < 1 || seconds > max)
+        throw_api_error("AuthorizationQueryParametersError",
+                        fmt::format("{} must be from 1 to {} seconds.", name, max));
+    return seconds * 1000;
+}
+
+Signature read_signature(const HttpRequest& request) {
+    Signature signature;
+    if (const std::string header = iam::value_of(request.headers, "authorization"); !header.empty()) {
+        signature.scope = valid_scope(authorization_parameter(header, "Credential"));
+        signature.time = iam::value_of(request.headers, "x-amz-date");
+        signature.signed_headers = authorization_parameter(header, "SignedHeaders");
+        signature.value = authorization_parameter(header, "Signature");
+        signature.session_token = iam::value_of(request.headers, "x-amz-security-token");
+        return signature;
+    }
+    const iam::Pairs query = query_of(request);
+    if (const std::string credential = iam::value_of(query, "X-Amz-Credential"); !credential.empty()) {
+        signature.scope = valid_scope(credential);
+        signature.time = iam::value_of(query, "X-Amz-Date");
+        signature.signed_headers = iam::value_of(query, "X-Amz-SignedHeaders");
+        signature.value = iam::value_of(query, "X-Amz-Signature");
+        signature.session_token = iam::value_of(query, "X-Amz-Security-Token");
+        signature.expires_at = iam::parse_timestamp(signature.time).value_or(0) +
+                               presigned_seconds(query, "X-Amz-Expires", 7 * 86'400);
+        return signature;
+    }
+    // boto3 still creates these by default.
+    if (const std::string key = iam::value_of(query, "AWSAccessKeyId");
+        !key.empty() && iam::value_of(query, "Action").empty()) {
+        signature.scope = {key, {}, "us-east-1", "s3"};
+        signature.session_token = iam::value_of(query, "x-amz-security-token");
+        signature.expires_at = presigned_seconds(query, "Expires", std::int64_t{1} << 40);
+        signature.is_version_2 = true;
+        return signature;
+    }
+    forbid(is_query_protocol(request) ? "MissingAuthenticationToken" : "MissingAuthenticationTokenException",
+           "Missing Authentication Token");
+}
+
+iam::SignedRequest to_signed_request(const HttpRequest& request, const Signature& signature,
+                                     std::string payload_hash) {
+    iam::SignedRequest part{request.method,          std::string(request.path()),
+                            query_of(request),       {},
+                            std::move(payload_hash), signature.time,
+                            signature.scope};
+    if (signature.expires_at)
+        std::erase_if(part.query, [](const auto& one) { return one.first == "X-Amz-Signature"; });
+    for (const std::string& name : base::split(signature.signed_headers, ';')) {
         std::vector<std::string_view> values;
         for (const auto& header : request.headers)
             if (header.first == name) values.push_back(header.second);
@@ -48,46 +102,61 @@ iam::SignedRequest to_signed_request(const HttpRequest& request, const std::stri
     return part;
 }
 
-/// Prevents DNS rebinding: a web page could point its own host name at this machine.
-void reject_unknown_host_header(const HttpRequest& request) {
-    if (!http::is_local_host_header(iam::value_of(request.headers, "host")))
-        forbid("ForbiddenException", "Call this endpoint by its address, or as localhost.");
+/// A browser runs as the account's owner, so a web page could act as the root with any key.
+void reject_web_pages(const HttpRequest& request, const Signature& signature) {
+    // "none" is a URL that the user entered. A link to a verified presigned URL is what such URLs are for.
+    const std::string_view site = http::header_value(request.headers, "sec-fetch-site");
+    if (!http::header_value(request.headers, "origin").empty() ||
+        (!signature.secret && !site.empty() && site != "none"))
+        forbid("ForbiddenException", "This endpoint does not accept requests from web pages.");
 }
 
-void reject_skewed_signing_time(const std::string& signed_at, base::TimestampMs now, const char* type) {
+const char* signature_error_type(const HttpRequest& request) {
+    return is_query_protocol(request) ? "SignatureDoesNotMatch" : "InvalidSignatureException";
+}
+
+void check_signing_time(const HttpRequest& request, const Signature& signature, base::TimestampMs now) {
     constexpr base::TimestampMs skew = 5 * 60'000;
-    const auto at = iam::parse_timestamp(signed_at);
+    if (signature.expires_at && *signature.expires_at < now) forbid("AccessDenied", "Request has expired");
+    if (signature.is_version_2) return;
+    const auto at = iam::parse_timestamp(signature.time);
     if (!at)
         forbid("IncompleteSignatureException",
                "Authorization header requires existence of a 'X-Amz-Date' header.");
-    if (*at < now - skew)
-        forbid(type, fmt::format("Signature expired: {} is now earlier than {} ({} - 5 min.)", signed_at,
-                                 iam::amz_time(now - skew), iam::amz_time(now)));
+    if (*at < now - skew && !signature.expires_at)
+        forbid(signature_error_type(request),
+               fmt::format("Signature expired: {} is now earlier than {} ({} - 5 min.)", signature.time,
+                           iam::amz_time(now - skew), iam::amz_time(now)));
     if (*at > now + skew)
-        forbid(type, fmt::format("Signature not yet current: {} is still later than {} ({} + 5 min.)",
-                                 signed_at, iam::amz_time(now + skew), iam::amz_time(now)));
+        forbid(signature_error_type(request),
+               fmt::format("Signature not yet current: {} is still later than {} ({} + 5 min.)",
+                           signature.time, iam::amz_time(now + skew), iam::amz_time(now)));
 }
 
 } // namespace
 
-void authenticate(const HttpRequest& request, Call& call) {
+std::string signing_service(const HttpRequest& request) {
+    try {
+        return read_signature(request).scope.service;
+    } catch (const ApiError&) {
+        return {};
+    }
+}
+
+Signature identify_caller(const HttpRequest& request, Call& call) {
     const bool form = is_query_protocol(request);
-    if (call.gateway.is_local()) reject_unknown_host_header(request);
-    const std::string authorization = iam::value_of(request.headers, "authorization");
-    if (authorization.empty())
-        forbid(form ? "MissingAuthenticationToken" : "MissingAuthenticationTokenException",
-               "Missing Authentication Token");
-    const auto scope = iam::parse_credential_scope(authorization_parameter(authorization, "Credential"));
-    if (!scope || scope->region.size() > 32 ||
-        scope->region.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
-        forbid(
-            "IncompleteSignatureException",
-            "Credential must have exactly 5 slash-delimited elements, e.g. keyid/date/region/service/term.");
-    call.service = &service_by_name(scope->service);
-    call.region = scope->region;
+    // Prevents DNS rebinding: a web page could point its own host name at this machine.
+    if (call.gateway.is_local() && !http::is_local_host_header(iam::value_of(request.headers, "host")))
+        forbid("ForbiddenException", "Call this endpoint by its address, or as localhost.");
+    Signature signature = read_signature(request);
+    if (signature.expires_at && signature.scope.service != "s3")
+        forbid("ForbiddenException",
+               "Presigned URLs are accepted only for S3. Sign the request in its Authorization header.");
+    call.service = find_service(signature.scope.service);
+    call.region = signature.scope.region;
     call.from = request.remote.host;
-    const auto principal = call.gateway.identity_store().find_principal(
-        scope->access_key, iam::value_of(request.headers, "x-amz-security-token"), call.now);
+    const auto principal = call.gateway.identity_store().find_principal(signature.scope.access_key,
+                                                                        signature.session_token, call.now);
     if (!principal && principal.error() == iam::IdentityStore::AuthError::expired_token)
         forbid(form ? "ExpiredToken" : "ExpiredTokenException",
                "The security token included in the request is expired");
@@ -98,18 +167,42 @@ void authenticate(const HttpRequest& request, Call& call) {
         forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
                "The security token included in the request is invalid. Unknown access keys are accepted only "
                "from the operating-system user who owns the account. Use the key of an IAM user.");
-    const char* const wrong = form ? "SignatureDoesNotMatch" : "InvalidSignatureException";
-    const iam::SignedRequest part = to_signed_request(request, authorization, *scope);
-    reject_skewed_signing_time(part.time, call.now, wrong);
-    if (principal->secret &&
-        !iam::verify_signature(part, *principal->secret, authorization_parameter(authorization, "Signature")))
-        forbid(wrong, fmt::format("The request signature we calculated does not match the signature you "
-                                  "provided. Check your AWS "
-                                  "Secret Access Key and signing method.\n\nThe Canonical String for this "
-                                  "request should have been\n'{}'",
-                                  iam::canonical_request(part)));
+    signature.secret = principal->secret;
+    reject_web_pages(request, signature);
+    check_signing_time(request, signature, call.now);
     call.caller = principal->arn;
     call.has_session_token = principal->until.has_value();
+    return signature;
+}
+
+void verify_signature(const HttpRequest& request, const Signature& signature, std::string payload_hash) {
+    if (!signature.secret) return;
+    if (signature.is_version_2)
+        throw_api_error(
+            "InvalidRequest",
+            "The authorization mechanism you have provided is not supported. Please use AWS4-HMAC-SHA256. "
+            "In boto3, pass Config(signature_version=\"s3v4\").");
+    const iam::SignedRequest part = to_signed_request(request, signature, std::move(payload_hash));
+    if (!iam::verify_signature(part, *signature.secret, signature.value))
+        forbid(signature_error_type(request),
+               fmt::format("The request signature we calculated does not match the signature you "
+                           "provided. Check your AWS Secret Access Key and signing method.\n\nThe Canonical "
+                           "String for this "
+                           "request should have been\n'{}'",
+                           iam::canonical_request(part)));
+    if (signature.scope.service != "s3") return;
+    // Otherwise the holder of a presigned URL could add a header such as x-amz-copy-source.
+    for (const auto& [name, value] : request.headers)
+        if (name.starts_with("x-amz-") && name != "x-amz-content-sha256" &&
+            std::ranges::count(part.headers, name, &iam::Pairs::value_type::first) == 0)
+            forbid("AccessDenied",
+                   "There were headers present in the request which were not signed: " + name);
+}
+
+void authenticate(const HttpRequest& request, Call& call) {
+    const Signature signature = identify_caller(request, call);
+    call.service = &service_by_name(signature.scope.service);
+    if (signature.secret) verify_signature(request, signature, iam::sha256_hex(request.body));
 }
 
 } // namespace gateway

@@ -11,6 +11,9 @@
 #include "aws/gateway/replicator.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/shape.h"
+#include "aws/gateway/upstream/broker_log_delivery.h"
+#include "aws/gateway/upstream/cluster_resources.h"
+#include "aws/gateway/upstream/forwarder.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
 #include "base/assert.h"
@@ -65,6 +68,8 @@ base::Result<> AwsGateway::open() {
     if (const auto ready = local::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
     component_installs_ = std::make_unique<ComponentInstalls>();
     upstream_ = std::make_unique<Upstream>(*this);
+    forwarder_ = std::make_unique<Forwarder>(*this, std::bind_front(&AwsGateway::serve, this));
+    broker_logs_ = std::make_unique<BrokerLogDelivery>(*this);
     mappings_ = std::make_unique<MappingReconciler>(*this);
     firehose_ = std::make_unique<FirehoseReconciler>(*this);
     cloudwatch_ = std::make_unique<CloudWatchMonitor>(*this);
@@ -124,7 +129,10 @@ base::Result<> AwsGateway::listen() {
         // The service is named in the signature, so the gateway routes requests after authenticating them.
         return http::Server::open(loop_, {options_.address, port},
                                   http::Router().otherwise(std::bind_front(&AwsGateway::serve, this)),
-                                  {.handle_too_large = true});
+                                  {.max_streamed_body_bytes = 5ULL << 30U, // S3's limit for one upload.
+                                   .handle_too_large = true,
+                                   .handler_timeout = std::chrono::minutes(16), // A function may run for 15.
+                                   .is_streamed = &Forwarder::takes});
     };
     const std::uint16_t before = store_.journal.port;
     auto server = at(options_.port.value_or(before > 0 ? before : AccountOptions::default_port));
@@ -224,6 +232,7 @@ void AwsGateway::run(const std::shared_ptr<Call>& call, const std::function<Json
 }
 
 void AwsGateway::serve(http::Request request, http::Responder respond) {
+    if (request.stream) return forwarder_->serve(std::move(request), std::move(respond));
     const auto call = std::make_shared<Call>(*this);
     HttpRequest head{request.method, request.target, request.headers};
     call->respond = [&it = *call, head = std::move(head),
@@ -237,7 +246,7 @@ void AwsGateway::serve(http::Request request, http::Responder respond) {
     } catch (const ApiError& error) {
         return call->respond({}, &error);
     }
-    run(call, call->operation->run);
+    run_with_upstream_resources(call);
 }
 
 void AwsGateway::call_as_owner(const std::string& service, const std::string& operation,
@@ -266,7 +275,7 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
     } catch (const ApiError& error) {
         return call->respond({}, &error);
     }
-    run(call, call->operation->run);
+    run_with_upstream_resources(call);
 }
 
 void AwsGateway::call_when_started(std::function<void()> then) {
@@ -303,6 +312,7 @@ void AwsGateway::reconcile() {
 
 void AwsGateway::on_tick() {
     scale_storage(*this);
+    broker_logs_->on_tick();
     cloudwatch_->on_tick();
     for (const auto& [arn, replicator] : replicators_) replicator->on_tick();
     for (const auto& [arn, reconciler] : reconcilers_)

@@ -15,7 +15,9 @@ namespace gateway {
 
 class CloudWatchMonitor;
 class ComponentInstalls;
+class BrokerLogDelivery;
 class FirehoseReconciler;
+class Forwarder;
 class MappingReconciler;
 class Replicator;
 class Upstream;
@@ -88,6 +90,8 @@ private:
     net::Timer tick_timer_{loop_};
     std::unique_ptr<ComponentInstalls> component_installs_;
     std::unique_ptr<Upstream> upstream_; // Declared before its users.
+    std::unique_ptr<Forwarder> forwarder_;
+    std::unique_ptr<BrokerLogDelivery> broker_logs_;
     std::unique_ptr<http::Server> server_;
     std::map<std::string, std::shared_ptr<ClusterReconciler>> reconcilers_; ///< Keyed by ARN.
     std::map<std::string, std::shared_ptr<Replicator>> replicators_;

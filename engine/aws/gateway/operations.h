@@ -53,6 +53,8 @@ msk::Properties resolve_configuration(const Call& call, msk::ConfigurationInfo& 
 void resolve_dependencies(const Call& call, msk::Provisioned& provisioned);
 void resolve_network(const Call& call, const std::vector<std::string>& subnets,
                      const std::vector<std::string>& groups);
+/// Returns the AZ IDs of resolved subnets, in their order. A subnet that repeats an AZ gets an unused one.
+std::vector<std::string> zone_ids_of(const Call& call, const std::vector<std::string>& subnets);
 /// Returns the ARN for a secret's name or ARN, or a placeholder ARN if it does not exist.
 std::string secret_arn(const Call& call, const std::string& id);
 /// Returns the ARN for a key's ID, ARN or alias, or an empty string.

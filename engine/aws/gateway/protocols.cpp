@@ -1,5 +1,6 @@
 #include "aws/gateway/protocols.h"
 
+#include "aws/gateway/authentication.h"
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/cloudwatch/cbor_protocol.h"
 #include "aws/gateway/encodings.h"
@@ -26,15 +27,13 @@ JsonObject json_body(const HttpRequest& request, const Call& call) {
 }
 
 JsonObject parse_rest_request(const HttpRequest& request, Call& call) {
-    const std::size_t mark = std::min(request.target.find('?'), request.target.size());
-    const std::string line = request.method + ' ' + request.target.substr(0, mark);
+    const std::string line = request.method + ' ' + std::string(request.path());
     for (const Operation& operation : call.service->operations) {
         JsonObject labels;
         if (!matches_route(operation.model->route, line, labels)) continue;
         call.operation = &operation;
         JsonObject given = json_body(request, call);
-        for (const auto& [name, value] :
-             iam::parse_query_string(request.target.substr(std::min(mark + 1, request.target.size()))))
+        for (const auto& [name, value] : query_of(request))
             if (const Shape* member = operation.model->input.member(name);
                 member && member->type == Shape::Type::list)
                 make_array_at(given, name).emplace_back(base::as_utf8(value));
@@ -102,6 +101,11 @@ std::string xml_response(const Call& call, JsonObject out, const ApiError* error
 }
 
 } // namespace
+
+iam::Pairs query_of(const HttpRequest& request) {
+    return iam::parse_query_string(
+        std::string_view(request.target).substr(std::min(request.path().size() + 1, request.target.size())));
+}
 
 bool is_query_protocol(const HttpRequest& request) {
     return (request.target == "/" || request.target.starts_with("/?")) &&

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "aws/gateway/call.h"
+#include "aws/iam/sigv4.h"
 #include "io/http/message.h"
 
 namespace gateway {
@@ -15,8 +16,8 @@ void parse_call(const HttpRequest& request, Call& call);
 http::Response build_http_response(const HttpRequest& request, const Call& call, const JsonObject& out,
                                    const ApiError* error);
 
-/// Fills in service, region and caller from the request's signature. Throws.
-void authenticate(const HttpRequest& request, Call& call);
+/// Returns the decoded parameters of the request's URL.
+iam::Pairs query_of(const HttpRequest& request);
 /// Whether the request uses a Query protocol, whose responses are XML.
 bool is_query_protocol(const HttpRequest& request);
 

@@ -115,16 +115,16 @@ const Operation& Service::operation(std::string_view operation_name) const {
                                 operation_name, name, fmt::join(names, ", ")));
 }
 
-const Service& service_by_name(std::string_view name) {
+const Service* find_service(std::string_view name) {
     static const ServiceRegistry registry;
-    const std::vector<Service>& all = registry.services;
-    const auto found = std::ranges::find(all, name, &Service::name);
-    if (found != all.end()) return *found;
-    std::vector<std::string_view> names;
-    for (const Service& one : all) names.push_back(one.name);
+    const auto found = std::ranges::find(registry.services, name, &Service::name);
+    return found == registry.services.end() ? nullptr : &*found;
+}
+
+const Service& service_by_name(std::string_view name) {
+    if (const Service* service = find_service(name)) return *service;
     throw_api_error("UnknownOperationException",
-                    fmt::format("Riparium does not support the service {}. Supported services: {}.", name,
-                                fmt::join(names, ", ")));
+                    fmt::format("Riparium does not implement the service {}.", name));
 }
 
 } // namespace gateway

@@ -41,7 +41,10 @@ struct Service {
     bool accepts(Protocols protocol) const;
 };
 
-/// Throws if the service is unknown. The first call loads the models, and aborts on a declaration error.
+/// Returns null if the service is not native. The first call loads the models, and aborts on a declaration
+/// error.
+const Service* find_service(std::string_view name);
+/// Throws if the service is not native.
 const Service& service_by_name(std::string_view name);
 
 /// Validates input against an operation of another service, for handlers that act on its behalf. Throws an
@@ -55,6 +58,7 @@ std::vector<Service> declared_services();
 std::vector<std::string> declaration_errors(const Service& service, const ServiceModel& model);
 
 // Defined in services/.
+std::vector<Operation> upstream_operations();
 Service lambda_service();
 std::vector<Operation> function_operations();
 std::vector<Operation> cloudwatch_alarm_operations();

@@ -1,4 +1,5 @@
-// EC2: the default VPC, and the subnets and security groups that MSK requests have named.
+// EC2: the default VPC, and the subnets and security groups that MSK requests have named. With an
+// upstream, it gets all other requests (upstream/native_routes.h).
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/service.h"
 #include "aws/msk/catalogue.h"
@@ -10,7 +11,7 @@
 namespace gateway {
 namespace {
 
-constexpr const char* default_vpc = "vpc-00000000000000001";
+constexpr const char* default_vpc = Ec2Store::default_vpc;
 
 /// Whether a resource with these attributes passes the call's filters.
 bool passes_filters(const Call& call, const char* ids, const std::string& id,

@@ -47,6 +47,7 @@ void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObj
         throw_bad_request(violation->parameter, violation->message);
     check_kafka_version(call, "kafkaVersion", provisioned.software.kafka_version);
     resolve_dependencies(call, provisioned);
+    provisioned.zone_ids = zone_ids_of(call, provisioned.subnets);
     if (!key.empty())
         cluster.master_key =
             (call.gateway.options().folder / "keys" / (iam::sha256_hex(key).substr(0, 32) + ".key")).string();

@@ -2,7 +2,9 @@
 // AWS is mapped to a local resource with a note. Strict mode rejects it as AWS does.
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
+#include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/upstream/upstream.h"
 #include "aws/msk/catalogue.h"
 
 #include <fmt/format.h>
@@ -29,6 +31,17 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
         if (must_create(call, call.store().logs.groups.contains(group), "logGroup", group, "a new log group"))
             call.store().logs.groups[group] = {group, call.now};
     }
+    if (flag_at(logs.other_members, "firehose.enabled")) {
+        const std::string stream = text_at(logs.other_members, "firehose.deliveryStream");
+        if (stream.empty())
+            throw_bad_request("deliveryStream",
+                              "To deliver broker logs to Firehose, specify a delivery stream.");
+        must_create(call,
+                    std::ranges::count(call.gateway.firehose().statuses(), stream,
+                                       &pipelines::PipelineStatus::id) > 0,
+                    "deliveryStream", stream,
+                    "a Firehose stream that gets the broker logs once you create it");
+    }
     if (logs.to_s3 != true) return;
     // The bucket and the prefix become folder names.
     if (bucket.size() < 3 || bucket.size() > 63 || bucket[0] == '.' ||
@@ -38,6 +51,7 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
     if (const std::string prefix = logs.prefix.value_or("");
         prefix.find("..") != prefix.npos || prefix.find('\0') != prefix.npos || prefix.size() > 200)
         throw_bad_request("prefix", "A prefix can have at most 200 characters and must not contain \"..\".");
+    if (call.gateway.upstream().is_available()) return; // run_with_upstream_resources() looks there.
     const auto folder = call.gateway.options().folder / "buckets" / bucket;
     std::error_code error;
     must_create(call, exists(folder, error), "bucket", bucket, "the folder " + folder.string());
@@ -71,6 +85,21 @@ void resolve_network(const Call& call, const std::vector<std::string>& subnets,
         if (must_create(call, call.store().ec2.all_security_groups().contains(id), "securityGroups", id,
                         "a security group that allows access from this machine"))
             call.store().ec2.security_groups.insert(id);
+}
+
+std::vector<std::string> zone_ids_of(const Call& call, const std::vector<std::string>& subnets) {
+    const auto known = call.store().ec2.all_subnet_azs();
+    std::set<std::int64_t> used, named;
+    for (const std::string& id : subnets) named.insert(known.at(id));
+    std::vector<std::string> zones;
+    for (const std::string& id : subnets) {
+        std::int64_t az = known.at(id);
+        if (used.contains(az))
+            for (az = 0; used.contains(az) || named.contains(az);) ++az;
+        used.insert(az);
+        zones.push_back(msk::zone_id(call.region, static_cast<std::size_t>(az)));
+    }
+    return zones;
 }
 
 void resolve_dependencies(const Call& call, msk::Provisioned& provisioned) {

@@ -14,6 +14,7 @@
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
 #include "aws/iam/policy_lint.h"
 #include "aws/msk/description.h"
@@ -37,6 +38,8 @@ JsonObject get_account(Call& call) {
                    {"folder", call.gateway.options().folder.string()},
                    {"anyCredentials", call.gateway.identity_store().any_credentials},
                    {"notes", JsonArray()}};
+    out["upstream"] = JsonObject{{"url", call.gateway.upstream().url()},
+                                 {"available", call.gateway.upstream().is_available()}};
     for (const JournalNote& note : call.store().journal.notes)
         make_array_at(out, "notes").push_back(to_json(note));
     base::merge(out, to_json(call.store().settings));
@@ -370,6 +373,7 @@ Service riparium_service() {
          {"ExportCluster", aws_json, reads, needs("riparium:ExportCluster", cluster_resource),
           export_cluster},
          {"ImportCluster", aws_json, writes, needs("riparium:ImportCluster", any_resource), import_cluster}}};
+    std::ranges::move(upstream_operations(), std::back_inserter(service.operations));
     std::ranges::move(function_operations(), std::back_inserter(service.operations));
     std::ranges::move(component_operations(), std::back_inserter(service.operations));
     std::ranges::move(cost_operations(), std::back_inserter(service.operations));

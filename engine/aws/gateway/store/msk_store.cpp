@@ -100,6 +100,7 @@ void Cluster::fields(base::JsonFields& f) {
     f.if_set("policy", policy);
     f.if_set("policyVersion", policy_version);
     f.if_set("grownAt", storage_grown_at);
+    f.if_set("deliveredLogId", delivered_log_id);
 }
 
 void ConfigurationRevision::fields(base::JsonFields& f) {

@@ -107,9 +107,15 @@ std::set<std::string> Ec2Store::all_security_groups() const {
     return all;
 }
 
+bool Ec2Store::is_own(const std::string& id) const {
+    return !upstream_ids.contains(id) &&
+           (id == default_vpc || all_subnet_azs().contains(id) || all_security_groups().contains(id));
+}
+
 void Ec2Store::fields(base::JsonFields& f) {
     f("subnets", subnet_azs);
     f("securityGroups", security_groups);
+    f.if_set("upstreamNetworkIds", upstream_ids);
 }
 
 void MetricDimension::fields(base::JsonFields& f) {

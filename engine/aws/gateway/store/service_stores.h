@@ -129,11 +129,15 @@ struct AcmPcaStore {
 
 /// The resources that were created because a request named them. Those of the default VPC are not stored.
 struct Ec2Store {
+    static constexpr const char* default_vpc = "vpc-00000000000000001";
     static constexpr const char* default_security_group = "sg-00000000000000001";
 
     std::map<std::string, std::int64_t> subnet_azs; ///< Zero-based AZ index by subnet ID.
     std::set<std::string> security_groups;
+    std::set<std::string> upstream_ids; ///< Those of the above that were found in the AWS emulator.
 
+    /// Whether the ID exists only here: it belongs to the default VPC, or was created for a request.
+    bool is_own(const std::string& id) const;
     /// These two add the resources of the default VPC, which has one subnet per AZ.
     std::map<std::string, std::int64_t> all_subnet_azs() const;
     std::set<std::string> all_security_groups() const;

@@ -98,7 +98,7 @@ public:
         if (!run.supervisor) return;
         run.stopping.request_stop();
         run.supervisor.reset();
-        run.ended.wait_for(std::chrono::seconds(30)); // Another thread can hold the last reference.
+        run.ended.wait_for(std::chrono::seconds(45)); // Another thread can hold the last reference.
     }
 
 private:

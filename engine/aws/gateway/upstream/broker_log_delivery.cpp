@@ -1,0 +1,138 @@
+#include "aws/gateway/upstream/broker_log_delivery.h"
+
+#include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/cluster_reconciler.h"
+#include "aws/gateway/pipelines/firehose_reconciler.h"
+#include "aws/gateway/upstream/upstream.h"
+#include "aws/iam/sigv4.h"
+#include "aws/iam/times.h"
+#include "base/enum_names.h"
+#include "base/utf8.h"
+
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+/// Returns the regular files that clusters have written for a bucket. Symbolic links are not followed.
+std::vector<std::filesystem::path> spooled_log_objects(const std::filesystem::path& bucket) {
+    std::vector<std::filesystem::path> files;
+    std::error_code error;
+    if (is_symlink(bucket, error)) return files;
+    for (std::filesystem::recursive_directory_iterator it(bucket, error), end; !error && it != end;
+         it.increment(error))
+        if (it->path().native().ends_with(".log.gz") && is_regular_file(it->symlink_status(error)))
+            files.push_back(it->path());
+    return files;
+}
+
+/// Moves a folder's objects into the bucket of its name. Returns the first problem, or an empty string.
+std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesystem::path& folder,
+                             bool creates_bucket, const std::stop_token& stop) {
+    const std::string bucket = folder.filename();
+    storage::PosixDisk disk;
+    for (const std::filesystem::path& file : spooled_log_objects(folder)) {
+        const auto bytes = storage::read_file(disk, file);
+        if (!bytes) return bytes.error().detail;
+        const auto put = [&] {
+            return aws.put_object(bucket, file.lexically_relative(folder), std::string(base::as_text(*bytes)),
+                                  stop);
+        };
+        auto stored = put();
+        if (!stored && stored.error().code == "NoSuchBucket" && creates_bucket &&
+            aws.send("s3", {.method = "PUT", .url = '/' + iam::percent_encoded(bucket)}, stop))
+            stored = put();
+        if (!stored) return stored.error().message;
+        if (std::error_code error; !remove(file, error) && error)
+            return fmt::format("{} cannot be removed: {}.", file.string(), error.message());
+    }
+    return {};
+}
+
+/// Returns the ARN of the Firehose stream that the cluster delivers to, or an empty string.
+std::string log_stream_arn(const Cluster& cluster) {
+    if (!cluster.info.provisioned) return {};
+    const JsonObject logs = cluster.info.provisioned->broker_logs().other_members;
+    if (!flag_at(logs, "firehose.enabled")) return {};
+    const std::string name = text_at(logs, "firehose.deliveryStream");
+    return fmt::format("arn:aws:firehose:{}:{}:deliverystream/{}", iam::region_of(cluster.info.arn),
+                       iam::account_id, name);
+}
+
+} // namespace
+
+void BrokerLogDelivery::on_tick() {
+    // Each delivery to a stream saves the account store.
+    if (ticks_++ % 3 != 0) return;
+    upload_objects();
+    for (const auto& [arn, cluster] : gateway_.store().msk.clusters) {
+        ClusterReconciler* reconciler = gateway_.reconciler(arn);
+        if (!reconciler || !reconciler->is_running() || log_stream_arn(cluster).empty() ||
+            !reading_.insert(arn).second)
+            continue;
+        reconciler->send_command(
+            api::ReadLogs{.level = base::log::Level::info, .after = cluster.delivered_log_id},
+            [this, cluster_arn = arn](const api::ResponseBody& response) {
+                reading_.erase(cluster_arn);
+                if (const auto* logs = response.get_if<api::LogsResponse>()) put_records(cluster_arn, *logs);
+            });
+    }
+}
+
+void BrokerLogDelivery::upload_objects() {
+    Upstream& upstream = gateway_.upstream();
+    const std::filesystem::path spool = gateway_.options().folder / "buckets";
+    if (std::error_code error;
+        is_uploading_ || !is_directory(symlink_status(spool, error)) || !upstream.is_available())
+        return;
+    is_uploading_ = true;
+    upstream.run_in_background(
+        [this, spool, aws = upstream.client("us-east-1"),
+         strict = gateway_.store().settings.strict](const std::stop_token& stop) -> Upstream::Continuation {
+            std::map<std::string, std::string> problems;
+            std::error_code error;
+            for (std::filesystem::directory_iterator it(spool, error), end; !error && it != end;
+                 it.increment(error))
+                problems["s3://" + it->path().filename().string()] =
+                    move_log_objects(aws, it->path(), !strict, stop);
+            return [this, problems] {
+                is_uploading_ = false;
+                for (const auto& [destination, problem] : problems) report(destination, problem);
+            };
+        });
+}
+
+void BrokerLogDelivery::put_records(const std::string& cluster_arn, const api::LogsResponse& logs) {
+    const auto found = gateway_.store().msk.clusters.find(cluster_arn);
+    const std::string stream =
+        found == gateway_.store().msk.clusters.end() ? "" : log_stream_arn(found->second);
+    if (stream.empty()) return;
+    std::int64_t& delivered = found->second.delivered_log_id;
+    // The IDs start again if the cluster's log database was replaced.
+    if (logs.last < delivered) return void(delivered = 0);
+    std::vector<std::string> records;
+    for (const api::LogEvent& event : logs.events)
+        if (event.line.node.starts_with("broker-")) records.push_back(broker_log_text(event.line) + '\n');
+    if (!records.empty()) {
+        const auto put = gateway_.firehose().put_records(stream, records);
+        report(stream, put ? "" : put.error().detail);
+        if (!put) return;
+    }
+    delivered = logs.last;
+    if (!records.empty()) gateway_.save_progress();
+}
+
+void BrokerLogDelivery::report(const std::string& destination, const std::string& problem) {
+    if (std::exchange(problems_[destination], problem) != problem && !problem.empty())
+        gateway_.add_note("BrokerLogs", fmt::format("Broker logs are not delivered to {}: {}",
+                                                    base::as_utf8(destination), problem));
+}
+
+std::string broker_log_text(const base::log::Line& line) {
+    constexpr std::string_view levels[] = {"TRACE", "DEBUG", "INFO", "WARN", "ERROR"};
+    const std::string time = iam::iso_time(line.time_ms);
+    return fmt::format("[{} {},{}] {} {} ({})", time.substr(0, 10), time.substr(11, 8), time.substr(20, 3),
+                       base::name_of_enum(levels, line.level), line.text, line.category);
+}
+
+} // namespace gateway

@@ -1,0 +1,38 @@
+// Delivers broker logs to the upstream's buckets and to Firehose streams, at least once. A cluster writes its
+// objects below the account's buckets/ folder; with an upstream, they are moved from there. Thread: gateway.
+// Private to engine/aws/gateway. Source: the MSK Developer Guide, "Amazon MSK logging".
+#pragma once
+
+#include "api/commands/metric_commands.h"
+
+#include <map>
+#include <set>
+
+namespace gateway {
+
+class AwsGateway;
+
+/// Formats a line as Kafka's log4j configuration does, without a line break.
+std::string broker_log_text(const base::log::Line& line);
+
+class BrokerLogDelivery {
+public:
+    explicit BrokerLogDelivery(AwsGateway& gateway) : gateway_(gateway) {}
+
+    /// Call it once a second. It does not block.
+    void on_tick();
+
+private:
+    void upload_objects();
+    void put_records(const std::string& cluster_arn, const api::LogsResponse& logs);
+    /// Adds a note unless it repeats the destination's previous problem. An empty problem is a success.
+    void report(const std::string& destination, const std::string& problem);
+
+    AwsGateway& gateway_;
+    std::int64_t ticks_ = 0;
+    bool is_uploading_ = false;
+    std::set<std::string> reading_;               ///< The ARNs of the clusters whose logs are being read.
+    std::map<std::string, std::string> problems_; ///< By destination.
+};
+
+} // namespace gateway

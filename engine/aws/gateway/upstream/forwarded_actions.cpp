@@ -1,0 +1,295 @@
+#include "aws/gateway/upstream/forwarded_actions.h"
+
+#include "aws/gateway/protocols.h"
+#include "aws/iam/policy.h"
+#include "base/text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+using ForwardedActions = std::vector<ForwardedAction>;
+
+[[noreturn]] void reject_ambiguous(std::string_view what) {
+    throw_api_error("InvalidRequest",
+                    fmt::format("The request was not forwarded to the AWS emulator: {}.", what));
+}
+
+bool is_listed(std::string_view list, std::string_view word) {
+    return std::ranges::count(base::split(list, ' '), word) > 0;
+}
+
+bool has_parameter(const iam::Pairs& pairs, std::string_view name) {
+    return std::ranges::count(pairs, name, &iam::Pairs::value_type::first) > 0;
+}
+
+// ---- S3
+
+/// The actions of a bucket, an object or a subresource, by method. Null if there is none.
+struct S3Route {
+    std::string_view subresource;
+    const char *get, *put, *remove, *post;
+};
+constexpr S3Route s3_bucket_routes[] = {
+    {"", "ListBucket", "CreateBucket", "DeleteBucket", nullptr},
+    {"versions", "ListBucketVersions", nullptr, nullptr, nullptr},
+    {"uploads", "ListBucketMultipartUploads", nullptr, nullptr, nullptr},
+    {"delete", nullptr, nullptr, nullptr, "DeleteObject"},
+    {"location", "GetBucketLocation", nullptr, nullptr, nullptr},
+    {"acl", "GetBucketAcl", "PutBucketAcl", nullptr, nullptr},
+    {"policy", "GetBucketPolicy", "PutBucketPolicy", "DeleteBucketPolicy", nullptr},
+    {"tagging", "GetBucketTagging", "PutBucketTagging", "PutBucketTagging", nullptr},
+    {"versioning", "GetBucketVersioning", "PutBucketVersioning", nullptr, nullptr},
+    {"notification", "GetBucketNotification", "PutBucketNotification", nullptr, nullptr},
+    {"lifecycle", "GetLifecycleConfiguration", "PutLifecycleConfiguration", "PutLifecycleConfiguration",
+     nullptr},
+    {"encryption", "GetEncryptionConfiguration", "PutEncryptionConfiguration", "PutEncryptionConfiguration",
+     nullptr},
+};
+constexpr S3Route s3_object_routes[] = {
+    {"", "GetObject", "PutObject", "DeleteObject", nullptr},
+    {"uploads", nullptr, nullptr, nullptr, "PutObject"},
+    {"uploadId", "ListMultipartUploadParts", "PutObject", "AbortMultipartUpload", "PutObject"},
+    {"attributes", "GetObject", nullptr, nullptr, nullptr},
+    {"acl", "GetObjectAcl", "PutObjectAcl", nullptr, nullptr},
+    {"tagging", "GetObjectTagging", "PutObjectTagging", "DeleteObjectTagging", nullptr},
+};
+
+/// Returns the query's parameters that select an operation, joined with "&".
+std::string s3_subresource(const iam::Pairs& query) {
+    constexpr std::string_view options =
+        "x-id list-type prefix delimiter marker max-keys encoding-type continuation-token start-after "
+        "fetch-owner key-marker "
+        "version-id-marker upload-id-marker max-uploads partNumber max-parts part-number-marker versionId";
+    std::string names;
+    for (const auto& [name, value] : query)
+        if (!is_listed(options, name) && !name.starts_with("response-") &&
+            !base::lower_case(name).starts_with("x-amz-"))
+            names += (names.empty() ? "" : "&") + name;
+    return names;
+}
+
+std::string s3_action(std::span<const S3Route> routes, const std::string& method, const iam::Pairs& query) {
+    const auto route = std::ranges::find(routes, s3_subresource(query), &S3Route::subresource);
+    const char* const name = route == routes.end()                 ? nullptr
+                             : method == "GET" || method == "HEAD" ? route->get
+                             : method == "PUT"                     ? route->put
+                             : method == "DELETE"                  ? route->remove
+                             : method == "POST"                    ? route->post
+                                                                   : nullptr;
+    std::string action = name ? name : "*";
+    if (const std::size_t at = action.find("Object");
+        at != action.npos && has_parameter(query, "versionId") && action != "PutObject")
+        action.insert(at + 6, "Version");
+    return "s3:" + action;
+}
+
+ForwardedActions s3_actions(const http::Request& request) {
+    const iam::Pairs query = query_of(request);
+    const std::string path = iam::percent_decoded(request.path().substr(1)),
+                      bucket = path.substr(0, path.find('/'));
+    if (path.empty()) return {{request.method == "GET" ? "s3:ListAllMyBuckets" : "s3:*", "*"}};
+    if (bucket.size() < 3 ||
+        bucket.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") != bucket.npos)
+        throw_api_error("InvalidBucketName", "The specified bucket is not valid.");
+    if (bucket == "v20180820") return {{"s3:*", "*"}}; // The S3 Control API.
+    const std::string arn = "arn:aws:s3:::";
+    if (path.size() <= bucket.size() + 1) {
+        const std::string action = s3_action(s3_bucket_routes, request.method, query);
+        return {{action, arn + bucket + (action.starts_with("s3:DeleteObject") ? "/*" : "")}};
+    }
+    ForwardedActions actions{{s3_action(s3_object_routes, request.method, query), arn + path}};
+    for (const iam::Pairs* pairs : {&request.headers, &query})
+        for (const auto& [name, value] : *pairs) {
+            if (base::lower_case(name) != "x-amz-copy-source") continue;
+            const std::string source = iam::percent_decoded(value.substr(0, value.find('?')));
+            if (('/' + source + '/').find("/../") != std::string::npos)
+                reject_ambiguous("its copy source contains \"..\"");
+            actions.push_back({"s3:GetObject", arn + source.substr(source.starts_with('/') ? 1 : 0)});
+        }
+    return actions;
+}
+
+// ---- Lambda
+
+/// By method and path, without the path's date. "*" is a function's name or ARN.
+constexpr std::pair<std::string_view, std::string_view> lambda_routes[] = {
+    {"GET functions", "ListFunctions"},
+    {"POST functions", "CreateFunction"},
+    {"GET functions/*", "GetFunction"},
+    {"DELETE functions/*", "DeleteFunction"},
+    {"POST functions/*/invocations", "InvokeFunction"},
+    {"POST functions/*/response-streaming-invocations", "InvokeFunction"},
+    {"PUT functions/*/code", "UpdateFunctionCode"},
+    {"GET functions/*/configuration", "GetFunctionConfiguration"},
+    {"PUT functions/*/configuration", "UpdateFunctionConfiguration"},
+    {"GET functions/*/versions", "ListVersionsByFunction"},
+    {"POST functions/*/versions", "PublishVersion"},
+    {"GET functions/*/aliases", "ListAliases"},
+    {"POST functions/*/aliases", "CreateAlias"},
+    {"GET functions/*/policy", "GetPolicy"},
+    {"POST functions/*/policy", "AddPermission"},
+    {"GET functions/*/code-signing-config", "GetFunctionCodeSigningConfig"},
+    {"GET tags/*", "ListTags"},
+    {"POST tags/*", "TagResource"},
+    {"DELETE tags/*", "UntagResource"},
+    {"GET event-source-mappings", "ListEventSourceMappings"},
+    {"POST event-source-mappings", "CreateEventSourceMapping"},
+    {"GET event-source-mappings/*", "GetEventSourceMapping"},
+    {"PUT event-source-mappings/*", "UpdateEventSourceMapping"},
+    {"DELETE event-source-mappings/*", "DeleteEventSourceMapping"},
+};
+
+ForwardedActions lambda_actions(const http::Request& request, const std::string& arn_prefix) {
+    std::vector<std::string> parts = base::split(iam::percent_decoded(request.path().substr(1)), '/');
+    if (!parts.empty() && parts.back().empty()) parts.pop_back();
+    if (parts.size() < 2 || parts[0].size() != 10 ||
+        parts[0].find_first_not_of("0123456789-") != std::string::npos)
+        reject_ambiguous("its path is not one of Lambda's");
+    std::string name = parts.size() > 2 ? std::exchange(parts[2], "*") : std::string();
+    const std::string line =
+        fmt::format("{} {}", request.method, fmt::join(parts.begin() + 1, parts.end(), "/"));
+    const auto* route =
+        std::ranges::find_if(lambda_routes, [&](const auto& one) { return one.first == line; });
+    const std::string action =
+        fmt::format("lambda:{}", route == std::end(lambda_routes) ? "*" : route->second);
+    if (action == "lambda:CreateFunction")
+        name = text_at(base::parse_object(request.body).value_or(JsonObject()), "FunctionName");
+    if (name.empty() || (parts[1] != "functions" && parts[1] != "tags")) return {{action, "*"}};
+    if (const std::size_t at = name.find("function:"); at != name.npos && name.find(':') < at)
+        name.erase(0, at + 9);
+    return {{action, arn_prefix + "function:" + name}};
+}
+
+// ---- The JSON and Query protocols
+
+/// An input member that names a resource: by its ARN, its URL, or the name that follows `type` in its ARN.
+struct ResourceMember {
+    std::string_view service, member, type;
+};
+constexpr ResourceMember resource_members[] = {
+    {"sqs", "QueueUrl", ""},
+    {"sqs", "QueueName", ""},
+    {"sns", "TopicArn", ""},
+    {"sns", "TargetArn", ""},
+    {"sns", "ResourceArn", ""},
+    {"sns", "Name", ""},
+    {"kinesis", "StreamName", "stream/"},
+    {"kinesis", "StreamARN", ""},
+    {"kinesis", "ResourceARN", ""},
+    {"dynamodb", "TableName", "table/"},
+    {"dynamodb", "RequestItems", "table/"},
+    {"dynamodb", "ResourceArn", ""},
+};
+
+std::vector<std::string> named_resources(const JsonObject& input, const std::string& service,
+                                         const std::string& arn_prefix) {
+    std::vector<std::string> arns;
+    for (const ResourceMember& row : resource_members) {
+        if (row.service != service) continue;
+        std::vector<std::string> names = texts_at(input, row.member);
+        for (const auto& item : object_at(input, row.member)) names.emplace_back(item.key());
+        for (const std::string& name : names)
+            arns.push_back(name.starts_with("arn:") ? name
+                                                    : fmt::format("{}{}{}", arn_prefix, row.type,
+                                                                  name.substr(name.rfind('/') + 1)));
+    }
+    if (arns.empty()) arns.emplace_back("*");
+    return arns;
+}
+
+/// Returns the operation and fills in `input`. Emulators route by X-Amz-Target before the signature's
+/// service.
+std::string json_operation(const http::Request& request, const std::string& service,
+                           const std::string& target, JsonObject& input) {
+    const std::string_view prefix = service == "sqs"        ? "AmazonSQS."
+                                    : service == "kinesis"  ? "Kinesis_20131202."
+                                    : service == "dynamodb" ? "DynamoDB"
+                                                            : "";
+    if (!target.starts_with(prefix) || service == "ec2" || service == "sns")
+        reject_ambiguous("its X-Amz-Target is another service's");
+    input = base::parse_object(request.body).value_or(JsonObject());
+    return target.substr(target.rfind('.') + 1);
+}
+
+std::string query_operation(const http::Request& request, JsonObject& input) {
+    iam::Pairs form = query_of(request);
+    std::ranges::move(iam::parse_query_string(request.body), std::back_inserter(form));
+    for (const auto& [name, value] : form)
+        if (!input.emplace(name, value).second) reject_ambiguous("it repeats a parameter");
+    return text_at(input, "Action");
+}
+
+ForwardedActions rpc_actions(const http::Request& request, const std::string& service,
+                             const std::string& arn_prefix) {
+    const std::string target(http::header_value(request.headers, "x-amz-target"));
+    if (request.path() != "/" || !http::header_value(request.headers, "content-encoding").empty()) {
+        if (is_listed("ec2 sqs sns kinesis dynamodb", service))
+            reject_ambiguous("it must be an uncompressed request to the path /");
+        return {{service + ":*", "*"}};
+    }
+    JsonObject input;
+    std::string operation =
+        target.empty() ? query_operation(request, input) : json_operation(request, service, target, input);
+    if ((service == "sqs" || service == "sns") && operation.ends_with("Batch"))
+        operation.resize(operation.size() - 5);
+    if (operation.empty()) operation = "*";
+    ForwardedActions actions;
+    for (std::string& arn : named_resources(input, service, arn_prefix))
+        actions.push_back({service + ':' + operation, std::move(arn)});
+    return actions;
+}
+
+} // namespace
+
+ForwardedActions forwarded_actions(const http::Request& request, const std::string& service,
+                                   const std::string& region) {
+    const auto targets =
+        std::ranges::count(request.headers, "x-amz-target", &http::Headers::value_type::first);
+    const bool is_rest = service == "s3" || service == "lambda";
+    if (targets > (is_rest ? 0 : 1) || (is_rest && has_parameter(query_of(request), "Action")))
+        reject_ambiguous("it names an operation of another protocol");
+    const std::string arn_prefix = fmt::format("arn:aws:{}:{}:{}:", service, region, iam::account_id);
+    if (service == "s3") return s3_actions(request);
+    return service == "lambda" ? lambda_actions(request, arn_prefix)
+                               : rpc_actions(request, service, arn_prefix);
+}
+
+bool can_run_code(std::string_view action) {
+    const std::string_view service = action.substr(0, action.find(':')),
+                           operation = action.substr(action.find(':') + 1);
+    const auto mentions = [&](std::string_view word) { return operation.find(word) != operation.npos; };
+    if (is_listed("s3 sqs sns kinesis dynamodb", service)) return false;
+    if (service == "lambda")
+        return !operation.starts_with("Get") && !operation.starts_with("List") &&
+               operation != "InvokeFunction";
+    // An emulator can back an EC2 instance with a container.
+    return service != "ec2" ||
+           (!operation.starts_with("Describe") &&
+            (mentions("Instance") || mentions("Image") || mentions("Fleet") || mentions("*")));
+}
+
+void check_forwarded_path(const http::Request& request) {
+    const std::string path = iam::percent_decoded(request.path()) + '/';
+    if (!request.target.starts_with('/') || request.target.find('#') != std::string::npos ||
+        path.find("/../") != path.npos || path.starts_with("/./") || (path.starts_with("//") && path != "//"))
+        reject_ambiguous("its path is not absolute, or contains \"..\" or \"#\"");
+    if (path.starts_with("/_") || path.starts_with("/moto-api/"))
+        throw ApiError{403, "AccessDeniedException", "The AWS emulator's own paths are not forwarded.", {}};
+}
+
+void convert_to_path_style(http::Request& request) {
+    const std::string_view header = http::header_value(request.headers, "host");
+    std::string host = base::lower_case(header.substr(0, header.find(':')));
+    // S3 Control puts the account ID where a bucket would be.
+    if (!host.ends_with(".localhost") || host == "s3.localhost" || request.path().starts_with("/v20180820/"))
+        return;
+    host.resize(host.size() -
+                std::string_view(host.ends_with(".s3.localhost") ? ".s3.localhost" : ".localhost").size());
+    if (request.path() == "/") request.target.erase(0, 1);
+    request.target.insert(0, '/' + iam::percent_encoded(host));
+}
+
+} // namespace gateway

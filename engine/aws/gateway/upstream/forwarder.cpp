@@ -1,0 +1,301 @@
+#include "aws/gateway/upstream/forwarder.h"
+
+#include "aws/gateway/authorization.h"
+#include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/encodings.h"
+#include "aws/gateway/protocols.h"
+#include "aws/gateway/service.h"
+#include "aws/gateway/upstream/forwarded_actions.h"
+#include "aws/gateway/upstream/native_routes.h"
+#include "aws/gateway/upstream/payload_verifier.h"
+#include "aws/gateway/upstream/upstream.h"
+#include "base/log.h"
+#include "base/text.h"
+#include "base/utf8.h"
+#include "io/net/peer_user.h"
+
+#include <charconv>
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+/// Marks a forwarded request, so that an upstream URL that leads back to a gateway gives an error and no
+/// loop.
+constexpr const char* forwarded_marker = "x-riparium-forwarded";
+
+/// The headers that belong to the caller's connection or signature.
+bool stays_at_gateway(std::string_view name) {
+    constexpr std::string_view names[] = {"authorization",  "connection",
+                                          "content-length", "cookie",
+                                          "expect",         "forwarded",
+                                          "host",           "http2-settings",
+                                          "keep-alive",     "te",
+                                          "trailer",        "transfer-encoding",
+                                          "upgrade",        "x-amz-content-sha256",
+                                          "x-amz-date",     "x-amz-security-token"};
+    return std::ranges::count(names, name) > 0 || name.starts_with("x-forwarded-") ||
+           name.starts_with("proxy-") || name.starts_with("x-localstack") || name.starts_with("x-moto-");
+}
+
+/// Removes the parameters of a presigned URL, and keeps the encoding of the others.
+std::string target_without_signature(const http::Request& request) {
+    constexpr std::string_view names[] = {"x-amz-algorithm",
+                                          "x-amz-credential",
+                                          "x-amz-date",
+                                          "x-amz-expires",
+                                          "x-amz-signedheaders",
+                                          "x-amz-signature",
+                                          "x-amz-security-token",
+                                          "x-amz-content-sha256",
+                                          "awsaccesskeyid",
+                                          "signature",
+                                          "expires"};
+    std::string target(request.path());
+    char separator = '?';
+    for (const std::string& pair :
+         base::split(request.target.substr(std::min(target.size() + 1, request.target.size())), '&'))
+        if (std::ranges::count(names, base::lower_case(pair.substr(0, pair.find('=')))) == 0)
+            target += std::exchange(separator, '&') + pair;
+    return target;
+}
+
+http::Response s3_error_response(const ApiError& error, const std::string& request_id) {
+    constexpr std::pair<std::string_view, std::string_view> codes[] = {
+        {"AccessDeniedException", "AccessDenied"},
+        {"ForbiddenException", "AccessDenied"},
+        {"ExpiredTokenException", "ExpiredToken"},
+        {"IncompleteSignatureException", "AuthorizationHeaderMalformed"},
+        {"InvalidClientTokenId", "InvalidAccessKeyId"},
+        {"UnrecognizedClientException", "InvalidAccessKeyId"},
+        {"InvalidSignatureException", "SignatureDoesNotMatch"},
+        {"ServiceUnavailableException", "ServiceUnavailable"}};
+    std::string_view code = error.type;
+    for (const auto& [general, of_s3] : codes)
+        if (code == general) code = of_s3;
+    JsonObject document;
+    document["Error"] =
+        JsonObject{{"Code", code}, {"Message", base::as_utf8(error.message)}, {"RequestId", request_id}};
+    return {error.status, "application/xml", to_xml(document, {}), {{"x-amz-request-id", request_id}}};
+}
+
+/// Returns nothing for a chunked body.
+std::optional<std::uint64_t> announced_length(const http::Request& request) {
+    if (!http::header_value(request.headers, "transfer-encoding").empty()) return std::nullopt;
+    const std::string_view text = http::header_value(request.headers, "content-length");
+    std::uint64_t length = 0;
+    std::from_chars(text.data(), text.data() + text.size(), length);
+    return length;
+}
+
+} // namespace
+
+/// One request. The pending callback of its current step keeps it alive.
+class Forwarder::Exchange : public std::enable_shared_from_this<Exchange> {
+public:
+    Exchange(Forwarder& forwarder, http::Request request, http::Responder respond)
+        : forwarder_(forwarder), call_(forwarder.gateway_), request_(std::move(request)),
+          respond_(std::move(respond)), service_(signing_service(request_)),
+          length_(announced_length(request_)) {
+        call_.numeric_times = !http::header_value(request_.headers, "x-amz-target").empty();
+    }
+
+    /// Runs a step, and responds with the error that it throws.
+    void run(void (Exchange::*step)()) {
+        try {
+            (this->*step)();
+        } catch (const ApiError& error) {
+            fail(error);
+        }
+    }
+
+    void start() {
+        if (!http::header_value(request_.headers, forwarded_marker).empty())
+            throw_api_error(
+                "UpstreamUnavailableException",
+                "The upstream is a Riparium endpoint. Pass the URL of an AWS emulator to --upstream.");
+        signature_ = identify_caller(request_, call_);
+        service_ == "s3" ? start_s3() : read_body();
+    }
+
+private:
+    /// S3 signs a header instead of the body, so the body can be streamed.
+    void start_s3() {
+        payload_hash_ = http::header_value(request_.headers, "x-amz-content-sha256");
+        if (payload_hash_.empty() && signature_.secret && !signature_.expires_at)
+            throw_api_error("InvalidRequest",
+                            "Missing required header for this request: x-amz-content-sha256");
+        if (payload_hash_.empty() || signature_.expires_at) payload_hash_ = "UNSIGNED-PAYLOAD";
+        verify_signature(request_, signature_, payload_hash_);
+        verifier_.emplace(payload_hash_, signature_);
+        if (length_ == 0U && !verifier_->add({}, true)) throw verifier_->error();
+        if (signature_.expires_at) request_.target = target_without_signature(request_);
+        convert_to_path_style(request_);
+        forward();
+    }
+
+    /// The other services sign the body, so nothing is known about the caller until all of it has arrived.
+    void read_body() {
+        // A function's 50 MB archive in base64, and DynamoDB's largest batch.
+        const std::size_t limit = service_ == "lambda" && is_owners_user() ? 70 << 20 : 16 << 20;
+        if (std::max<std::uint64_t>(length_.value_or(0), request_.body.size()) > limit)
+            throw ApiError{413,
+                           "RequestEntityTooLargeException",
+                           fmt::format("Request must be smaller than {} bytes.", limit),
+                           {}};
+        if (length_ == request_.body.size()) return route();
+        request_.stream([self = shared_from_this()](const base::Result<std::string>& chunk) {
+            if (!chunk) return self->fail({400, "IncompleteBody", chunk.error().detail, {}});
+            self->request_.body += *chunk;
+            self->body_hash_.add(base::as_bytes(*chunk));
+            self->run(chunk->empty() ? &Exchange::route : &Exchange::read_body);
+        });
+    }
+
+    void route() {
+        request_.stream = nullptr;
+        payload_hash_ = iam::hex_of(body_hash_.finish());
+        verify_signature(request_, signature_, payload_hash_);
+        if (call_.service && is_served_natively(call_.gateway, *call_.service, request_))
+            return forwarder_.serve_natively_(std::move(request_), std::move(respond_));
+        forward();
+    }
+
+    bool is_owners_user() {
+        if (!is_owners_user_)
+            is_owners_user_ = !signature_.secret || net::is_same_user(request_.local, request_.remote);
+        return *is_owners_user_;
+    }
+
+    void authorize_actions() {
+        if (call_.caller == iam::root_arn && is_owners_user()) return;
+        const char* const denied = service_ == "ec2"             ? "UnauthorizedOperation"
+                                   : is_query_protocol(request_) ? "AccessDenied"
+                                                                 : "AccessDeniedException";
+        for (const auto& [action, resource] : forwarded_actions(request_, service_, call_.region)) {
+            const iam::Decision decision = call_.gateway.identity_store().decide({.caller = call_.caller,
+                                                                                  .action = action,
+                                                                                  .resource = resource,
+                                                                                  .source_ip = call_.from,
+                                                                                  .now = call_.now,
+                                                                                  .region = call_.region});
+            if (!decision.allowed)
+                throw ApiError{403, denied, denial_message(call_.caller, action, resource, decision), {}};
+            if (can_run_code(action) && !is_owners_user())
+                throw ApiError{403,
+                               denied,
+                               fmt::format("{} can run code on the machine that serves this endpoint. Call "
+                                           "it on that machine, as the "
+                                           "operating-system user who owns the account.",
+                                           action),
+                               {}};
+        }
+    }
+
+    void forward() {
+        check_forwarded_path(request_);
+        authorize_actions();
+        Upstream& upstream = call_.gateway.upstream();
+        // Not a 503, which an SDK would retry for minutes.
+        if (!upstream.is_available())
+            throw_api_error(
+                "UpstreamUnavailableException",
+                fmt::format(
+                    "Riparium forwards this {} operation to an AWS emulator, and none is available. {}",
+                    service_, upstream_next_step));
+        upstream.locate([self = shared_from_this()](const base::Result<pipelines::UpstreamAddress>& address) {
+            address ? self->send(*address) : self->fail_as_unavailable(address.error().detail);
+        });
+    }
+
+    void send(const pipelines::UpstreamAddress& address) {
+        http::ClientRequest out;
+        out.method = request_.method;
+        out.url = request_.target;
+        for (const auto& header : request_.headers)
+            if (!stays_at_gateway(header.first)) out.headers.push_back(header);
+        out.headers.emplace_back(forwarded_marker, "1");
+        out.body = std::move(request_.body);
+        out.timeout = std::chrono::hours(1);
+        pipelines::address_request(address, service_, call_.region, payload_hash_, out);
+        http::StreamedBody body{nullptr, length_};
+        if (request_.stream && length_ != 0U)
+            body.stream = std::bind_front(&Exchange::read_verified_chunk, shared_from_this());
+        forwarder_.client_.send_streamed(std::move(out), std::move(body),
+                                         std::bind_front(&Exchange::relay, shared_from_this()));
+    }
+
+    /// The part that completes the body is passed on only if the whole body is the signed one.
+    void read_verified_chunk(const http::ChunkCallback& then) {
+        if (length_ == streamed_bytes_) return then(std::string());
+        request_.stream([self = shared_from_this(), then](base::Result<std::string> chunk) {
+            if (!chunk) {
+                self->body_error_ = ApiError{400, "IncompleteBody", chunk.error().detail, {}};
+                return then(std::move(chunk));
+            }
+            self->streamed_bytes_ += chunk->size();
+            if (self->verifier_->add(*chunk, chunk->empty() || self->length_ == self->streamed_bytes_))
+                return then(std::move(chunk));
+            self->body_error_ = self->verifier_->error();
+            then(base::Error(kafka::ErrorCode::invalid_request, self->body_error_->message));
+        });
+    }
+
+    void relay(base::Result<http::Response> response) {
+        if (body_error_) return fail(*body_error_);
+        if (!response)
+            return fail_as_unavailable(fmt::format(
+                "The AWS emulator is unavailable: {}. Check that it is running.", response.error().detail));
+        base::log::debug("gateway", "{} {}: forwarded to {}, HTTP {}", request_.method, request_.path(),
+                         service_, response->status);
+        // An HTML object that a browser opens through a presigned URL must not act with this endpoint's
+        // origin.
+        std::erase_if(response->headers,
+                      [](const auto& header) { return header.first.starts_with("access-control-"); });
+        response->headers.emplace_back("Content-Security-Policy", "sandbox");
+        respond_(std::move(*response));
+    }
+
+    void fail_as_unavailable(std::string reason) {
+        const char* const type = service_ == "ec2"             ? "Unavailable"
+                                 : is_query_protocol(request_) ? "ServiceUnavailable"
+                                                               : "ServiceUnavailableException";
+        fail({503, type, std::move(reason), {}});
+    }
+
+    void fail(const ApiError& error) {
+        base::log::debug("gateway", "{} {}: {}", request_.method, request_.path(), error.type);
+        respond_(service_ == "s3" ? s3_error_response(error, call_.id)
+                                  : build_http_response(request_, call_, {}, &error));
+    }
+
+    Forwarder& forwarder_;
+    Call call_;
+    http::Request request_;
+    http::Responder respond_;
+    const std::string service_;
+    const std::optional<std::uint64_t> length_;
+    Signature signature_;
+    std::optional<bool>
+        is_owners_user_; ///< Whether the caller is the operating-system user who runs the gateway.
+    std::string payload_hash_;
+    net::Sha256Stream body_hash_;             ///< For a buffered body.
+    std::optional<PayloadVerifier> verifier_; ///< This member and the following ones are for a streamed body.
+    std::uint64_t streamed_bytes_ = 0;
+    std::optional<ApiError> body_error_;
+};
+
+Forwarder::Forwarder(AwsGateway& gateway, http::Handler serve_natively)
+    : gateway_(gateway), serve_natively_(std::move(serve_natively)), client_(gateway.loop()) {}
+
+bool Forwarder::takes(const http::Request& request) {
+    const std::string service = signing_service(request);
+    return !service.empty() &&
+           (!find_service(service) || service == "lambda" || service == "ec2" || service == "firehose");
+}
+
+void Forwarder::serve(http::Request request, http::Responder respond) {
+    std::make_shared<Exchange>(*this, std::move(request), std::move(respond))->run(&Exchange::start);
+}
+
+} // namespace gateway

@@ -1,0 +1,83 @@
+#include "aws/gateway/upstream/payload_verifier.h"
+
+#include "base/text.h"
+#include "kafka/security/digest.h"
+
+#include <charconv>
+#include <fmt/format.h>
+
+namespace gateway {
+
+PayloadVerifier::PayloadVerifier(std::string content_sha256, Signature signature)
+    : content_sha256_(std::move(content_sha256)), signature_(std::move(signature)) {
+    const std::string& kind = content_sha256_;
+    if (kind.size() == 64 && kind.find_first_not_of("0123456789abcdef") == kind.npos)
+        mode_ = Mode::hash;
+    else if (kind == "STREAMING-AWS4-HMAC-SHA256-PAYLOAD" ||
+             kind == "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER")
+        mode_ = signature_.secret ? Mode::signed_chunks : Mode::unchecked;
+    else if (kind != "UNSIGNED-PAYLOAD" && kind != "STREAMING-UNSIGNED-PAYLOAD-TRAILER")
+        throw_api_error("InvalidArgument",
+                        "x-amz-content-sha256 must be UNSIGNED-PAYLOAD, STREAMING-UNSIGNED-PAYLOAD-TRAILER, "
+                        "STREAMING-AWS4-HMAC-SHA256-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER or a "
+                        "valid sha256 value.");
+}
+
+bool PayloadVerifier::add(std::string_view part, bool is_last) {
+    if (mode_ == Mode::unchecked) return true;
+    if (mode_ == Mode::signed_chunks) return add_chunks(part) && (has_final_chunk_ || !is_last);
+    hash_.add(base::as_bytes(part));
+    return !is_last || iam::hex_of(hash_.finish()) == content_sha256_;
+}
+
+ApiError PayloadVerifier::error() const {
+    if (mode_ == Mode::hash)
+        return {400,
+                "XAmzContentSHA256Mismatch",
+                "The provided 'x-amz-content-sha256' header does not match what was computed.",
+                {}};
+    return {403, "SignatureDoesNotMatch", "A chunk of the body does not match its signature.", {}};
+}
+
+/// A chunk is "SIZE;chunk-signature=HEX\r\nDATA\r\n". The trailer after the empty final chunk holds only a
+/// checksum of the signed data.
+bool PayloadVerifier::add_chunks(std::string_view part) {
+    constexpr std::size_t max_line_bytes = 200;
+    while (!part.empty() && !has_final_chunk_) {
+        if (missing_bytes_ > 0) {
+            const std::string_view data = part.substr(0, missing_bytes_);
+            hash_.add(base::as_bytes(data));
+            part.remove_prefix(data.size());
+            missing_bytes_ -= data.size();
+            if (missing_bytes_ == 0 && !finish_chunk()) return false;
+            continue;
+        }
+        line_ += part.front();
+        part.remove_prefix(1);
+        if (line_.size() > max_line_bytes || (line_.ends_with("\r\n") && !start_chunk())) return false;
+    }
+    return true;
+}
+
+bool PayloadVerifier::start_chunk() {
+    constexpr std::string_view label = ";chunk-signature=";
+    const std::string line = std::exchange(line_, {});
+    if (line == "\r\n") return true; // It ends the previous chunk's data.
+    const auto size = std::from_chars(line.data(), line.data() + line.size(), missing_bytes_, 16);
+    const std::string_view rest(size.ptr, line.data() + line.size());
+    if (size.ec != std::errc() || !rest.starts_with(label)) return false;
+    chunk_signature_ = base::trimmed(rest.substr(label.size()));
+    has_final_chunk_ = missing_bytes_ == 0;
+    return !has_final_chunk_ || finish_chunk();
+}
+
+bool PayloadVerifier::finish_chunk() {
+    const iam::Scope& scope = signature_.scope;
+    const std::string text = fmt::format("AWS4-HMAC-SHA256-PAYLOAD\n{}\n{}/{}/s3/aws4_request\n{}\n{}\n{}",
+                                         signature_.time, scope.date, scope.region, signature_.value,
+                                         iam::sha256_hex({}), iam::hex_of(hash_.finish()));
+    signature_.value = iam::sign_text(scope, *signature_.secret, text);
+    return security::constant_time_equal(base::as_bytes(signature_.value), base::as_bytes(chunk_signature_));
+}
+
+} // namespace gateway
