@@ -1,8 +1,4 @@
 # An hour of random UI input over the real engine. tests/soak/run builds it with sanitizers and runs it.
-pkg_check_modules(RDKAFKA IMPORTED_TARGET rdkafka)
-if(NOT RDKAFKA_FOUND)
-    return()
-endif()
 add_executable(riparium_soak EXCLUDE_FROM_ALL supervisor.cpp supervisor.h load.cpp load.h memory.cpp memory.h soak.cpp
                "${CMAKE_SOURCE_DIR}/app/crash_handler.cpp" "${CMAKE_SOURCE_DIR}/app/sessions.cpp")
 target_include_directories(riparium_soak PRIVATE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/tests")
