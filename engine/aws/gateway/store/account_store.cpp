@@ -83,10 +83,12 @@ void AccountStore::fields(base::JsonFields& f) {
     f("rates", rates);
     f("iam", iam);
     msk.fields(f);
+    lambda.fields(f);
     secrets_manager.fields(f);
     kms.fields(f);
     acm_pca.fields(f);
     ec2.fields(f);
+    firehose.fields(f);
     cloudwatch.fields(f);
     logs.fields(f);
 }
@@ -101,10 +103,12 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
     if (const auto read = read_scaling(base::object_at(json.get_object(), "clusters"), store.auto_scaling);
         !read)
         return read.error();
+    store.iam.complete_policy_details();
     assign_replicator_roles(base::object_at(json.get_object(), "replicators"), store);
     // An entry without a description can still be listed and deleted.
     for (auto& [arn, cluster] : store.msk.clusters)
         if (!cluster.info.serverless && !cluster.info.provisioned) cluster.info.provisioned.emplace();
+    if (const auto checked = store.firehose.check(); !checked) return checked.error();
     if (const auto checked = store.msk.check(); !checked) return checked.error();
     return store;
 }

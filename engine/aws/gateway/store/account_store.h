@@ -2,6 +2,8 @@
 // is copied for rollback; any thread. Private to engine/aws/gateway. Source: decision 0060.
 #pragma once
 
+#include "aws/gateway/store/firehose_store.h"
+#include "aws/gateway/store/lambda_store.h"
 #include "aws/gateway/store/msk_store.h"
 #include "aws/gateway/store/service_stores.h"
 
@@ -38,9 +40,9 @@ struct Journal {
     bool operator==(const Journal&) const = default;
 };
 
-/// The prices for cost estimates, once the user has edited them.
+/// The prices for cost estimates that the user has edited. They replace the list prices.
 struct RateTable {
-    std::string date; ///< Empty while the default rates apply.
+    std::string date; ///< The day of the last edit.
     std::map<std::string, double> prices;
 
     void fields(base::JsonFields& f);
@@ -52,11 +54,13 @@ struct AccountStore {
     Journal journal;
     RateTable rates;
     MskStore msk;
+    LambdaStore lambda;
     IamStore iam;
     SecretsManagerStore secrets_manager;
     KmsStore kms;
     AcmPcaStore acm_pca;
     Ec2Store ec2;
+    FirehoseStore firehose;
     CloudWatchStore cloudwatch;
     LogsStore logs;
     AutoScalingStore auto_scaling;
