@@ -26,7 +26,14 @@ def create_topic(server, name, partitions=1, **config):
     config = {key.replace('_', '.'): str(value) for key, value in config.items()}
     topic = confluent_kafka.admin.NewTopic(name, partitions, replication_factor=1, config=config)
     client = admin(server)  # The client must stay referenced until the result arrives.
-    client.create_topics([topic])[name].result(30)
+    # A stalled disk can outlast the controller's heartbeat timeout. The request then fails, but may still be applied.
+    for _ in range(5):
+        error = client.create_topics([topic])[name].exception(30)
+        code = error and error.args[0].code()
+        if code != confluent_kafka.KafkaError.REQUEST_TIMED_OUT:
+            break
+    if error and code != confluent_kafka.KafkaError.TOPIC_ALREADY_EXISTS:
+        raise error
     return name
 
 
