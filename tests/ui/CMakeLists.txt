@@ -58,5 +58,5 @@ set_tests_properties(ui/new_cluster PROPERTIES ENVIRONMENT_MODIFICATION "QT_QPA_
 riparium_cluster_test(ui/readable_second_font "$<TARGET_FILE:ui_tests>" readable)
 set_tests_properties(ui/readable_second_font PROPERTIES LABELS slow TIMEOUT 1200 ENVIRONMENT
                      "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;RIPARIUM_SECOND_FONT=1;QTEST_FUNCTION_TIMEOUT=1200000")
-# Start the longest tests first, so that they do not run alone at the end.
-set_tests_properties(ui/readable ui/monkey PROPERTIES COST 500)
+# Each of these takes minutes (decision 0057).
+set_tests_properties(ui/readable ui/monkey PROPERTIES LABELS slow)
