@@ -17,7 +17,8 @@ const std::vector<Command>& commands() {
               group_commands,        group_reset_commands, config_commands,       quota_commands,
               transaction_commands,  acl_commands,         user_commands,         node_commands,
               fault_commands,        fault_rule_commands,  certificate_commands,  client_config_commands,
-              key_commands,          metrics_commands,     logs_commands,         capture_commands,
+              key_commands,          metrics_commands,     cost_commands,         logs_commands,
+              capture_commands,
 <<<<<<< Updated upstream
               components_commands,   completion_commands,  help_commands})
 =======

@@ -49,6 +49,7 @@ Commands document_commands();
 Commands context_commands();
 Commands context_edit_commands();
 Commands copy_commands();
+Commands cost_commands();
 Commands export_kafka_commands();
 Commands fault_commands();
 Commands fault_rule_commands();

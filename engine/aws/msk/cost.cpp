@@ -102,6 +102,11 @@ Rates default_rates() {
     return rates;
 }
 
+Rates rates_with(Rates edited) {
+    edited.merge(default_rates());
+    return edited;
+}
+
 Usage on_standard_brokers(Usage usage) {
     if (usage.instance_type.starts_with("express."))
         usage.instance_type = "kafka" + usage.instance_type.substr(usage.instance_type.find('.'));

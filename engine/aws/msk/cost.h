@@ -26,6 +26,8 @@ inline constexpr const char* secondary_prices_date = "2026-12";
 
 using Rates = std::map<std::string, double>; ///< By item.
 Rates default_rates();
+/// Adds the list price of every item that the user has not edited.
+Rates rates_with(Rates edited);
 
 inline constexpr double hours_per_month = 730;
 

@@ -1,0 +1,135 @@
+#include "aws/msk/cost_report.h"
+
+#include "aws/msk/catalogue.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <fmt/format.h>
+
+namespace msk {
+
+using base::Json;
+using base::JsonArray;
+using base::JsonObject;
+
+namespace {
+
+Json amount(std::optional<double> number) {
+    return number && std::isfinite(*number) ? Json(*number) : Json();
+}
+
+/// Has one member for each of compare_monthly_costs().
+JsonObject cost_comparison_json(const Usage& usage, const Rates& rates) {
+    const Usage standard = on_standard_brokers(usage), express = on_express_brokers(usage);
+    JsonObject out{{"breakEvenBytesIn", amount(break_even(standard, rates))},
+                   {"bytesIn", usage.bytes_in},
+                   {"bytesOut", usage.bytes_out}};
+    for (const CostOption& option : compare_monthly_costs(usage, rates))
+        out[option.name] = estimate_json(option.lines);
+    for (const auto& [name, its] : {std::pair("provisioned", &standard), {"express", &express}})
+        base::merge(out[name].as_object(), {{"instanceType", its->instance_type},
+                                            {"brokers", static_cast<std::int64_t>(its->brokers)}});
+    return out;
+}
+
+/// The average retention, weighted by topic size and capped at one month.
+double average_retention_seconds(const api::RowStore& rows) {
+    constexpr double month = hours_per_month * 3600;
+    double bytes = 0, byte_seconds = 0;
+    for (const auto& [key, topic] : rows.topics) {
+        if (topic.internal || topic.cleanup_policy == "compact") continue;
+        bytes += double(topic.size);
+        byte_seconds += double(topic.size) *
+                        (topic.retention_ms < 0 ? month : std::min(month, double(topic.retention_ms) / 1000));
+    }
+    return bytes > 0 ? byte_seconds / bytes : 0;
+}
+
+/// The mean over the periods that have data. The last period has weight `passed` (0 to 1).
+double mean_of(const std::vector<double>& values, double passed) {
+    double sum = 0, count = 0;
+    for (const double& value : values) {
+        const double weight = &value == &values.back() ? passed : 1;
+        if (!std::isnan(value)) sum += weight * value, count += weight;
+    }
+    return count > 0 ? sum / count : 0;
+}
+
+} // namespace
+
+base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, const api::RowStore& rows,
+                             const CostWhatIf& what_if) {
+    Usage usage{"kafka.m5.large", 3, 3, 1000}; // The baseline for a serverless cluster.
+    if (provisioned) {
+        usage = {provisioned->instance_type, double(provisioned->broker_count),
+                 double(provisioned->subnets.size()), double(provisioned->volume_gib.value_or(1000))};
+        if (const auto mib = provisioned->provisioned_mib()) usage.provisioned_mib = double(*mib);
+    }
+    if (!what_if.instance_type.empty()) usage.instance_type = what_if.instance_type;
+    if (!find_broker_type(usage.instance_type))
+        return base::Error(
+            kafka::ErrorCode::invalid_request,
+            fmt::format("Unknown broker type: {}. Use one such as kafka.m7g.large or express.m7g.large.",
+                        usage.instance_type));
+    // A lower replication factor needs proportionally less storage.
+    if (what_if.replication_factor > 0)
+        usage.volume_gib *=
+            double(what_if.replication_factor) / std::max(1, rows.cluster.default_replication_factor);
+    usage.follower_fetching = what_if.follower_fetching;
+    for (const auto& [key, topic] : rows.topics) {
+        if (topic.internal) continue;
+        ++usage.topics;
+        usage.partitions += topic.partitions;
+        usage.stored_bytes += double(topic.size) / std::max(1, topic.replication_factor);
+    }
+    usage.retention_s = average_retention_seconds(rows);
+    return usage;
+}
+
+std::vector<api::ReadSeries> traffic_queries(std::int64_t until_s, std::int32_t span_s) {
+    std::vector<api::ReadSeries> queries;
+    for (const char* metric :
+         {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec", "MessagesInPerSec"})
+        queries.push_back({{metric, api::Dimension::none}, until_s, span_s, std::max(1, span_s / 120)});
+    return queries;
+}
+
+JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::SeriesResponse>& responses,
+                       std::int64_t until_s) {
+    std::array<std::vector<double>, 4> timeseries;
+    for (std::size_t i = 0; i < timeseries.size(); ++i)
+        if (!responses[i].timeseries.empty()) timeseries[i] = responses[i].timeseries[0].values;
+    const auto& [written, read, replicated, records] = timeseries;
+    const api::SeriesResponse& first = responses[0];
+    const double steps = double(until_s + 1 - first.from_s) / first.step_s,
+                 passed = std::clamp(steps + 1 - double(written.size()), 0.001, 1.0);
+    usage.bytes_in = mean_of(written, passed);
+    usage.bytes_out = mean_of(read, passed);
+    if (const double rate = mean_of(records, passed); rate > 0) usage.record_bytes = usage.bytes_in / rate;
+    usage.stored_bytes = std::max(usage.stored_bytes, usage.bytes_in * usage.retention_s);
+    JsonObject out = cost_comparison_json(usage, rates);
+    for (std::size_t at = 0; at < std::min(written.size(), read.size()); ++at) {
+        usage.bytes_in = written[at];
+        usage.bytes_out = read[at];
+        const bool ran = !std::isnan(usage.bytes_in + usage.bytes_out);
+        for (const CostOption& option : compare_monthly_costs(usage, rates))
+            base::make_array_at(out[option.name].as_object(), "curve")
+                .push_back(ran ? amount(total_of(option.lines)) : Json());
+    }
+    base::merge(out, {{"replicationBytes", mean_of(replicated, passed)},
+                      {"instanceType", usage.instance_type},
+                      {"from", first.from_s},
+                      {"step", first.step_s}});
+    return out;
+}
+
+JsonObject estimate_json(const std::vector<CostLine>& lines) {
+    JsonArray all;
+    for (const CostLine& line : lines)
+        all.push_back(
+            JsonObject{{"item", line.item}, {"quantity", line.quantity}, {"rate", amount(line.rate)}});
+    return {{"lines", all}, {"total", amount(total_of(lines))}};
+}
+
+} // namespace msk
