@@ -17,14 +17,8 @@ const std::vector<Command>& commands() {
               group_commands,        group_reset_commands, config_commands,       quota_commands,
               transaction_commands,  acl_commands,         user_commands,         node_commands,
               fault_commands,        fault_rule_commands,  certificate_commands,  client_config_commands,
-<<<<<<< HEAD
               key_commands,          metrics_commands,     cost_commands,         logs_commands,
-              capture_commands,
-<<<<<<< Updated upstream
-=======
-              key_commands,          metrics_commands,     logs_commands,         capture_commands,
->>>>>>> 7c871c95cc3e428e42d7929b5facaec4fbebd69d
-              components_commands,   completion_commands,  help_commands})
+              capture_commands,      components_commands,  completion_commands,   help_commands})
             for (Command& command : family()) table.push_back(std::move(command));
         for (Command& command : table)
             if ((command.target == Target::brokers || command.target == Target::any_cluster) &&
