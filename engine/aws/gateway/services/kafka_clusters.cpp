@@ -46,6 +46,10 @@ void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObj
     if (const auto violation = msk::validate_provisioned(provisioned))
         throw_bad_request(violation->parameter, violation->message);
     check_kafka_version(call, "kafkaVersion", provisioned.software.kafka_version);
+    if (const KmsKey* known = call.store().kms.find(key); known && known->disabled)
+        throw_bad_request(
+            "dataVolumeKMSKeyId",
+            fmt::format("The key {} is disabled or pending deletion. Enable it first.", known->arn));
     resolve_dependencies(call, provisioned);
     if (!key.empty())
         cluster.master_key =
