@@ -17,14 +17,9 @@ const std::vector<Command>& commands() {
               group_commands,        group_reset_commands, config_commands,       quota_commands,
               transaction_commands,  acl_commands,         user_commands,         node_commands,
               fault_commands,        fault_rule_commands,  certificate_commands,  client_config_commands,
-<<<<<<< HEAD
               key_commands,          metrics_commands,     cost_commands,         logs_commands,
-              capture_commands,      components_commands,  completion_commands,   help_commands})
-=======
-              key_commands,          metrics_commands,     logs_commands,         capture_commands,
-              function_commands,     mapping_commands,     components_commands,   completion_commands,
-              help_commands})
->>>>>>> 32d42528f1a27ce5a4871734aa1ebcb31588f8a7
+              capture_commands,      function_commands,    mapping_commands,      components_commands,
+              completion_commands,   help_commands})
             for (Command& command : family()) table.push_back(std::move(command));
         for (Command& command : table)
             if ((command.target == Target::brokers || command.target == Target::any_cluster) &&
