@@ -46,7 +46,12 @@ void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObj
     if (const auto violation = msk::validate_provisioned(provisioned))
         throw_bad_request(violation->parameter, violation->message);
     check_kafka_version(call, "kafkaVersion", provisioned.software.kafka_version);
+    if (const KmsKey* known = call.store().kms.find(key); known && known->disabled)
+        throw_bad_request(
+            "dataVolumeKMSKeyId",
+            fmt::format("The key {} is disabled or pending deletion. Enable it first.", known->arn));
     resolve_dependencies(call, provisioned);
+    provisioned.zone_ids = zone_ids_of(call, provisioned.subnets);
     if (!key.empty())
         cluster.master_key =
             (call.gateway.options().folder / "keys" / (iam::sha256_hex(key).substr(0, 32) + ".key")).string();
