@@ -46,6 +46,8 @@ constexpr std::array kinds{
     ValueKind{"PATH", "a cluster file, a data folder or an AWS account folder", Completion::files},
     ValueKind{"COMPONENT", "a name from 'components list'", Completion::component_names},
     ValueKind{"FUNCTION", "the name or ARN of a Lambda function", Completion::nothing},
+    ValueKind{"STREAM", "the name of a Firehose stream", Completion::nothing},
+    ValueKind{"PREFIX", "the start of an S3 key", Completion::nothing},
     ValueKind{"MAPPING", "a UUID or a function from 'mapping list'", Completion::nothing},
     ValueKind{"APPROVAL-ID", "an ID from 'approval list'", Completion::nothing},
     ValueKind{"CERTIFICATE", "a file with a certificate", Completion::files},

@@ -61,6 +61,7 @@ Commands help_commands();
 Commands key_commands();
 Commands logs_commands();
 Commands mapping_commands();
+Commands firehose_commands();
 Commands metrics_commands();
 Commands node_commands();
 Commands produce_commands();

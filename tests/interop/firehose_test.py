@@ -16,12 +16,14 @@ import zipfile
 
 import aws
 import confluent_kafka
+import kafka.record.util
 import snappy
 from aws import Account, expect_error, policy
 from raw_client import until
 from server import CTL, Folder
 
 ROLE = 'arn:aws:iam::000000000000:role/only-on-aws'
+snappy.snappy._crc32c = kafka.record.util.calc_crc32c  # Debian 12's own fails with Python 3.10 and later.
 NEWLINE = {'Type': 'AppendDelimiterToRecord'}
 
 
@@ -252,10 +254,10 @@ class Firehose(unittest.TestCase):
 
     def test_the_command_line(self):
         def ctl(*words, code=0):
-            done = subprocess.run([CTL, 'firehose', *words, '--data-dir', self.account.folder], capture_output=True, text=True)
+            done = subprocess.run([CTL, 'firehose', *words, '--account', self.account.folder], capture_output=True, text=True)
             self.assertEqual(done.returncode, code, done.stderr)
             return done.stdout + done.stderr
-        ctl('create', 'cli', '--bucket', 'cli', '--prefix', 'p/', '--buffer-interval', '0', '--newline')
+        ctl('create', 'cli', '--bucket', 'cli', '--prefix', 'p/', '--buffer-interval', '0s', '--newline')
         self.put('cli', b'a')
         until(lambda: 'Create the bucket' in ctl('describe', 'cli'), 'the fix')
         self.upstream.buckets['cli'] = {}

@@ -1,5 +1,6 @@
 #include "app/ctl/commands/aws/account_client.h"
 
+#include "app/ctl/quantities.h"
 #include "aws/gateway/account_folder.h"
 #include "aws/iam/sigv4.h"
 #include "aws/iam/times.h"
@@ -108,6 +109,25 @@ base::Result<base::JsonObject> AccountClient::send(const Request& request) const
     if (response->status / 100 == 2) return body;
     return account_client_error(fmt::format("{} ({})", base::text_at(body, "message", "The request failed."),
                                             base::text_at(body, "__type", std::to_string(response->status))));
+}
+
+base::Result<std::vector<pipelines::PipelineStatus>>
+AccountClient::pipeline_statuses(std::string_view kind) const {
+    const auto described = call("riparium", "DescribePipelines", {});
+    if (!described) return described.error();
+    std::vector<pipelines::PipelineStatus> all;
+    if (const auto read = base::read_json(base::array_at(*described, "pipelines"), all, "pipelines"); !read)
+        return read.error();
+    std::erase_if(all, [&](const pipelines::PipelineStatus& status) { return status.kind != kind; });
+    return all;
+}
+
+std::string pipeline_log_text(const pipelines::PipelineStatus& status) {
+    constexpr std::size_t max_lines = 20;
+    std::string text = status.log.empty() ? "" : "\nLog:\n";
+    for (const auto& line : std::span(status.log).last(std::min(status.log.size(), max_lines)))
+        text += fmt::format("{}  {}\n", time_text(line.time), line.text);
+    return text;
 }
 
 } // namespace ctl

@@ -3,6 +3,7 @@
 // folder. The calls block. An error is ready for report_failure().
 
 #include "app/ctl/command.h"
+#include "aws/pipelines/status.h"
 #include "base/clock.h"
 #include "base/json_members.h"
 #include "base/result.h"
@@ -33,6 +34,8 @@ public:
     base::Result<base::JsonObject> call_rest(const std::string& service, const std::string& method,
                                              const std::string& path, const base::JsonObject& input,
                                              const std::string& region) const;
+    /// Returns the pipelines of one kind: "mapping" or "firehose".
+    base::Result<std::vector<pipelines::PipelineStatus>> pipeline_statuses(std::string_view kind) const;
 
 private:
     struct Request;
@@ -42,5 +45,8 @@ private:
     std::string host_, key_id_, secret_key_;
     std::vector<std::pair<std::string, std::string>> clusters_; ///< Names and ARNs.
 };
+
+/// Returns the end of a pipeline's log under a heading, or an empty string if it has none.
+std::string pipeline_log_text(const pipelines::PipelineStatus& status);
 
 } // namespace ctl

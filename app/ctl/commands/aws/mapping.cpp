@@ -21,16 +21,6 @@ using pipelines::PipelineStatus;
 
 constexpr const char* mappings_path = "/2015-03-31/event-source-mappings";
 
-base::Result<std::vector<PipelineStatus>> mapping_statuses(const AccountClient& account) {
-    const auto described = account.call("riparium", "DescribePipelines", {});
-    if (!described) return described.error();
-    std::vector<PipelineStatus> all;
-    if (const auto read = base::read_json(base::array_at(*described, "pipelines"), all, "pipelines"); !read)
-        return read.error();
-    std::erase_if(all, [](const PipelineStatus& status) { return status.kind != "mapping"; });
-    return all;
-}
-
 /// The mapping that the first argument names by the start of its UUID, or by its function.
 struct SelectedMapping {
     AccountClient account;
@@ -38,7 +28,7 @@ struct SelectedMapping {
 
     static base::Result<SelectedMapping> find(const Invocation& call) {
         auto account = AccountClient::open(call);
-        auto all = account ? mapping_statuses(*account) : account.error();
+        auto all = account ? account->pipeline_statuses("mapping") : account.error();
         if (!all) return all.error();
         const std::string& name = call.arguments[0];
         const auto has_function = [&](const PipelineStatus& it) {
@@ -138,7 +128,7 @@ int mapping_create(const Invocation& call) {
 
 int mapping_list(const Invocation& call) {
     const auto account = AccountClient::open(call);
-    const auto all = account ? mapping_statuses(*account) : account.error();
+    const auto all = account ? account->pipeline_statuses("mapping") : account.error();
     if (!all) return report_failure(all.error().detail);
     base::JsonArray json;
     Table table{"UUID", "STATE", "FUNCTION", "TOPIC", "LAG", "DELIVERED", "FAILED", "PROBLEM"};
@@ -202,11 +192,7 @@ int mapping_describe(const Invocation& call) {
                    std::to_string(batch.duration_ms), std::to_string(batch.attempts), batch.offsets,
                    batch.error});
     if (!status.batches.empty()) text += '\n' + table.text();
-    if (!status.log.empty()) text += "\nLog:\n";
-    for (std::size_t i = status.log.size() - std::min<std::size_t>(status.log.size(), 20);
-         i < status.log.size(); ++i)
-        text += fmt::format("{}  {}\n", time_text(status.log[i].time), status.log[i].text);
-    return print(text);
+    return print(text + pipeline_log_text(status));
 }
 
 int mapping_change(const Invocation& call) {

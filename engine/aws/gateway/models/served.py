@@ -185,7 +185,7 @@ OVERRIDES = {
            'Redshift Elasticsearch Amazonopensearchservice AmazonOpenSearchServerless Splunk HttpEndpoint Snowflake Iceberg'.split()},
         **each('KinesisStreamSourceConfiguration DatabaseSourceConfiguration', {'only': ''}),
         'DataFormatConversionConfiguration': {'only': 'Enabled'},
-        # The account's owner may leave roles out. The handlers require them of other callers.
+        # The root may leave roles out. The handlers require them of other callers.
         **each('RoleARN AuthenticationConfiguration', {'required': None}),
         # botocore's pattern also allows a backslash. The other one does not match the names of all time zones.
         'TopicName': {'pattern': '[a-zA-Z0-9._-]+'},

@@ -40,9 +40,10 @@ void require_direct_put(const DeliveryStream& stream) {
         throw_invalid_argument("This operation is not permitted on the MSKAsSource stream type.");
 }
 
-/// The account's owner may leave a role out, and the stream then has the root's permissions.
+/// The root may leave a role out, and the stream then has its permissions.
 void add_stream_role(const Call& call, DeliveryStream& stream, const std::string& role_arn) {
-    if (role_arn.empty() && !call.by_owner) throw_invalid_argument("The parameter RoleARN is required.");
+    if (role_arn.empty() && call.caller != iam::root_arn)
+        throw_invalid_argument("The parameter RoleARN is required.");
     if (!role_arn.empty())
         stream.roles[role_arn] =
             check_service_role(call, role_arn, "firehose.amazonaws.com", delivery_stream_arn(call));

@@ -38,6 +38,9 @@ DeliveryProblem invocation_problem(const AwsError& error) {
     if (error.code == "ResourceNotFoundException")
         return {"Lambda.ResourceNotFound", error.message,
                 "Create the function, or remove it from the stream. Delivery resumes by itself."};
+    if (error.code == "AccessDeniedException")
+        return {"Lambda.InvokeAccessDenied", error.message,
+                "Allow the function to run. Delivery resumes by itself."};
     return {"Lambda.ServiceException", error.message,
             "Check that the function's local target or the AWS emulator runs. Delivery resumes by itself."};
 }
@@ -195,8 +198,8 @@ private:
             return wait();
         }
         const auto records = buffer_.transformation_batch(settings);
-        const TransformationContext context{fmt::format("{:016x}", firehose_random()), stream_.arn,
-                                            stream_.region, stream_.cluster_arn};
+        const TransformationContext context{new_request_id(), stream_.arn, stream_.region,
+                                            stream_.cluster_arn};
         const auto invoked =
             invoke_function(aws_, config_->function, transformation_event(context, records), stop_);
         if (stop_.stop_requested()) return;
