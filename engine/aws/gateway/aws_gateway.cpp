@@ -129,7 +129,8 @@ base::Result<> AwsGateway::listen() {
         // The service is named in the signature, so the gateway routes requests after authenticating them.
         return http::Server::open(loop_, {options_.address, port},
                                   http::Router().otherwise(std::bind_front(&AwsGateway::serve, this)),
-                                  {.max_streamed_body_bytes = 5ULL << 30U, // S3's limit for one upload.
+                                  {.max_body_bytes = max_firehose_request_bytes,
+                                   .max_streamed_body_bytes = 5ULL << 30U, // S3's limit for one upload.
                                    .handle_too_large = true,
                                    .handler_timeout = std::chrono::minutes(16), // A function may run for 15.
                                    .is_streamed = &Forwarder::takes});

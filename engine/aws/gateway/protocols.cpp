@@ -113,10 +113,13 @@ bool is_query_protocol(const HttpRequest& request) {
 }
 
 void parse_call(const HttpRequest& request, Call& call) {
-    if (request.too_large)
+    const std::size_t max_bytes = iam::value_of(request.headers, "x-amz-target").starts_with("Firehose_")
+                                      ? max_firehose_request_bytes
+                                      : http::default_max_body_bytes;
+    if (request.too_large || request.body.size() > max_bytes)
         throw ApiError{413,
                        "RequestEntityTooLargeException",
-                       fmt::format("Request must be smaller than {} bytes.", http::default_max_body_bytes),
+                       fmt::format("Request must be smaller than {} bytes.", max_bytes),
                        {}};
     authenticate(request, call);
     const JsonObject given = read_parameters(request, call);

@@ -10,6 +10,9 @@ namespace gateway {
 
 using HttpRequest = http::Request;
 
+/// PutRecordBatch carries 4 MiB as base64. The requests of other services are limited to the default.
+inline constexpr std::size_t max_firehose_request_bytes = 6 << 20;
+
 /// Fills in service, operation, input and caller. Throws.
 void parse_call(const HttpRequest& request, Call& call);
 /// Builds the HTTP response, even for a call that could not be parsed.
