@@ -106,7 +106,7 @@ class RestartTest(unittest.TestCase):
                 intruder.close()
 
                 def restart():
-                    return subprocess.run([CTL, 'aws', 'restart', 'orders', '--data-dir', folder.path], capture_output=True, text=True)
+                    return subprocess.run([CTL, 'aws', 'restart', 'orders', '--account', folder.path], capture_output=True, text=True)
                 self.assertEqual((done := restart()).returncode, 0, done.stderr)
                 self.assertEqual((account.info(arn)['State'], account.brokers(arn)), ('ACTIVE', bootstrap))
                 self.assertIn('Only a FAILED cluster', restart().stderr)

@@ -1,16 +1,21 @@
-// ripariumctl aws serve: serves the emulated Amazon MSK API in the foreground.
+// ripariumctl aws: serves the emulated Amazon MSK API in the foreground, and restarts its FAILED clusters.
 
 #include "app/crash_handler.h"
+#include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/layouts.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "aws/gateway/account.h"
+#include "aws/iam/sigv4.h"
 #include "base/enum_names.h"
 #include "base/log.h"
+#include "base/text.h"
 
 #include <charconv>
 #include <csignal>
 #include <cstring>
+#include <fmt/format.h>
+#include <thread>
 
 namespace ctl {
 
@@ -60,6 +65,30 @@ int aws_serve(const Invocation& call) {
     return 0;
 }
 
+int aws_restart(const Invocation& call) {
+    const auto account = AccountClient::open(call);
+    if (!account) return report_failure(account.error().detail);
+    const std::string& name = call.arguments[0];
+    const auto arn = account->cluster_arn(name);
+    if (!arn) return report_failure(arn.error().detail);
+    const std::vector<std::string> arn_parts = base::split(*arn, ':');
+    const std::string region = arn_parts.size() > 3 ? arn_parts[3] : "us-east-1";
+    if (const auto begun = account->call("riparium", "RestartCluster", {{"clusterArn", *arn}}, region);
+        !begun)
+        return report_failure(begun.error().detail);
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+    for (;; std::this_thread::sleep_for(std::chrono::milliseconds(100))) {
+        const auto info =
+            account->call_rest("kafka", "GET", "/api/v2/clusters/" + iam::percent_encoded(*arn), {}, region);
+        if (!info) return report_failure(info.error().detail);
+        const std::string state = base::text_at(*info, "clusterInfo.state");
+        if (state == "ACTIVE") return print(fmt::format("Restarted {}. It is ACTIVE.\n", name));
+        if (state == "FAILED" || std::chrono::steady_clock::now() > deadline)
+            return report_failure(fmt::format("{} did not become ACTIVE, and is {}. {}", name, state,
+                                              base::text_at(*info, "clusterInfo.stateInfo.message")));
+    }
+}
+
 } // namespace
 
 // clang-format off
@@ -71,13 +100,15 @@ Commands aws_serve_commands() {
           {"--enforce-iam", "", "Accept only the access keys of IAM users and the root key in DIR/credentials (saved for later runs)"},
           {"--no-enforce-iam", "", "Treat unknown access keys from your own operating-system user as the account root (default)"},
           {"--upstream", "URL", "Forward S3, EC2, Lambda functions and other AWS services to this LocalStack, Floci or moto (default: the component aws-emulator)"},
-          {"--strict", "", "Reject unknown subnets, keys and other resource IDs (default: accept them with a warning)"},
+          {"--strict", "", "Reject unknown subnets, keys and other resource IDs, and retired Kafka versions (default: accept them with a warning)"},
           {"--realistic-delays", "", "Make operations take as long as on AWS"},
           {"--enforce-throughput", "", "Limit broker throughput to AWS's published figure for the instance type (none for t3.small)"},
           {"--skip-cooldown", "", "Skip the six-hour cooldown between storage increases"},
           {"--expose-unencrypted-on", "ADDRESS", "Listen on this address without TLS; secrets are then sent unencrypted (default: loopback)"},
           {"--log-level", log_levels, "Log level for standard error (default: info)"}},
          "Prints {\"endpoint\":\"http://127.0.0.1:PORT\"} when ready. SIGTERM or SIGINT stops the endpoint and its clusters, which restart with it. Clients must trust DIR/security/trusted.pem. To use a cluster in other commands or in the window, give DIR/clusters/NAME.data as its data folder.\n  aws --endpoint-url http://127.0.0.1:4590 kafka list-clusters-v2\n  ripariumctl aws serve --data-dir account"},
+        {section::clusters, "aws restart", "CLUSTER", "Start a FAILED cluster of a running AWS account again", Target::no_cluster, aws_restart, {account_option},
+         "CLUSTER is a name or an ARN. First remove the cause of the failure, such as a process that uses the cluster's addresses. The command waits until the cluster is ACTIVE.\n  ripariumctl aws restart orders --account account"},
     };
 }
 // clang-format on
