@@ -169,6 +169,6 @@ function(riparium_tests)
         endif()
         set_tests_properties("${folder}/${stem}" PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
                              SKIP_REGULAR_EXPRESSION " 0 failed, [1-9][0-9]* skipped" ENVIRONMENT
-                             "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;RIPARIUM_SECRET_STORE=file;${ARG_ENVIRONMENT}")
+                             "QT_QPA_PLATFORM=offscreen;XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state;XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache;RIPARIUM_SECRET_STORE=file;${ARG_ENVIRONMENT}")
     endforeach()
 endfunction()

@@ -7,7 +7,7 @@ import time
 
 import registries
 from raw_client import until
-from server import Folder, Server
+from server import USERS_CACHE_HOME, Folder, Server, temporary_state_dir
 
 try:
     WHEELS = registries.toolchain('aws')
@@ -93,6 +93,9 @@ class Account(Server):
         self.session.events.register('after-call', check_response)
 
     def start(self):
+        # A component that the user has installed must not change a test's results.
+        if self.environment is None and os.environ.get('XDG_CACHE_HOME') == USERS_CACHE_HOME:
+            self.environment = {**os.environ, 'XDG_CACHE_HOME': temporary_state_dir()}
         super().start()
         parser = configparser.ConfigParser()
         parser.read(f'{self.folder}/credentials')

@@ -18,6 +18,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ.get('RIPARIUM_BIN', ROOT / 'build/release/bin'))
 CTL = str(BIN / 'ripariumctl')
 READY_SECONDS = 60
+USERS_CACHE_HOME = os.environ.get('XDG_CACHE_HOME')
 
 # Commands inherit standard input. If it were the developer's terminal, they would wait for a confirmation.
 if os.isatty(0):

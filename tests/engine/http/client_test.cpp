@@ -165,6 +165,33 @@ private slots:
         server.loop.stop();
         QVERIFY(!called);
     }
+    void fetch_keeps_a_connection_only_on_request() {
+        TestServer server(http::Router().add(
+            "GET", "/port", [](const http::Request& request, const http::Responder& respond) {
+                respond(http::Response{.body = std::to_string(request.remote.port)});
+            }));
+        const auto port = [&](bool keep) {
+            return http::fetch({.url = server.url("/port"), .keep_connection = keep}).value().body;
+        };
+        const std::string kept = port(true);
+        QCOMPARE(port(true), kept);
+        QVERIFY(port(false) != kept);
+    }
+    void dropping_a_streamed_response_cancels_its_transfer() {
+        Awaited<bool> started, disconnected;
+        Awaited<int> status;
+        TestServer server(hanging_router(started, disconnected));
+        http::Client client(server.loop);
+        server.loop.run([&] {
+            client.send_streamed({.url = server.url("/hang"), .timeout = 1h}, {},
+                                 [&](const base::Result<http::Response>& response) {
+                                     status.set(response ? response->status : 0);
+                                 });
+        });
+        QCOMPARE(status.get(), 200);
+        QVERIFY(disconnected.get());
+        server.loop.stop();
+    }
     void destroying_the_client_cancels_its_transfers() {
         Awaited<bool> started, disconnected;
         TestServer server(hanging_router(started, disconnected));

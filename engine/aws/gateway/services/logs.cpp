@@ -6,9 +6,8 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "aws/gateway/store/log_files.h"
+#include "aws/gateway/upstream/broker_log_delivery.h"
 #include "aws/iam/sigv4.h"
-#include "aws/iam/times.h"
-#include "base/enum_names.h"
 #include "base/text.h"
 #include "kafka/security/digest.h"
 
@@ -212,16 +211,11 @@ bool matches_filter_pattern(std::string_view pattern, std::string_view message) 
 
 void add_broker_events(const std::string& cluster, const api::LogsResponse& response,
                        std::vector<LogEvent>& events) {
-    constexpr std::string_view broker = "broker-", levels[] = {"TRACE", "DEBUG", "INFO", "WARN", "ERROR"};
+    constexpr std::string_view broker = "broker-";
     for (const auto& [id, line] : response.events) {
         if (!line.node.starts_with(broker)) continue;
-        const std::string time = iam::iso_time(line.time_ms);
-        events.push_back(
-            {fmt::format("{}-Broker-{}", cluster, line.node.substr(broker.size())), line.time_ms,
-             line.time_ms,
-             fmt::format("[{} {},{}] {} {} ({})", time.substr(0, 10), time.substr(11, 8), time.substr(20, 3),
-                         base::name_of_enum(levels, line.level), line.text, line.category),
-             static_cast<std::int64_t>(id)});
+        events.push_back({fmt::format("{}-Broker-{}", cluster, line.node.substr(broker.size())), line.time_ms,
+                          line.time_ms, broker_log_text(line), static_cast<std::int64_t>(id)});
     }
 }
 
