@@ -33,7 +33,7 @@ class AgreesWithKafka:
 
     @classmethod
     def setUpClass(cls):
-        cls.enterClassContext(mock.patch.dict(os.environ, XDG_CONFIG_HOME=temporary_state_dir()))
+        cls.enterClassContext(mock.patch.dict(os.environ, XDG_CONFIG_HOME=temporary_state_dir(), XDG_STATE_HOME=temporary_state_dir()))
         cls.cluster = cls.enterClassContext(apache_cluster.ApacheCluster(cls.version, settings={'auto.leader.rebalance.enable': 'false'}))
         subprocess.run([CTL, 'context', 'add', 'kafka', '--command-config', cls.cluster.client_file('scram'), '--read-write'], check=True)
         cls.tool('TopicCommand', '--create --topic orders --partitions 4 --config retention.ms=86400000 --config min.insync.replicas=2')
