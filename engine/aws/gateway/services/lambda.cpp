@@ -7,6 +7,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
+#include "aws/iam/sigv4.h"
 #include "aws/pipelines/lambda/event_filter.h"
 
 #include <algorithm>
@@ -278,6 +279,32 @@ JsonObject delete_mapping(Call& call) {
     return out;
 }
 
+/// Adds the emulator's mappings, which are from SQS, Kinesis and DynamoDB, and defers the response.
+JsonObject with_upstream_mappings(Call& call, JsonObject out) {
+    Upstream& upstream = call.gateway.upstream();
+    const std::string function = call.text("FunctionName");
+    upstream.run_in_background([self = call.shared_from_this(), aws = upstream.client(call.region), function,
+                                out](const std::stop_token& stop) -> Upstream::Continuation {
+        const std::string path = "/2015-03-31/event-source-mappings?MaxItems=10000" +
+                                 (function.empty() ? "" : "&FunctionName=" + iam::percent_encoded(function));
+        return [self, out, response = aws.send("lambda", {.url = path}, stop)] {
+            self->gateway.run(self, [&](Call& again) {
+                // The native mappings must stay visible, because they say that the emulator is unavailable.
+                if (!response && response.error().status != 404)
+                    again.add_note("The AWS emulator's mappings are not listed: " + response.error().message);
+                JsonObject all = out;
+                const JsonObject listed =
+                    base::parse_object(response ? response->body : "").value_or(JsonObject());
+                for (const Json& mapping : array_at(listed, "EventSourceMappings"))
+                    make_array_at(all, "EventSourceMappings").push_back(mapping);
+                return all;
+            });
+        };
+    });
+    call.is_deferred = true;
+    return {};
+}
+
 /// The marker is the UUID of the next mapping.
 JsonObject list_mappings(Call& call) {
     const auto& mappings = call.store().lambda.mappings;
@@ -296,7 +323,10 @@ JsonObject list_mappings(Call& call) {
             out["NextMarker"] = it->first;
     }
     out["EventSourceMappings"] = std::move(page);
-    return out;
+    if (out.contains("NextMarker") || call.in.contains("EventSourceArn") || call.by_owner ||
+        !call.gateway.upstream().may_have_resources())
+        return out;
+    return with_upstream_mappings(call, std::move(out));
 }
 
 JsonObject list_mapping_tags(Call& call) {

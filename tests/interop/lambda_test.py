@@ -1,0 +1,292 @@
+#!/usr/bin/env python3
+"""Lambda event source mappings with boto3, real clusters, and functions that are a local URL or command."""
+import base64
+import http.server
+import json
+import os
+import pathlib
+import queue
+import subprocess
+import threading
+import time
+import unittest
+
+import aws
+import confluent_kafka
+from raw_client import TIMEOUT, ctl_output, until
+from server import CTL, Folder, temporary_state_dir
+
+os.environ['XDG_CACHE_HOME'] = temporary_state_dir()
+PROVISIONED = {'ProvisionedPollerConfig': {'MinimumPollers': 1}}
+TRUST = json.dumps({'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'lambda.amazonaws.com'}}})
+
+
+class Handler(http.server.ThreadingHTTPServer):
+    """A function behind a URL. `respond` maps an event to (status, body), or to None for a crash."""
+
+    def __init__(self, respond):
+        self.respond, self.events = respond, queue.Queue()
+
+        class Request(http.server.BaseHTTPRequestHandler):
+            def do_POST(request):
+                event = json.loads(request.rfile.read(int(request.headers['content-length'])))
+                self.events.put(event)
+                if response := self.respond(event):
+                    request.send_response(response[0])
+                    request.end_headers()
+                    request.wfile.write(response[1].encode())
+
+            def log_message(*_):
+                pass
+
+        super().__init__(('127.0.0.1', 0), Request)
+        self.url = f'http://127.0.0.1:{self.server_port}/'
+        threading.Thread(target=self.serve_forever, args=(0.02,), daemon=True).start()
+
+    def handle_error(self, *_):
+        pass  # The poller closes the connection of an invocation that it cancels.
+
+    def next_event(self):
+        return self.events.get(timeout=TIMEOUT)
+
+
+def records_of(event):
+    return [record for records in event['records'].values() for record in records]
+
+
+def values_of(event):
+    return [base64.b64decode(record['value']).decode() for record in records_of(event)]
+
+
+def create_cluster(account, name, **more):
+    """Creates a cluster whose consumer groups start without a delay."""
+    configuration = account.kafka.create_configuration(Name=name, ServerProperties=b'group.initial.rebalance.delay.ms=0')['Arn']
+    return account.create(name, Provisioned=aws.provisioned(ConfigurationInfo={'Arn': configuration, 'Revision': 1}, **more))
+
+
+class MappingTest(unittest.TestCase):
+    """Each test has a topic, a function and a consumer group with the same name."""
+
+    def setUp(self):
+        self.name = self.id().split('.test_')[1][:40]
+        self.client = self.account.client('lambda')
+        self.create_topic(self.name)
+
+    def create_topic(self, name, partitions=1):
+        self.kafka.create_topic(ClusterArn=self.arn, TopicName=name, PartitionCount=partitions, ReplicationFactor=2)
+
+    def ctl(self, *words, code=0):
+        done = subprocess.run([CTL, *words, '--account', self.account.folder], capture_output=True, text=True, timeout=TIMEOUT, check=False)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stdout if code == 0 else done.stderr
+
+    def handler(self, respond=lambda event: (200, ''), *options):
+        handler = Handler(respond)
+        self.addCleanup(handler.server_close)
+        self.addCleanup(handler.shutdown)
+        self.ctl('function', 'add', self.name, '--url', handler.url, *options)
+        return handler
+
+    def create(self, **more):
+        request = {'EventSourceArn': self.arn, 'FunctionName': self.name, 'Topics': [self.name], 'StartingPosition': 'TRIM_HORIZON',
+                   'MaximumBatchingWindowInSeconds': 0, 'AmazonManagedKafkaEventSourceConfig': {'ConsumerGroupId': self.name}, **more}
+        self.uuid = self.client.create_event_source_mapping(**{key: value for key, value in request.items() if value is not None})['UUID']
+
+    def get(self):
+        return self.client.get_event_source_mapping(UUID=self.uuid)
+
+    def status(self):
+        return next(item for item in self.account.call_raw('DescribePipelines')['pipelines'] if item['id'] == self.uuid)
+
+    def await_problem(self, text):
+        status = until(lambda: text in (found := self.status())['problem'] and found, f'the problem {text}')
+        self.assertTrue(status['fix'])
+        return status
+
+    def produce(self, *values, **more):
+        producer = confluent_kafka.Producer({'bootstrap.servers': self.brokers, 'message.max.bytes': 8 << 20, 'log_level': 0})
+        results = []
+        for value in values:
+            producer.produce(self.name, value, on_delivery=lambda error, _: results.append(error), **more)
+        producer.flush(TIMEOUT)
+        self.assertEqual(results, [None] * len(values))
+
+    def consumer(self):
+        consumer = confluent_kafka.Consumer({'bootstrap.servers': self.brokers, 'group.id': self.name, 'enable.auto.commit': False, 'log_level': 0})
+        self.addCleanup(consumer.close)
+        return consumer
+
+    def committed(self, consumer=None):
+        return max(0, (consumer or self.consumer()).committed([confluent_kafka.TopicPartition(self.name, 0)], TIMEOUT)[0].offset)
+
+    def await_commit(self, offset):
+        consumer = self.consumer()
+        until(lambda: self.committed(consumer) == offset, f'offset {offset} is committed')
+
+
+class Plaintext(MappingTest):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+        cls.arn = create_cluster(cls.account, 'shop', **aws.PLAIN)
+        cls.brokers = cls.account.brokers(cls.arn)
+
+    def first_failure_record(self):
+        consumer = self.consumer()
+        consumer.assign([confluent_kafka.TopicPartition(f'{self.name}-dlq', 0, 0)])
+        record = consumer.poll(TIMEOUT)
+        return record.key(), json.loads(record.value())
+
+    def test_the_api_returns_what_was_set(self):
+        self.handler()
+        settings = {'BatchSize': 7, 'MaximumRetryAttempts': 3, 'BisectBatchOnFunctionError': True, **PROVISIONED,
+                    'FilterCriteria': {'Filters': [{'Pattern': '{"value": ["a"]}'}]}, 'FunctionResponseTypes': ['ReportBatchItemFailures'],
+                    'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:sqs:us-east-1:000000000000:failed'}}}
+        self.create(Enabled=False, Tags={'a': '1', 'b': '2'}, StartingPosition='AT_TIMESTAMP', StartingPositionTimestamp=1700000000, **settings)
+        mapping = self.get()
+        self.assertEqual({key: mapping[key] for key in settings}, settings)
+        self.assertEqual((mapping['State'], mapping['LastProcessingResult'], mapping['StartingPositionTimestamp'].timestamp()),
+                         ('Disabled', 'No records processed', 1700000000))
+        self.client.untag_resource(Resource=mapping['EventSourceMappingArn'], TagKeys=['a'])
+        self.client.tag_resource(Resource=mapping['EventSourceMappingArn'], Tags={'c': '3'})
+        self.assertEqual(self.client.list_tags(Resource=mapping['EventSourceMappingArn'])['Tags'], {'b': '2', 'c': '3'})
+        updated = self.client.update_event_source_mapping(UUID=self.uuid, FilterCriteria={}, DestinationConfig={}, ProvisionedPollerConfig={})
+        self.assertEqual((updated['BatchSize'], {'FilterCriteria', 'DestinationConfig', 'ProvisionedPollerConfig'} & set(updated)), (7, set()))
+        listed = self.client.list_event_source_mappings(FunctionName=mapping['FunctionArn'])['EventSourceMappings']
+        self.assertEqual([item['UUID'] for item in listed], [self.uuid])
+        self.assertEqual(self.account.client('lambda', region='eu-west-1').list_event_source_mappings()['EventSourceMappings'], [])
+        self.assertEqual(aws.expect_error(self.create)[:2], (409, 'ResourceConflictException'))
+        for wrong in ({'FunctionName': 'missing'}, {'Topics': None}, {'StartingPosition': 'AT_TIMESTAMP'}, {'MaximumRecordAgeInSeconds': 5},
+                      {'EventSourceArn': self.arn + 'x'}, {'FilterCriteria': {'Filters': [{'Pattern': '{"value": 1}'}]}},
+                      {'DestinationConfig': {'OnFailure': {'Destination': f'kafka://{self.name}'}}}):
+            self.assertEqual(aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong)
+        self.assertEqual(self.client.delete_event_source_mapping(UUID=self.uuid)['State'], 'Deleting')
+        self.assertEqual(aws.expect_error(self.get)[:2], (404, 'ResourceNotFoundException'))
+
+    def test_latest_starts_at_creation_and_the_event_is_exact(self):
+        handler = self.handler()
+        self.produce('before', timestamp=1)
+        self.create(StartingPosition='LATEST', Enabled=False)
+        now = int(time.time() * 1000) + 1
+        self.produce(None, key='k', headers=[('h', b'\x01\xff')], timestamp=now)
+        self.ctl('mapping', 'enable', self.uuid[:8])
+        self.assertEqual(handler.next_event(), {
+            'eventSource': 'aws:kafka', 'eventSourceArn': self.arn, 'bootstrapServers': self.brokers,
+            'records': {f'{self.name}-0': [{'topic': self.name, 'partition': 0, 'offset': 1, 'timestamp': now, 'timestampType': 'CREATE_TIME',
+                                            'key': 'aw==', 'headers': [{'h': [1, -1]}]}]}})
+        self.await_commit(2)
+        self.assertEqual((self.get()['State'], self.get()['LastProcessingResult']), ('Enabled', 'OK'))
+
+    def test_a_command_gets_the_filtered_records_of_self_managed_kafka(self):
+        events = pathlib.Path(self.enterContext(Folder()), 'events')
+        self.ctl('function', 'add', self.name, '--command', f'cat >> {events}; echo handled >&2')
+        self.produce('{"n": 1}', '{"n": 9}', '{"n": 2}')
+        self.uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--group', self.name,
+                             '--filter', '{"value": {"n": [{"numeric": [">", 5]}]}}').strip()
+        self.await_commit(3)
+        event = json.loads(events.read_text())
+        self.assertEqual((event['eventSource'], values_of(event)), ('SelfManagedKafka', ['{"n": 9}']))
+        self.assertRegex(self.ctl('mapping', 'describe', self.name), r'(?s)1 delivered.*handled')
+
+    def test_a_crash_is_bisected_and_its_record_waits_for_the_destination(self):
+        handler = self.handler(lambda event: None if 'poison' in values_of(event) else (200, ''))
+        self.produce('a', 'poison', 'b', 'c', key='k')
+        self.create(BatchSize=4, MaximumBatchingWindowInSeconds=60, BisectBatchOnFunctionError=True, MaximumRetryAttempts=1, **PROVISIONED,
+                    DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}})
+        self.await_problem('on-failure destination')
+        self.await_commit(1)
+        self.create_topic(f'{self.name}-dlq')
+        self.await_commit(4)
+        self.assertEqual([' '.join(values_of(event)) for event in handler.events.queue], ['a poison b c', 'a poison', 'a', 'poison', 'poison', 'b c'])
+        key, failure = self.first_failure_record()
+        self.assertEqual((key, failure['requestContext']['condition'], failure['requestContext']['approximateInvokeCount']), (b'k', 'RetryAttemptsExhausted', 2))
+        self.assertEqual(values_of(json.loads(failure['payload'])), ['poison'])
+
+    def test_garbage_and_reported_failures_hold_the_offset_and_can_be_replayed(self):
+        handler = self.handler(lambda event: (200, '<html>'))
+        self.produce('a', 'b', 'c')
+        self.create(BatchSize=3, MaximumBatchingWindowInSeconds=60, FunctionResponseTypes=['ReportBatchItemFailures'], MaximumRetryAttempts=0, **PROVISIONED)
+        self.await_problem('partial batch response is invalid')
+        self.assertEqual((self.get()['LastProcessingResult'], self.committed()), ('PROBLEM: Function call failed', 0))
+        handler.respond = lambda event: (200, json.dumps({'batchItemFailures': [{'itemIdentifier': {'partition': f'{self.name}-0', 'offset': 1}}]}))
+        batch = self.await_problem('1 of 1 records')['batches'][-1]
+        self.await_commit(1)
+        kept = json.loads(self.ctl('mapping', 'describe', self.uuid, '--batch', str(batch['id']), '-o', 'json'))
+        self.assertEqual(values_of(json.loads(kept['event'])), ['b'])
+        self.ctl('mapping', 'disable', self.uuid)
+        until(lambda: self.get()['State'] == 'Disabled', 'it is disabled')
+        handler.respond = lambda event: (500, 'still broken')
+        self.assertIn('The function failed', self.ctl('mapping', 'replay', self.uuid, code=1))
+        handler.respond = lambda event: (200, f'got {values_of(event)}')
+        self.assertEqual(self.ctl('mapping', 'replay', self.uuid), "got ['b']\n")
+        self.assertEqual(self.committed(), 1)
+
+    def test_a_hanging_function_is_cancelled_and_commits_nothing(self):
+        released = threading.Event()
+        self.addCleanup(released.set)
+        handler = self.handler(lambda event: released.wait() and None)
+        self.produce('a')
+        self.create()
+        handler.next_event()
+        self.client.update_event_source_mapping(UUID=self.uuid, Enabled=False)
+        until(lambda: self.get()['State'] == 'Disabled', 'it is disabled')
+        self.assertEqual(self.committed(), 0)
+
+    def test_a_record_over_6_mb_blocks_until_there_is_a_destination(self):
+        handler = self.handler()
+        ctl_output(self.account.data_dir('shop'), 'topic', 'alter', self.name, '--config', 'max.message.bytes=8000000')
+        self.create_topic(f'{self.name}-dlq')
+        self.produce('x' * 5_000_000, 'small')
+        self.create()
+        self.await_problem('MaximumPayloadSizeExceeded')
+        self.assertEqual((self.committed(), handler.events.qsize()), (0, 0))
+        self.client.update_event_source_mapping(UUID=self.uuid, DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}})
+        self.assertEqual(values_of(handler.next_event()), ['small'])
+        failure = self.first_failure_record()[1]
+        self.assertEqual((failure['requestContext']['condition'], failure['responseContext']), ('MaximumPayloadSizeExceeded', None))
+
+    def test_only_an_approved_function_runs(self):
+        marker = pathlib.Path(self.enterContext(Folder()), 'ran')
+        with self.assertRaisesRegex(AssertionError, 'AccessDeniedException'):
+            self.account.call_raw('PutLocalFunction', name=self.name, command=f'touch {marker}')
+        self.ctl('function', 'add', self.name, '--command', f'touch {marker}')
+        approval = lambda *words: subprocess.run([CTL, 'approval', *words], capture_output=True, text=True, check=True).stdout
+        [entry] = [item['id'] for item in json.loads(approval('list', self.account.folder, '-o', 'json')) if str(marker) in item['value']]
+        approval('revoke', self.account.folder, entry)
+        self.produce('a')
+        self.create()
+        self.await_problem('is not approved')
+        self.assertRegex(self.ctl('function', 'list'), f'{self.name} +blocked')
+        self.assertFalse(marker.exists())
+        approval('grant', self.account.folder, entry)
+        until(marker.exists, 'the command runs')
+        self.ctl('function', 'remove', self.name)
+        self.await_problem('components install aws-emulator')
+
+
+class Iam(MappingTest):
+    @classmethod
+    def setUpClass(cls):
+        aws.serve(cls)
+        cls.arn = create_cluster(cls.account, 'guarded', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}})
+
+    def test_the_poller_has_the_permissions_of_the_role(self):
+        iam = self.account.client('iam')
+        role = iam.create_role(RoleName='reader', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
+        allow = lambda *actions: iam.put_role_policy(RoleName='reader', PolicyName='own', PolicyDocument=aws.policy(('Allow', list(actions), '*')))
+        handler = self.handler(lambda event: (200, ''), '--role', role)
+        ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='secret\n')
+        self.create()
+        self.await_problem('kafka:DescribeClusterV2')
+        iam.attach_role_policy(RoleName='reader', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
+        self.await_problem('SASL authentication failed')
+        allow('kafka-cluster:Connect')
+        self.await_problem('Cluster failed to authorize Lambda')
+        self.assertTrue(handler.events.empty())
+        allow(*(f'kafka-cluster:{action}' for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup', 'AlterGroup')))
+        self.assertEqual(values_of(handler.next_event()), ['secret'])
+        until(lambda: self.get()['LastProcessingResult'] == 'OK', 'the problem has ended')
+
+
+if __name__ == '__main__':
+    unittest.main()
