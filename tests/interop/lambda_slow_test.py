@@ -12,14 +12,14 @@ import lambda_test
 from lambda_test import PROVISIONED, TRUST, values_of
 from raw_client import until
 
-CODE = '''import base64, time
+CODE = '''import base64, threading
 def handler(event, context):
     for records in event['records'].values():
         for record in records:
             value = base64.b64decode(record['value']).decode()
             print('handling', value)
             if value == 'hang':
-                time.sleep(60)
+                threading.Event().wait()
             if value == 'poison':
                 raise ValueError('a bad order')
 '''

@@ -244,12 +244,11 @@ private slots:
 
     void aCommandThatFailsOrHangsIsAFunctionError() {
         const Invocation echoed =
-            invoke_locally({.command = "cat; echo $AWS_LAMBDA_FUNCTION_NAME $AWS_REGION >&2"}).value();
+            *invoke_locally({.command = "cat; echo $AWS_LAMBDA_FUNCTION_NAME $AWS_REGION >&2"});
         QCOMPARE(echoed.payload + echoed.function_error + echoed.log, "{}orders eu-west-1\n");
         QVERIFY(invoke_locally({.command = "kill -9 $$"})->payload.find("Runtime.ExitError") !=
                 std::string::npos);
-        const Invocation hung =
-            invoke_locally({.command = "exec sleep 600", .timeout = milliseconds(20)}).value();
+        const Invocation hung = *invoke_locally({.command = "exec sleep 600", .timeout = milliseconds(20)});
         QCOMPARE(hung.function_error, "Unhandled");
         QVERIFY(hung.payload.find("Sandbox.Timedout") != std::string::npos);
     }
