@@ -55,7 +55,7 @@ class BadInput(unittest.TestCase):
 
     def test_an_unknown_action_or_service_is_reported(self):
         self.assertEqual(expect_error(self.account.client('iam').list_groups)[:2], (400, 'InvalidAction'))
-        self.assertIn('ScheduleKeyDeletion', expect_error(self.account.client('kms').schedule_key_deletion, KeyId='x')[2])
+        self.assertIn('ListGrants', expect_error(self.account.client('kms').list_grants, KeyId='x')[2])
         self.assertIn('dynamodb', expect_error(self.account.client('dynamodb').list_tables)[2])
 
     def test_an_operation_accepts_only_its_declared_protocol(self):
