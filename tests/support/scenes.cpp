@@ -1,6 +1,7 @@
 #include "support/scenes.h"
 
 #include "support/migration_scenes.h"
+#include "support/pipeline_scenes.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/widgets/data_table.h"
@@ -569,7 +570,7 @@ const std::vector<Scene>& scenes() {
         std::vector<Scene> joined;
         for (const auto& family :
              {homeScenes(), topicScenes(), pageScenes(), securityScenes(), monitoringScenes(),
-              accountScenes(), externalScenes(), migrationScenes(), dialogScenes()})
+              accountScenes(), externalScenes(), migrationScenes(), pipelineScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

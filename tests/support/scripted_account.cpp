@@ -7,7 +7,7 @@ namespace {
 
 constexpr const char* account_responses_json = R"({
 "AdoptCluster": {"clusterArn": "arn:aws:kafka:us-east-1:000000000000:cluster/orders-lab/1a15d361-0525-4d94-b29f-e5b8c4f05e7a-1"},
-"GetAccount": {"anyCredentials": true,
+"GetAccount": {"anyCredentials": true, "upstream": {"url": "", "available": true},
     "notes": [{"time": 1790000000000, "operation": "CreateCluster", "text": "subnet-0a1b2c3d does not exist in this account, so it is treated as a subnet in use1-az1."}],
     "instanceTypes": [{"name": "kafka.m7g.large", "vcpus": 2, "memoryGib": 8, "partitions": 1000}],
     "actions": [{"name": "kafka-cluster:Connect", "resource": "cluster"}]},
@@ -50,13 +50,47 @@ constexpr const char* account_responses_json = R"({
     "serverless": {"total": 547.5, "lines": [{"item": "serverless-cluster-hour", "quantity": 730, "rate": 0.75}]}}
 })";
 
+constexpr const char* pipeline_responses_json = R"({
+"DescribePipelines": {"pipelines": []},
+"ListComponents": {"components": [{"name": "aws-emulator", "program": "MiniStack", "version": "1.0.0", "licence": "MIT",
+    "summary": "Provides S3, EC2, Lambda functions, Kinesis, SQS, SNS and DynamoDB.",
+    "downloadBytes": 24000000, "installedBytes": 96000000, "state": "INSTALLED"}]},
+"GetComponentLog": {"lines": ["Listening on a Unix socket", "PUT /archive 200"]},
+"InstallComponent": {}, "CancelComponentInstall": {}, "RemoveComponent": {}, "PutUpstream": {},
+"ListFunctions": {"functions": [{"name": "thumbnails", "runtime": "python3.13"}]},
+"ListLocalFunctions": {"functions": [{"name": "billing", "command": "", "url": "http://localhost:8080/", "timeoutSeconds": 30}]},
+"PutLocalFunction": {}, "CreateEventSourceMapping": {}, "UpdateEventSourceMapping": {}, "DeleteEventSourceMapping": {},
+"CreateBucket": {}, "CreateDeliveryStream": {}, "DeleteDeliveryStream": {},
+"GetBatch": {"response": "{\"errorType\": \"KeyError\"}", "log": "KeyError: 'amount'",
+    "event": "{\"records\": {\"orders-0\": [{\"offset\": 42, \"key\": \"Yy03\", \"value\": \"eyJpZCI6IDQyfQ==\"}, {\"offset\": 43}]}}"},
+"ReplayBatch": {"response": "fixed", "functionError": "", "log": ""},
+"ListBuckets": {"buckets": [{"name": "archive"}]},
+"ListObjects": {"prefixes": ["clicks/late/"], "objects": [{"key": "clicks/archive-1-2026-09-21-10-00-00.gz", "size": 48211, "time": 1790000000000}]},
+"GetObjectPreview": {"text": "{\"page\": \"/cart\"}\n{\"page\": \"/checkout\"}\n", "size": 48211, "truncated": true}
+})";
+
+QJsonValue fixedValue(const QString& operation) {
+    static const QJsonObject account = QJsonDocument::fromJson(account_responses_json).object();
+    static const QJsonObject pipelines = QJsonDocument::fromJson(pipeline_responses_json).object();
+    return (account.contains(operation) ? account : pipelines)[operation];
+}
+
 struct ScriptedAccount {
+    std::shared_ptr<AccountScript> script;
     bool listens = false;
 
     void operator()(const std::string&, const std::string& operation, const std::string& request,
                     const ui::AccountPort::ResponseCallback& then) {
-        static const QJsonObject all = QJsonDocument::fromJson(account_responses_json).object();
-        const QJsonValue known = all[QString::fromStdString(operation)];
+        const QString name = QString::fromStdString(operation);
+        script->lastInputs[name] = QJsonDocument::fromJson(QByteArray::fromStdString(request)).object();
+        script->operations << name;
+        if (script->operations.size() > 100) script->operations.removeFirst();
+        if (script->failures.contains(name)) {
+            const QJsonObject error{{QStringLiteral("message"), script->failures[name]}};
+            return then(false, QJsonDocument(error).toJson().toStdString());
+        }
+        const QJsonValue known =
+            script->responses.contains(name) ? script->responses[name] : fixedValue(name);
         if (!known.isObject()) return then(false, R"({"message": "A scripted account does not do this."})");
         if (operation == "PutEndpoint") listens = request.find("true") != std::string::npos;
         QJsonObject answer = known.toObject();
@@ -68,10 +102,14 @@ struct ScriptedAccount {
 
 } // namespace
 
-ui::AccountPort scriptedAccount() {
+QJsonObject fixedResponse(const QString& operation) {
+    return fixedValue(operation).toObject();
+}
+
+ui::AccountPort scriptedAccount(std::shared_ptr<AccountScript> script) {
     ui::AccountPort port;
-    port.open = [](const auto&) -> base::Result<ui::AccountPort::Call> {
-        return ui::AccountPort::Call(ScriptedAccount());
+    port.open = [script](const auto&) -> base::Result<ui::AccountPort::Call> {
+        return ui::AccountPort::Call(ScriptedAccount{script});
     };
     return port;
 }

@@ -63,6 +63,7 @@ public:
     std::map<QString, api::ClusterLayout> documents;
     std::string refusal = "azs[0].brokers: a list is expected, not a number.";
     ScriptedContexts contexts;
+    const std::shared_ptr<AccountScript> account = std::make_shared<AccountScript>();
     ui::ApprovalPort::Statuses approvals;            ///< The actions that each cluster's files request.
     std::function<void(const QString& path)> onLoad; ///< Called before a document is loaded.
     bool served = false;                             ///< Simulates another process serving every folder.
@@ -129,7 +130,7 @@ private:
             documents.erase(document);
             done(std::vector<std::string>());
         };
-        port.account = scriptedAccount();
+        port.account = scriptedAccount(account);
         port.contexts = contexts.port();
         port.approvals.list = [this](const QString&, const QString&, QObject*, const auto& done) {
             done(approvals);

@@ -51,7 +51,8 @@ private slots:
         QCOMPARE(f.list().pages(), pages);
         QCOMPARE(f.row(u"Topics"_s)->data(0, ui::NavigationRowDelegate::trailing).toString(), QString());
         QVERIFY(!pages.contains(u"identities"_s));
-        QCOMPARE(f.find<ui::PageList>("accountPages")->pages(), (QStringList{u"account"_s, u"identities"_s}));
+        QCOMPARE(f.find<ui::PageList>("accountPages")->pages(),
+                 (QStringList{u"account"_s, u"identities"_s, u"s3"_s, u"components"_s}));
         QCOMPARE(f.window().sidebar().switcher().summary().count(u"1 more"_s), 1);
     }
     void pages_that_need_a_missing_capability_are_not_listed() {

@@ -1,6 +1,7 @@
 #include "ui/shell/standard_panes.h"
 
 #include "ui/features/brokers/broker_panes.h"
+#include "ui/features/components/components_page.h"
 #include "ui/features/configuration/configuration_panes.h"
 #include "ui/features/faults/fault_panes.h"
 #include "ui/features/groups/group_panes.h"
@@ -8,6 +9,7 @@
 #include "ui/features/load_generators/load_generator_panes.h"
 #include "ui/features/msk/msk_panes.h"
 #include "ui/features/partitions/partition_panes.h"
+#include "ui/features/pipelines/pipelines_page.h"
 #include "ui/features/quotas/quota_panes.h"
 #include "ui/features/records/record_panes.h"
 #include "ui/features/search/search_panes.h"
@@ -37,6 +39,8 @@ void addStandardPanes(PaneRegistry& registry) {
     addMonitoringPanes(registry);
     addTimelinePanes(registry);
     addMskPanes(registry);
+    addPipelinePanes(registry);
+    addComponentPanes(registry);
 }
 
 } // namespace ui

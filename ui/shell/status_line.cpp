@@ -6,6 +6,9 @@
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/components/component_monitor.h"
+#include "ui/features/faults/problems_dock.h"
+#include "ui/features/pipelines/pipeline_monitor.h"
 
 #include <QDateTime>
 #include <QFile>
@@ -62,7 +65,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     health_->setToolTip(tr("Show problems and injected faults"));
     health_->hide();
     connect(health_, &QToolButton::clicked, this, [this] {
-        if (cluster_ && Health::of(cluster_->bridge()).problems().empty() &&
+        if (cluster_ && currentProblemCount(*cluster_) == 0 &&
             !cluster_->bridge().cluster().watch.alarms.empty())
             return cluster_->go(u"alarms"_s);
         emit problemsRequested();
@@ -87,11 +90,13 @@ void StatusLine::setCluster(ClusterContext* cluster) {
     if (cluster_) {
         cluster_->bridge().disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
+        PipelineMonitor::of(*cluster_).disconnect(this);
     }
     cluster_ = cluster;
     if (cluster_) {
         connect(&cluster_->bridge(), &SessionBridge::clusterChanged, this, &StatusLine::update);
         connect(&Health::of(cluster_->bridge()), &Health::changed, this, &StatusLine::update);
+        connect(&PipelineMonitor::of(*cluster_), &PipelineMonitor::changed, this, &StatusLine::update);
     }
     update();
 }
@@ -103,7 +108,7 @@ void StatusLine::updateHealth() {
     const style::Colors& c = style::colors();
     const api::MonitoringRow& watch = cluster_->bridge().cluster().watch;
     QStringList parts;
-    if (!problems.empty()) parts << tr("%n problem(s)", nullptr, static_cast<int>(problems.size()));
+    if (const int count = currentProblemCount(*cluster_)) parts << tr("%n problem(s)", nullptr, count);
     if (!watch.alarms.empty()) parts << tr("%1 in ALARM").arg(watch.alarms.size());
     if (isMetadataStale(cluster_->bridge().cluster(), QDateTime::currentMSecsSinceEpoch()))
         parts << tr("Stale");
@@ -134,6 +139,9 @@ void StatusLine::update() {
         if (!note.empty()) parts << QString::fromStdString(note);
     }
     if (!usageText_.isEmpty()) parts << usageText_;
+    if (cluster_)
+        if (const QString used = ComponentMonitor::of(cluster_->account()).usageText(); !used.isEmpty())
+            parts << used;
     summary_->setText(parts.join(u" · "_s));
 }
 

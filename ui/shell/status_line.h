@@ -1,5 +1,6 @@
 #pragma once
-// The status bar: cluster health and size, this process's memory and CPU use, and the time. UI thread.
+// The status bar: cluster health and size, the memory and CPU use of this process and of running components,
+// and the time. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 

@@ -19,8 +19,8 @@ struct FaultPanes {
 };
 
 QString problemCount(const ClusterContext& cluster) {
-    const Health* health = Health::find(cluster.bridge());
-    return health && !health->problems().empty() ? QString::number(health->problems().size()) : QString();
+    const int count = currentProblemCount(cluster);
+    return count > 0 ? QString::number(count) : QString();
 }
 
 } // namespace

@@ -11,6 +11,7 @@
 #include "ui/core/widgets/painting.h"
 #include "ui/features/faults/fault_actions.h"
 #include "ui/features/faults/what_if_dialog.h"
+#include "ui/features/pipelines/pipeline_monitor.h"
 
 #include <QDateTime>
 #include <QHBoxLayout>
@@ -54,7 +55,21 @@ QString displayName(api::Severity severity) {
     return ProblemsDock::tr("notice");
 }
 
+/// The link opens the pipeline, so its remedy is not used.
+ProblemText pipelineProblemText(const Pipeline& pipeline) {
+    return {u"%1: %2"_s.arg(pipeline.name(), pipeline.problem),
+            pipeline.fix,
+            {{.text = ProblemsDock::tr("Show pipeline"), .remedy = {}}}};
+}
+
 } // namespace
+
+int currentProblemCount(const ClusterContext& cluster) {
+    const Health* health = Health::find(cluster.bridge());
+    const PipelineMonitor* pipelines = PipelineMonitor::find(cluster);
+    return static_cast<int>((health ? health->problems().size() : 0) +
+                            (pipelines ? pipelines->withProblems().size() : 0));
+}
 
 void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const ProblemLink& link,
                  QWidget* window) {
@@ -134,8 +149,8 @@ ProblemCard::ProblemCard(QWidget* parent) : QWidget(parent) {
     setSizePolicy(tall);
 }
 
-void ProblemCard::set(const api::Problem& problem, const ProblemText& text) {
-    severity_ = problem.severity;
+void ProblemCard::set(api::Severity severity, const ProblemText& text) {
+    severity_ = severity;
     if (title_->text() != text.title) title_->setText(text.title);
     if (detail_->text() != text.detail) detail_->setText(text.detail);
     detail_->setVisible(!text.detail.isEmpty());
@@ -219,6 +234,7 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     outer->addWidget(scroll);
 
     connect(&Health::of(cluster_.bridge()), &Health::changed, this, &ProblemsDock::refresh);
+    connect(&PipelineMonitor::of(cluster_), &PipelineMonitor::changed, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refreshFaults);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refresh);
@@ -239,7 +255,7 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
 
 bool ProblemsDock::isEmpty() const {
     SessionBridge& bridge = cluster_.bridge();
-    return Health::of(bridge).problems().empty() && bridge.faults().empty() && !bridge.cluster().maintenance;
+    return currentProblemCount(cluster_) == 0 && bridge.faults().empty() && !bridge.cluster().maintenance;
 }
 
 void ProblemsDock::updateAutoHide() {
@@ -298,31 +314,28 @@ void ProblemsDock::refresh() {
     const auto& problems = Health::of(cluster_.bridge()).problems();
     updateAutoHide();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    while (cards_.size() > problems.size()) {
+    const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
+    const std::size_t count = problems.size() + pipelines.size();
+    while (cards_.size() > count) {
         delete cards_.back();
         cards_.pop_back();
     }
-    while (cards_.size() < problems.size()) {
+    while (cards_.size() < count) {
         auto* card = new ProblemCard(this);
-        const std::size_t index = cards_.size();
-        connect(card, &ProblemCard::linkClicked, this, [this, index](int link) {
-            const auto& all = Health::of(cluster_.bridge()).problems();
-            if (index >= all.size()) return;
-            const api::Problem problem = all[index];
-            const ProblemText text = textOf(problem, cluster_.bridge().rows(), 0);
-            if (link < static_cast<int>(text.links.size()))
-                applyRemedy(cluster_, problem, text.links[static_cast<std::size_t>(link)], window());
-        });
+        connect(card, &ProblemCard::linkClicked, this,
+                [this, index = cards_.size()](int link) { onLinkClicked(index, link); });
         problemsLayout_->addWidget(card);
         cards_.push_back(card);
     }
     for (std::size_t i = 0; i < problems.size(); ++i)
-        cards_[i]->set(problems[i], textOf(problems[i], cluster_.bridge().rows(), now));
+        cards_[i]->set(problems[i].severity, textOf(problems[i], cluster_.bridge().rows(), now));
+    for (std::size_t i = 0; i < pipelines.size(); ++i)
+        cards_[problems.size() + i]->set(api::Severity::warning, pipelineProblemText(*pipelines[i]));
     const bool running = cluster_.isRunning();
-    title_->setText(tr("%n found, root causes first", nullptr, static_cast<int>(problems.size())));
-    title_->setVisible(!problems.empty());
-    healthyPlaceholder_->setVisible(problems.empty());
-    if (!problems.empty()) return;
+    title_->setText(tr("%n found, root causes first", nullptr, static_cast<int>(count)));
+    title_->setVisible(count > 0);
+    healthyPlaceholder_->setVisible(count == 0);
+    if (count > 0) return;
     const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size();
     if (running && (alarms > 0 || !cluster_.bridge().faults().empty()))
         healthyPlaceholder_->set(
@@ -341,6 +354,20 @@ void ProblemsDock::refresh() {
             {});
     else
         healthyPlaceholder_->set(u"cluster"_s, tr("The cluster is not running"), {}, {});
+}
+
+void ProblemsDock::onLinkClicked(std::size_t card, int link) {
+    const auto& problems = Health::of(cluster_.bridge()).problems();
+    if (card >= problems.size()) {
+        const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
+        if (const std::size_t index = card - problems.size(); index < pipelines.size())
+            cluster_.navigator().open({cluster_.key(), u"pipelines"_s, {pipelines[index]->arn}});
+        return;
+    }
+    const api::Problem problem = problems[card];
+    const ProblemText text = textOf(problem, cluster_.bridge().rows(), 0);
+    if (link < static_cast<int>(text.links.size()))
+        applyRemedy(cluster_, problem, text.links[static_cast<std::size_t>(link)], window());
 }
 
 void ProblemsDock::refreshFaults() {

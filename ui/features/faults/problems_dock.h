@@ -22,7 +22,7 @@ class ProblemCard : public QWidget {
     Q_OBJECT
 public:
     explicit ProblemCard(QWidget* parent = nullptr);
-    void set(const api::Problem& problem, const ProblemText& text);
+    void set(api::Severity severity, const ProblemText& text);
 
 signals:
     void linkClicked(int link);
@@ -52,7 +52,7 @@ private:
     void refreshFaults();
     QWidget* buildMaintenance(QWidget* parent);
     void refreshMaintenance();
-    void follow(const api::Problem& problem, const ProblemLink& link);
+    void onLinkClicked(std::size_t card, int link);
 
     ClusterContext& cluster_;
     QLabel* title_ = nullptr;
@@ -72,6 +72,9 @@ private:
     QTimer hideTimer_; ///< Delays collapsing the panel after the last problem is gone.
     bool quiet_ = false;
 };
+
+/// The number of problems that the tab lists: those of the cluster, and then those of its pipelines.
+int currentProblemCount(const ClusterContext& cluster);
 
 /// Performs the action behind a problem's link, such as undoing the fault or showing the partitions.
 void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const ProblemLink& link,

@@ -66,6 +66,9 @@ constexpr PaneTopic pane_topics[] = {
     {"identities", "aws.md#authenticate-with-iam"},
     {"cost", "aws.md#estimate-the-cost-on-aws"},
     {"replicators", "aws.md#replicate-between-clusters"},
+    {"pipelines", "lambda.md#use-the-pipelines-page"},
+    {"s3", "firehose.md#browse-the-objects-in-the-window"},
+    {"components", "components.md#manage-components-in-the-window"},
     {"cluster-documents", "cluster-documents.md"}, // These two are dialogs of features/migration.
     {"migration", "migration.md"},
     {"fidelity", "../../engine/FIDELITY.md"},

@@ -9,6 +9,8 @@
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/filter_bar.h"
+#include "ui/features/components/component_monitor.h"
+#include "ui/features/components/log_view.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -20,6 +22,13 @@
 namespace ui {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Marks the components among the values of the node filter.
+constexpr auto component_source_prefix = "component:"_L1;
+
+} // namespace
 
 LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), poller_(new Poller(cluster, *this, [this] { return nextRequest(); })) {
@@ -63,6 +72,8 @@ LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
                               {{tr("Time")}, {tr("Level")}, {tr("Node")}, {tr("Category")}, {tr("Message")}},
                               {110, 55, 110, 110, -200}, this),
         1);
+    column->addWidget(componentLog_ = new ComponentLogView(cluster.account(), this), 1);
+    componentLog_->hide();
     list_->table().growWithCells(0, 30);
     list_->empty().set(u"log"_s, tr("No matching lines"),
                        cluster.isExternal() ? QString()
@@ -73,7 +84,12 @@ LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
         connect(filter, &Choice::changed, poller_, &Poller::restart);
     connect(searchEdit_, &QLineEdit::textChanged, poller_, &Poller::restart);
     connect(follow_, &QCheckBox::clicked, poller_, &Poller::restart);
-    connect(poller_, &Poller::reset, this, [this] { lastSequence_ = -1; });
+    connect(poller_, &Poller::reset, this, [this] {
+        lastSequence_ = -1;
+        showSource();
+    });
+    connect(&ComponentMonitor::of(cluster.account()), &ComponentMonitor::updated, this,
+            &LogsPage::listSources);
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::LogsResponse>()) onResponse(*result);
     });
@@ -93,13 +109,38 @@ LogsPage::LogsPage(ClusterContext& cluster, QWidget* parent)
     offerJump();
 }
 
-void LogsPage::open(const QStringList&) {
+void LogsPage::open(const QStringList& path) {
+    listSources();
+    if (path.value(0) == "component"_L1) node_->choose(QString(component_source_prefix + path.value(1)));
+}
+
+void LogsPage::listSources() {
     Choice::Items nodes{{tr("All nodes"), QString()}};
     for (const auto& [key, row] : cluster_.bridge().brokers())
         nodes.emplaceBack(nodeName({api::NodeKind::broker, key.id}), u"broker-%1"_s.arg(key.id));
     for (const auto& [key, row] : cluster_.bridge().controllers())
         nodes.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
+    for (const ComponentStatus& it : ComponentMonitor::of(cluster_.account()).components())
+        if (it.state == ComponentStatus::State::installed)
+            nodes.emplaceBack(it.name, QString(component_source_prefix + it.name));
     node_->setItems(nodes);
+}
+
+QString LogsPage::component() const {
+    const QString source = node_->currentData().toString();
+    return source.startsWith(component_source_prefix) ? source.mid(component_source_prefix.size())
+                                                      : QString();
+}
+
+void LogsPage::showSource() {
+    const bool ofCluster = component().isEmpty();
+    for (QWidget* part : std::initializer_list<QWidget*>{list_, category_, level_})
+        part->setVisible(ofCluster);
+    componentLog_->setVisible(!ofCluster);
+    componentLog_->setQuery(component(), searchEdit_->text(), follow_->isChecked());
+    if (ofCluster) return;
+    banner_->hide();
+    list_->table().clearSelection();
 }
 
 bool LogsPage::find() {
@@ -109,7 +150,7 @@ bool LogsPage::find() {
 }
 
 std::optional<api::Command> LogsPage::nextRequest() const {
-    if (lastSequence_ >= 0 && !follow_->isChecked()) return {};
+    if (!component().isEmpty() || (lastSequence_ >= 0 && !follow_->isChecked())) return {};
     return api::ReadLogs{node_->text(),
                          category_->text(),
                          static_cast<base::log::Level>(level_->number()),

@@ -1,5 +1,5 @@
 // The Logs page: the stored logs of a cluster's nodes, with filters, follow mode and links to the timeline.
-// UI thread.
+// It also shows the output of installed components, for which its path is {"component", NAME}. UI thread.
 #pragma once
 
 #include "ui/core/panes/page.h"
@@ -12,6 +12,8 @@ class QLineEdit;
 
 namespace ui {
 
+class ComponentLogView;
+
 class LogsPage : public Page {
     Q_OBJECT
 public:
@@ -20,6 +22,10 @@ public:
     bool find() override;
 
 private:
+    void listSources();
+    /// The chosen component's name, or an empty string if the cluster's log is shown.
+    QString component() const;
+    void showSource();
     std::optional<api::Command> nextRequest() const;
     void onResponse(const api::LogsResponse& response);
     /// Loads the monitoring settings and passes them to `then`.
@@ -37,6 +43,7 @@ private:
     QPushButton* levels_;
     Banner* banner_;
     TableCard* list_;
+    ComponentLogView* componentLog_;
     bool failed_ = false; ///< Whether the banner shows an error from the last search.
 };
 

@@ -1,0 +1,265 @@
+// The Pipelines, S3 and Components pages over a scripted account, and the requests of their forms.
+
+#include "support/pipeline_scenes.h"
+#include "support/test_program.h"
+#include "tables.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/components/component_monitor.h"
+#include "ui/features/pipelines/pipeline_monitor.h"
+#include "ui/features/pipelines/pipeline_requests.h"
+
+#include <QClipboard>
+#include <QDialogButtonBox>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QPlainTextEdit>
+#include <QProgressBar>
+#include <QTest>
+#include <QToolButton>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct PipelineWindow : support::WindowFixture {
+    PipelineWindow() { support::scriptPipelines(*account); }
+
+    void go(const QString& page, const QStringList& path = {}) {
+        cluster.go(page, path);
+        support::settle(*this);
+    }
+    void press(const char* button) {
+        find<QAbstractButton>(button)->click();
+        support::settle(*this);
+    }
+    QWidget* dialog() { return support::dialogOver(window()); }
+    /// Presses the open dialog's accept button.
+    void confirm() {
+        auto* box = dialog()->findChild<QDialogButtonBox*>();
+        for (QAbstractButton* button : box->buttons())
+            if (box->buttonRole(button) == QDialogButtonBox::AcceptRole) button->click();
+        support::settle(*this);
+    }
+    void setEmulator(const char* membersJson) {
+        support::scriptEmulator(*account, membersJson);
+        ui::ComponentMonitor::of(cluster.account()).refresh();
+        support::settle(*this);
+    }
+    bool shows(const QString& text) {
+        return std::ranges::any_of(window().findChildren<QLabel*>(), [&](const QLabel* it) {
+            return it->isVisible() && it->text().contains(text);
+        });
+    }
+    QString column(const char* table, int index) {
+        return rig::columnText(window().findChild<ui::TableCard*>(QLatin1StringView(table))->table(), index);
+    }
+    QJsonValue sent(const char* operation, const char* member) const {
+        return account->lastInputs.value(QLatin1StringView(operation)).value(QLatin1StringView(member));
+    }
+    qsizetype calls(const char* operation) const {
+        return account->operations.count(QString::fromLatin1(operation));
+    }
+
+    ui::ClusterContext& cluster = openRunning();
+};
+
+QJsonObject requestJson(const char* text) {
+    return QJsonDocument::fromJson(text).object();
+}
+
+} // namespace
+
+class PipelinePagesTest : public QObject {
+    Q_OBJECT
+    const QString clusterArn_ = u"arn:aws:kafka:eu-west-1:7:cluster/c/1"_s;
+
+private slots:
+    void a_mapping_form_becomes_a_local_function_and_a_provisioned_mapping() {
+        ui::MappingForm form{.topic = u"orders"_s,
+                             .function = {ui::FunctionForm::Kind::command, u"f"_s, u"./run"_s, 5}};
+        QVERIFY(!createRequests(form, clusterArn_).last().input.contains("ProvisionedPollerConfig"_L1));
+        form.startingPosition = u"AT_TIMESTAMP"_s;
+        form.startingTimeMs = 1500;
+        form.windowSeconds = form.retries = 0;
+        form.filters = u" {\"value\":[1]}\n\n"_s;
+        form.failureDestination = u"s3://failed"_s;
+        const auto requests = createRequests(form, clusterArn_);
+        QCOMPARE(requests.size(), 2);
+        QCOMPARE(
+            requests[0].input,
+            requestJson(R"({"name": "f", "command": "./run", "timeoutSeconds": 5, "region": "eu-west-1"})"));
+        const char* expected =
+            R"({"FunctionName": "arn:aws:lambda:eu-west-1:7:function:f", "Topics": ["orders"],
+            "EventSourceArn": "arn:aws:kafka:eu-west-1:7:cluster/c/1", "BatchSize": 100,
+            "StartingPosition": "AT_TIMESTAMP", "StartingPositionTimestamp": 1.5, "MaximumBatchingWindowInSeconds": 0,
+            "FilterCriteria": {"Filters": [{"Pattern": "{\"value\":[1]}"}]}, "MaximumRetryAttempts": 0,
+            "ProvisionedPollerConfig": {"MinimumPollers": 1},
+            "DestinationConfig": {"OnFailure": {"Destination": "arn:aws:s3:::failed"}}})";
+        QCOMPARE(requests[1].input, requestJson(expected));
+        QCOMPARE(formError(form), QString());
+        form.filters = u"{"_s;
+        QVERIFY(formError(form).contains(u"not a JSON object"_s));
+    }
+    void a_stream_form_creates_the_bucket_first() {
+        ui::StreamForm form{.name = u"s"_s,
+                            .topic = u"t"_s,
+                            .fromEarliest = true,
+                            .bucket = u"b"_s,
+                            .createBucket = true,
+                            .prefix = u"!{timestamp:yyyy}/"_s};
+        QVERIFY(formError(form).contains(u"error prefix"_s));
+        form.errorPrefix = u"e/"_s;
+        form.transformation = {ui::FunctionForm::Kind::emulator, u"f"_s};
+        const auto requests = createRequests(form, clusterArn_);
+        QCOMPARE(requests.size(), 2);
+        QCOMPARE(requests[0].operation, u"riparium:CreateBucket"_s);
+        QCOMPARE(requests[1].input["MSKSourceConfiguration"_L1]["ReadFromTimestamp"_L1], QJsonValue(0));
+        const char* expected = R"({"BucketARN": "arn:aws:s3:::b", "CompressionFormat": "UNCOMPRESSED",
+            "Prefix": "!{timestamp:yyyy}/", "ErrorOutputPrefix": "e/", "BufferingHints": {"SizeInMBs": 5, "IntervalInSeconds": 60},
+            "ProcessingConfiguration": {"Enabled": true, "Processors": [{"Type": "Lambda", "Parameters":
+                [{"ParameterName": "LambdaArn", "ParameterValue": "arn:aws:lambda:eu-west-1:7:function:f"}]},
+                {"Type": "AppendDelimiterToRecord"}]}})";
+        QCOMPARE(requests[1].input["ExtendedS3DestinationConfiguration"_L1].toObject(),
+                 requestJson(expected));
+    }
+    void a_stream_names_its_folder_and_its_next_flush() {
+        const ui::Pipeline stream{
+            .target = u"s3://b/a/day=!{timestamp:yyyy/MM}/"_s, .bufferedBytes = 10, .nextFlushMs = 5000};
+        QCOMPARE(s3PathOf(stream), (QStringList{u"b"_s, u"a/"_s}));
+        QVERIFY(bufferText(stream, 1500).contains(u"delivered in 4"_s));
+        QVERIFY(bufferText(stream, 6000).contains(u"waiting"_s));
+    }
+    void the_account_is_opened_at_launch_only_for_a_cluster_that_has_pipelines() {
+        PipelineWindow f;
+        f.go(u"logs"_s);
+        QCOMPARE(f.account->operations, QStringList());
+        f.go(u"pipelines"_s);
+        f.relaunch();
+        f.open("single", u"other"_s);
+        support::settle(f);
+        QVERIFY(!f.window().openClusters().account().isOpen());
+        f.open();
+        QTRY_VERIFY(f.window().openClusters().account().isOpen());
+    }
+    void a_problem_is_noticed_on_other_pages_and_leads_to_its_pipeline() {
+        PipelineWindow f;
+        f.go(u"account"_s);
+        QCOMPARE(f.find<QToolButton>("health")->text().left(9), u"1 problem"_s);
+        QVERIFY(f.shows(u"billing: The function failed"_s));
+        for (QPushButton* link : f.window().findChildren<QPushButton*>())
+            if (link->text().startsWith(u"Show pipeline"_s)) link->click();
+        support::settle(f);
+        QCOMPARE(f.column("pipelines", 0), u"archive|billing"_s);
+        QVERIFY(f.find<QLabel>("pipelineFix")->text().contains(u"replay it"_s));
+        f.cluster.bridge().submit(api::StopCluster{});
+        support::settle(f);
+        QVERIFY(ui::PipelineMonitor::of(f.cluster).withProblems().empty());
+    }
+    void a_failed_batch_is_inspected_and_replayed() {
+        PipelineWindow f;
+        f.go(u"pipelines"_s, {u"arn:mapping"_s});
+        f.press("inspectBatch");
+        QCOMPARE(f.column("batchRecords", 3), u"{\"id\": 42}|"_s);
+        f.press("replayBatch");
+        QCOMPARE(f.sent("ReplayBatch", "batchId"), QJsonValue(2));
+        QCOMPARE(f.find<QPlainTextEdit>("batchResponse")->toPlainText(), u"fixed"_s);
+        QVERIFY(f.shows(u"The replay succeeded"_s));
+    }
+    void a_mapping_is_disabled_edited_and_deleted_in_its_region() {
+        PipelineWindow f;
+        f.go(u"pipelines"_s, {u"arn:mapping"_s});
+        f.press("togglePipeline");
+        QCOMPARE(f.account->lastInputs[u"UpdateEventSourceMapping"_s],
+                 requestJson(R"({"UUID": "6d1f", "Enabled": false, "region": "eu-west-1"})"));
+        f.press("editFunction");
+        f.confirm();
+        QCOMPARE(f.sent("PutLocalFunction", "timeoutSeconds"), QJsonValue(30));
+        f.account->failures[u"DeleteEventSourceMapping"_s] = u"It is in use."_s;
+        f.press("deletePipeline");
+        QCOMPARE(f.calls("DeleteEventSourceMapping"), 0);
+        f.confirm();
+        QVERIFY(f.shows(u"It is in use."_s));
+    }
+    void a_refused_form_stays_open_with_the_reason() {
+        PipelineWindow f;
+        f.go(u"pipelines"_s);
+        f.press("createMapping");
+        f.dialog()->findChild<QComboBox*>(u"topic"_s)->setEditText(u"orders"_s);
+        f.confirm();
+        QVERIFY(f.shows(u"Enter the function's name"_s));
+        f.find<QComboBox>("functionName")->setEditText(u"audit"_s);
+        f.find<QLineEdit>("functionLocation")->setText(u"./audit"_s);
+        f.account->failures[u"PutLocalFunction"_s] = u"The disk is full."_s;
+        f.confirm();
+        QVERIFY(f.shows(u"The disk is full."_s));
+        QCOMPARE(f.calls("CreateEventSourceMapping"), 0);
+        f.account->failures.clear();
+        f.confirm();
+        QVERIFY(!f.dialog());
+        QCOMPARE(f.sent("CreateEventSourceMapping", "Topics"), QJsonValue(QJsonArray{u"orders"_s}));
+    }
+    void an_external_cluster_says_why_it_has_no_pipelines() {
+        PipelineWindow f;
+        f.openExternal().go(u"pipelines"_s);
+        support::settle(f);
+        QVERIFY(!f.find<QPushButton>("createMapping")->isEnabled());
+        QVERIFY(f.find<QPushButton>("createStream")->toolTip().contains(u"only local clusters"_s));
+        QCOMPARE(f.account->operations, QStringList());
+    }
+    void a_batch_shows_its_object_in_the_s3_browser() {
+        PipelineWindow f;
+        f.go(u"pipelines"_s, {u"arn:stream"_s});
+        QVERIFY(!f.find<QPushButton>("togglePipeline")->isEnabled());
+        f.press("showObject");
+        QCOMPARE(f.sent("ListObjects", "prefix"), QJsonValue(u"clicks/"_s));
+        QCOMPARE(f.column("s3Objects", 0), u"late/|archive-1-2026-09-21-10-00-00.gz"_s);
+        QVERIFY(f.find<QPlainTextEdit>("objectPreview")->toPlainText().contains(u"/checkout"_s));
+        f.press("copyUri");
+        QCOMPARE(QGuiApplication::clipboard()->text(),
+                 u"s3://archive/clicks/archive-1-2026-09-21-10-00-00.gz"_s);
+        f.press("folderUp");
+        f.press("folderUp");
+        QCOMPARE(f.column("s3Objects", 0), u"archive"_s);
+    }
+    void the_emulator_is_installed_on_first_use_only_with_consent() {
+        PipelineWindow f;
+        f.setEmulator(R"({"state": "NOT_INSTALLED"})");
+        f.go(u"pipelines"_s);
+        f.press("createStream");
+        QVERIFY(f.shows(u"MIT"_s) && f.shows(u"to download"_s));
+        QCOMPARE(f.calls("InstallComponent"), 0);
+        f.confirm();
+        f.setEmulator(R"({"state": "NOT_INSTALLED", "error": "The checksum is wrong."})");
+        QVERIFY(f.shows(u"The checksum is wrong."_s));
+        f.confirm();
+        QCOMPARE(f.calls("InstallComponent"), 2);
+        f.setEmulator(R"({"state": "INSTALLING", "fraction": 0.4})");
+        QCOMPARE(f.dialog()->findChild<QProgressBar*>()->value(), 40);
+        f.setEmulator("{}");
+        QVERIFY(f.shows(u"Create a Firehose stream"_s));
+        QCOMPARE(f.calls("CancelComponentInstall"), 0);
+    }
+    void closing_the_prompt_cancels_the_installation() {
+        PipelineWindow f;
+        f.setEmulator(R"({"state": "INSTALLING"})");
+        f.go(u"components"_s);
+        f.press("installSelected");
+        f.dialog()->close();
+        QCOMPARE(f.calls("CancelComponentInstall"), 1);
+    }
+    void a_running_component_shows_its_usage_and_its_log() {
+        PipelineWindow f;
+        f.setEmulator(R"({"process": {"state": "RUNNING", "memoryBytes": 88080384, "cpuCores": 0.5}})");
+        f.go(u"components"_s);
+        QTRY_VERIFY(f.shows(u"MiB, 0.5 core"_s) && f.shows(u"aws-emulator 84"_s));
+        f.press("changeUpstream");
+        f.find<QLineEdit>("upstreamUrl")->setText(u"http://localhost:4566"_s);
+        f.confirm();
+        QCOMPARE(f.sent("PutUpstream", "url"), QJsonValue(u"http://localhost:4566"_s));
+        f.press("showComponentLog");
+        QVERIFY(f.find<QPlainTextEdit>("componentLog")->toPlainText().endsWith(u"PUT /archive 200"_s));
+    }
+};
+
+RIPARIUM_TEST(PipelinePagesTest)
+#include "pipeline_pages_test.moc"

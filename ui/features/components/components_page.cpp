@@ -1,0 +1,172 @@
+#include "ui/features/components/components_page.h"
+
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/features/components/install_dialog.h"
+
+#include <QLabel>
+#include <QLineEdit>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString componentProblem(const ComponentStatus& component) {
+    if (!component.process) return component.error;
+    return component.process->state == ComponentStatus::Process::State::running
+               ? QString()
+               : component.process->lastError;
+}
+
+Line componentLine(const ComponentStatus& it) {
+    const QString problem = componentProblem(it), none(format::none);
+    const auto& process = it.process;
+    return {it.name,
+            {{it.name},
+             {it.program + u' ' + it.version},
+             {it.licence, {}, it.licence},
+             {stateText(it), {}, problem, !problem.isEmpty()},
+             {format::bytes(it.installedBytes), it.installedBytes},
+             {process ? format::bytes(process->memoryBytes) : none, process ? process->memoryBytes : 0},
+             countCell(process ? process->restarts : -1, process ? process->lastError : QString())}};
+}
+
+} // namespace
+
+void addComponentPanes(PaneRegistry& registry) {
+    registry.add(PaneInfo{.id = u"components"_s,
+                          .title = ComponentsPage::tr("Components"),
+                          .order = 98,
+                          .icon = u"download"_s,
+                          .create = makePage<ComponentsPage>,
+                          .section = PaneSection::account,
+                          .keywords = u"install, aws-emulator, MiniStack, upstream"_s,
+                          .needs = &api::Capabilities::local_cluster});
+    registry.add(pageAction(u"components.upstream"_s, ComponentsPage::tr("Choose the AWS emulator…"),
+                            u"upstream, LocalStack, Floci, moto"_s,
+                            {u"components"_s, {}, u"changeUpstream"_s}));
+}
+
+ComponentsPage::ComponentsPage(ClusterContext& cluster, QWidget* parent)
+    : Page(parent), cluster_(cluster), monitor_(ComponentMonitor::of(cluster.account())) {
+    showLog_ = makeButton(tr("Show log"), "showComponentLog", this, [this] {
+        cluster_.go(u"logs"_s, {u"component"_s, list_->key()});
+    });
+    remove_ = makeButton(tr("Remove…"), "removeComponent", this, [this] { confirmRemove(); });
+    install_ = makeButton(tr("Install…"), "installSelected", this,
+                          [this] { promptInstall(cluster_, this, list_->key(), {}, {}); });
+    style::setKind(install_, "primary"_L1);
+    QVBoxLayout* column = beginPage(this, tr("Components"), {}, {showLog_, remove_, install_});
+    column->addWidget(banner_ = new Banner(this));
+    list_ = new TableCard(u"components"_s, tr("Components"),
+                          {{tr("Component")},
+                           {tr("Program")},
+                           {tr("Licence")},
+                           {tr("State")},
+                           {tr("Size"), true},
+                           {tr("Memory"), true},
+                           {tr("Restarts"), true}},
+                          {120, -130, 90, 150, 80, 80, 70}, this);
+    column->addWidget(list_, 1);
+    column->addWidget(summary_ = new QLabel(this));
+    column->addWidget(problem_ = new QLabel(this));
+    style::setTone(summary_, style::Tone::muted);
+    style::setTone(problem_, style::Tone::bad);
+    column->addWidget(buildUpstreamCard());
+    for (QLabel* label : {summary_, problem_, upstream_}) label->setWordWrap(true);
+    connect(&monitor_, &ComponentMonitor::updated, this, &ComponentsPage::showList);
+    connect(list_, &TableCard::selectionChanged, this, &ComponentsPage::showSelected);
+    connect(&list_->table(), &DataTable::rowActivated, install_, &QPushButton::click);
+    showList();
+}
+
+QWidget* ComponentsPage::buildUpstreamCard() {
+    auto* card = new Card(tr("AWS emulator"), this);
+    changeUpstream_ = makeButton(tr("Change…"), "changeUpstream", this, [this] { promptUpstream(); });
+    changeUpstream_->setEnabled(false);
+    card->header()->addWidget(changeUpstream_);
+    card->body()->addWidget(upstream_ = new QLabel(card));
+    return card;
+}
+
+void ComponentsPage::open(const QStringList&) {
+    monitor_.refresh();
+    loadUpstream();
+}
+
+void ComponentsPage::showList() {
+    std::vector<Line> lines;
+    for (const ComponentStatus& component : monitor_.components()) lines.push_back(componentLine(component));
+    list_->set(std::move(lines));
+    if (list_->key().isEmpty() && !monitor_.components().empty())
+        list_->select(monitor_.components().front().name);
+    if (!monitor_.failure().isEmpty())
+        list_->empty().set(u"warning"_s, tr("Components are not available"), monitor_.failure(), {});
+    showSelected();
+}
+
+void ComponentsPage::showSelected() {
+    const ComponentStatus* it = monitor_.find(list_->key());
+    const bool installed = it && it->state == ComponentStatus::State::installed;
+    const QString none = it ? QString() : tr("Select a component first.");
+    const QString missing = it && !installed ? tr("The component is not installed.") : none;
+    enableUnless(install_, installed ? tr("The component is already installed.") : none);
+    enableUnless(remove_, missing);
+    enableUnless(showLog_, missing);
+    summary_->setText(it ? it->summary : QString());
+    problem_->setText(it ? componentProblem(*it) : QString());
+    problem_->setVisible(!problem_->text().isEmpty());
+}
+
+void ComponentsPage::confirmRemove() {
+    const QString name = list_->key();
+    const Deletion deletion{
+        name, tr("Remove %1?").arg(name),
+        tr("Whatever uses the component stops working until you install it again. Its data is kept."),
+        tr("Remove")};
+    confirmDeletion(cluster_, this, deletion, [this, name] {
+        banner_->progress(tr("Removing %1…").arg(name));
+        const auto removed = [this](const QJsonObject&) {
+            banner_->hide();
+            monitor_.refresh();
+        };
+        cluster_.account().call(u"riparium:RemoveComponent"_s, {{u"name"_s, name}}, this, removed,
+                                [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
+    });
+}
+
+void ComponentsPage::loadUpstream() {
+    const auto loaded = [this](const UpstreamStatus& upstream) {
+        upstreamUrl_ = upstream.url;
+        enableUnless(changeUpstream_, {});
+        upstream_->setText(tr("Calls to S3, EC2, Lambda functions, Kinesis, SQS, SNS and DynamoDB are "
+                              "forwarded to %1.")
+                               .arg(upstream.url.isEmpty() ? QString(awsEmulatorComponent) : upstream.url));
+    };
+    describeUpstream(cluster_.account(), this, loaded,
+                     [this](const QString& why) { enableUnless(changeUpstream_, why); });
+}
+
+void ComponentsPage::promptUpstream() {
+    auto* dialog = new FormDialog(cluster_, tr("Choose the AWS emulator"),
+                                  tr("Enter the URL of your own LocalStack, Floci or moto. Leave it empty to "
+                                     "use the component aws-emulator. Buckets and functions are not copied."),
+                                  window());
+    QLineEdit* url = dialog->addLine(tr("Upstream URL"), upstreamUrl_, u"http://localhost:4566"_s);
+    url->setObjectName(u"upstreamUrl"_s);
+    connect(dialog, &QDialog::accepted, this, &ComponentsPage::loadUpstream);
+    dialog->openWithAsyncAction(tr("Save"), "primary"_L1,
+                                [&account = cluster_.account(), dialog, url](const auto& conclude) {
+                                    account.call(
+                                        u"riparium:PutUpstream"_s, {{u"url"_s, url->text().trimmed()}},
+                                        dialog, [conclude](const QJsonObject&) { conclude({}); }, conclude);
+                                });
+}
+
+} // namespace ui

@@ -1,0 +1,138 @@
+#include "ui/features/pipelines/batch_dialog.h"
+
+#include "ui/core/models/record_text.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/components/log_view.h"
+
+#include <QDialog>
+#include <QJsonDocument>
+#include <QLabel>
+#include <QTabWidget>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+LineCell eventBytesCell(const QByteArray& bytes) {
+    return {cellText(base::as_bytes(std::string_view(bytes.constData(), std::size_t(bytes.size()))))};
+}
+
+class BatchDialog : public QDialog {
+    Q_DECLARE_TR_FUNCTIONS(ui::BatchDialog)
+public:
+    BatchDialog(AccountLink& account, const Pipeline& pipeline, const PipelineBatch& batch, QWidget* parent);
+
+private:
+    void showBatch(const QJsonObject& response);
+    void replay();
+    void showStatus(const QString& text, style::Tone tone);
+    /// Indents JSON, and shortens what would make the view slow.
+    static void showPayload(QPlainTextEdit& view, const QString& text);
+
+    AccountLink& account_;
+    QJsonObject batchKey_; ///< The input of GetBatch and ReplayBatch.
+    QByteArray event_;
+    QLabel* status_;
+    QTabWidget* tabs_;
+    TableCard* records_;
+    LogTextView *eventView_, *response_, *log_;
+    QPushButton *save_, *replay_;
+};
+
+BatchDialog::BatchDialog(AccountLink& account, const Pipeline& pipeline, const PipelineBatch& batch,
+                         QWidget* parent)
+    : QDialog(parent), account_(account), batchKey_{{u"id"_s, pipeline.id}, {u"batchId"_s, batch.id}} {
+    setObjectName(u"batchDialog"_s);
+    QVBoxLayout* column =
+        beginDialog(this, tr("Batch %1 of %2").arg(format::id(batch.id), pipeline.name()),
+                    tr("Replay invokes the function with the same event. It commits no offsets."));
+    column->addWidget(status_ = new QLabel(this));
+    status_->setObjectName(u"batchStatus"_s);
+    status_->setWordWrap(true);
+    showStatus(batch.error, style::Tone::bad);
+    column->addWidget(tabs_ = new QTabWidget(this), 1);
+    records_ = new TableCard(u"batchRecords"_s, tr("Records"),
+                             {{tr("Partition")}, {tr("Offset"), true}, {tr("Key")}, {tr("Value")}},
+                             {120, 80, 120, -200}, this);
+    tabs_->addTab(records_, tr("Records"));
+    tabs_->addTab(eventView_ = new LogTextView(tr("Event"), this), tr("Event"));
+    tabs_->addTab(response_ = new LogTextView(tr("Response"), this), tr("Response"));
+    tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
+    response_->setObjectName(u"batchResponse"_s);
+    save_ = makeButton(tr("Save event…"), "saveEvent", this,
+                       [this] { saveAs(this, u"event.json"_s, event_, true); });
+    replay_ = makeButton(tr("Replay"), "replayBatch", this, [this] { replay(); });
+    QPushButton* close = makeButton(tr("Close"), "closeBatch", this, [this] { reject(); });
+    style::setKind(replay_, "primary"_L1);
+    close->setDefault(true);
+    for (QPushButton* button : {save_, replay_}) button->setEnabled(false);
+    column->addLayout(lineOf({save_}, {close, replay_}));
+    resize(780, 520);
+    account.call(
+        u"riparium:GetBatch"_s, batchKey_, this, [this](const QJsonObject& response) { showBatch(response); },
+        [this](const QString& why) { showStatus(why, style::Tone::bad); });
+}
+
+void BatchDialog::showBatch(const QJsonObject& response) {
+    event_ = response["event"_L1].toString().toUtf8();
+    std::vector<Line> lines;
+    for (const EventRecord& it : recordsOfEvent(event_))
+        lines.push_back({QString::number(lines.size()),
+                         {{it.partition, qint64(lines.size())},
+                          idCell(it.offset),
+                          eventBytesCell(it.key),
+                          eventBytesCell(it.value)}});
+    records_->set(std::move(lines));
+    showPayload(*eventView_, response["event"_L1].toString());
+    showPayload(*response_, response["response"_L1].toString());
+    showPayload(*log_, response["log"_L1].toString());
+    for (QPushButton* button : {save_, replay_}) button->setEnabled(true);
+}
+
+void BatchDialog::replay() {
+    replay_->setEnabled(false);
+    showStatus(tr("Invoking the function…"), style::Tone::muted);
+    const auto finish = [this](const QString& text, style::Tone tone = style::Tone::bad) {
+        replay_->setEnabled(true);
+        showStatus(text, tone);
+    };
+    const auto replayed = [this, finish](const QJsonObject& response) {
+        showPayload(*response_, response["response"_L1].toString());
+        showPayload(*log_, response["log"_L1].toString());
+        tabs_->setCurrentWidget(response_);
+        const QString error = response["functionError"_L1].toString();
+        if (!error.isEmpty()) return finish(tr("The replay failed: %1").arg(error));
+        finish(tr("The replay succeeded."), style::Tone::ok);
+    };
+    account_.call(u"riparium:ReplayBatch"_s, batchKey_, this, replayed, finish);
+}
+
+void BatchDialog::showStatus(const QString& text, style::Tone tone) {
+    status_->setText(text.left(600));
+    status_->setVisible(!text.isEmpty());
+    style::setTone(status_, tone);
+}
+
+void BatchDialog::showPayload(QPlainTextEdit& view, const QString& text) {
+    constexpr qsizetype max_characters = 200'000;
+    const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8());
+    const QString shown = json.isNull() ? text : QString::fromUtf8(json.toJson());
+    view.setPlainText(shown.size() > max_characters
+                          ? shown.left(max_characters) + u'\n' + tr("The rest is not shown.")
+                          : shown);
+}
+
+} // namespace
+
+void openBatchDialog(ClusterContext& cluster, const Pipeline& pipeline, const PipelineBatch& batch,
+                     QWidget* window) {
+    openDialog(cluster, new BatchDialog(cluster.account(), pipeline, batch, window));
+}
+
+} // namespace ui

@@ -1,0 +1,51 @@
+// The rows of a form that choose a Lambda function: one of the AWS emulator, a local command or a local URL.
+// UI thread.
+#pragma once
+
+#include "ui/core/panes/cluster_context.h"
+#include "ui/core/widgets/choice.h"
+#include "ui/features/pipelines/pipeline_requests.h"
+
+class QFormLayout;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+class QSpinBox;
+
+namespace ui {
+
+class FunctionFields : public QObject {
+    Q_OBJECT
+public:
+    /// Appends the rows to `rows`, which must already belong to a widget. That widget owns this object.
+    /// `title` labels the first row. If the function is `optional`, none is chosen at first.
+    FunctionFields(ClusterContext& cluster, QFormLayout& rows, const QString& title, bool optional);
+
+    FunctionForm form() const;
+    /// Restricts the rows to the local function of this name, and shows its settings once they are loaded.
+    void editLocal(const QString& name);
+
+private:
+    FunctionForm::Kind kind() const { return static_cast<FunctionForm::Kind>(kind_->number()); }
+    void showKind();
+    void loadLocalFunctions();
+    void showLocalFunction(const QString& name);
+    void loadEmulatorFunctions();
+
+    ClusterContext& cluster_;
+    QFormLayout& rows_;
+    std::vector<FunctionForm> localFunctions_;
+    Choice* kind_;
+    QComboBox* name_;
+    QLineEdit* location_;
+    QSpinBox* timeout_;
+    QLabel* hint_;
+    QPushButton* install_;
+};
+
+/// A combo box that also accepts typed text. `name` is the object name, and `title` the accessible name.
+QComboBox* makeEditableChoice(const char* name, const QString& title, QWidget* parent);
+/// Replaces its items, and keeps the text.
+void setSuggestions(QComboBox& box, const QStringList& items);
+
+} // namespace ui

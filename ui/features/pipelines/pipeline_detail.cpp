@@ -1,0 +1,164 @@
+#include "ui/features/pipelines/pipeline_detail.h"
+
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/features/components/log_view.h"
+#include "ui/features/pipelines/batch_dialog.h"
+#include "ui/features/pipelines/pipeline_dialogs.h"
+#include "ui/features/pipelines/pipeline_monitor.h"
+#include "ui/features/pipelines/pipeline_requests.h"
+
+#include <QDateTime>
+#include <QLabel>
+#include <QTabWidget>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
+    : QWidget(parent), cluster_(cluster) {
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(4);
+    for (QLabel** label : {&problem_, &fix_, &buffer_}) {
+        column->addWidget(*label = new QLabel(this));
+        (*label)->setWordWrap(true);
+        (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    }
+    problem_->setObjectName(u"pipelineProblem"_s);
+    fix_->setObjectName(u"pipelineFix"_s);
+    style::styleLabel(problem_, style::Text::strong, style::Tone::bad);
+    style::setTone(buffer_, style::Tone::muted);
+    column->addWidget(tabs_ = new QTabWidget(this), 1);
+    batches_ = new TableCard(u"pipelineBatches"_s, tr("Batches"),
+                             {{tr("Time")},
+                              {tr("Records"), true},
+                              {tr("Size"), true},
+                              {tr("Duration"), true},
+                              {tr("Attempts"), true},
+                              {tr("Offsets")},
+                              {tr("Result")}},
+                             {100, 70, 75, 75, 70, 170, -180}, this);
+    batches_->empty().set(u"clock"_s, tr("No batches yet"),
+                          tr("Produce records to the topic to see them here."), {});
+    batches_->empty().setCompact();
+    properties_ = new TableCard(u"pipelineProperties"_s, tr("Properties"), {{tr("Property")}, {tr("Value")}},
+                                {160, -260}, this);
+    tabs_->addTab(batches_, tr("Batches"));
+    tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
+    tabs_->addTab(properties_, tr("Properties"));
+    tabs_->setCornerWidget(buildButtons());
+    connect(batches_, &TableCard::selectionChanged, this, &PipelineDetail::updateButtons);
+    connect(&batches_->table(), &DataTable::rowActivated, this, [this] {
+        updateButtons();
+        (inspect_->isEnabled() ? inspect_ : showObject_)->click();
+    });
+}
+
+QWidget* PipelineDetail::buildButtons() {
+    editFunction_ = makeButton(tr("Edit function…"), "editFunction", this, [this] {
+        openLocalFunctionDialog(cluster_, PipelineMonitor::of(cluster_).clusterArn(), pipeline_.name(),
+                                window());
+    });
+    inspect_ = makeButton(tr("Inspect and replay…"), "inspectBatch", this, [this] {
+        if (const PipelineBatch* batch = selectedBatch())
+            openBatchDialog(cluster_, pipeline_, *batch, window());
+    });
+    showObject_ = makeButton(tr("Show object"), "showObject", this, [this] {
+        if (const PipelineBatch* batch = selectedBatch()) cluster_.go(u"s3"_s, {batch->bucket, batch->key});
+    });
+    browse_ = makeButton(tr("Browse bucket"), "browseBucket", this,
+                         [this] { cluster_.go(u"s3"_s, s3PathOf(pipeline_)); });
+    auto* buttons = new QWidget(this);
+    QHBoxLayout* line = lineOf({}, {editFunction_, browse_, showObject_, inspect_});
+    line->setContentsMargins(0, 0, 0, 0);
+    buttons->setLayout(line);
+    for (QPushButton* button : buttons->findChildren<QPushButton*>()) style::setKind(button, "link"_L1);
+    return buttons;
+}
+
+void PipelineDetail::setPipeline(const Pipeline& pipeline) {
+    const bool isOther = pipeline.arn != pipeline_.arn;
+    pipeline_ = pipeline;
+    if (isOther) {
+        batches_->set({});
+        log_->clear();
+        checkLocalFunction();
+    }
+    problem_->setText(pipeline.problem);
+    fix_->setText(pipeline.fix);
+    buffer_->setText(bufferText(pipeline, QDateTime::currentMSecsSinceEpoch()));
+    problem_->setVisible(!pipeline.problem.isEmpty());
+    fix_->setVisible(!pipeline.fix.isEmpty());
+    buffer_->setVisible(!pipeline.isMapping());
+    log_->setLines(pipeline.log);
+    showBatches();
+    showProperties();
+    updateButtons();
+}
+
+void PipelineDetail::checkLocalFunction() {
+    editFunction_->hide();
+    if (!pipeline_.isMapping()) return;
+    cluster_.account().call(u"riparium:ListLocalFunctions"_s, {}, this, [this](const QJsonObject& response) {
+        const auto functions = parseLocalFunctions(response);
+        editFunction_->setVisible(pipeline_.isMapping() &&
+                                  std::ranges::count(functions, pipeline_.name(), &FunctionForm::name) > 0);
+    });
+}
+
+void PipelineDetail::showBatches() {
+    std::vector<Line> lines;
+    for (const PipelineBatch& it : pipeline_.batches) {
+        const bool failed = !it.error.isEmpty();
+        const QString result = failed ? it.error : it.key.isEmpty() ? tr("Delivered") : it.key;
+        lines.push_back({format::id(it.id),
+                         {{format::clockTime(it.timeMs), -it.id, format::absoluteTime(it.timeMs)},
+                          countCell(it.records),
+                          {format::bytes(it.bytes), it.bytes},
+                          {format::durationMs(it.durationMs), it.durationMs},
+                          countCell(it.attempts),
+                          {it.offsets, {}, it.offsets},
+                          {result.section(u'\n', 0, 0), {}, result, failed}}});
+    }
+    const QString newest = lines.empty() ? QString() : lines.back().key;
+    batches_->set(std::move(lines));
+    if (batches_->key().isEmpty()) batches_->select(newest);
+}
+
+void PipelineDetail::showProperties() {
+    std::vector<Line> lines;
+    const auto add = [&lines](const QString& title, const QString& value) {
+        if (!value.isEmpty()) lines.push_back({title, {{title, qint64(lines.size())}, {value, {}, value}}});
+    };
+    add(tr("Source"), pipeline_.source.isEmpty() ? u"Direct PUT"_s : pipeline_.source);
+    add(tr("Topics"), pipeline_.topics.join(u", "_s));
+    add(tr("Consumer group"), pipeline_.group);
+    add(tr("Target"), pipeline_.target);
+    if (pipeline_.isMapping()) add(u"UUID"_s, pipeline_.id);
+    add(u"ARN"_s, pipeline_.arn);
+    properties_->set(std::move(lines));
+}
+
+const PipelineBatch* PipelineDetail::selectedBatch() const {
+    if (batches_->key().isEmpty()) return nullptr;
+    const auto found = std::ranges::find(pipeline_.batches, batches_->key().toLongLong(), &PipelineBatch::id);
+    return found == pipeline_.batches.end() ? nullptr : &*found;
+}
+
+void PipelineDetail::updateButtons() {
+    const PipelineBatch* batch = selectedBatch();
+    const QString none = batch ? QString() : tr("Select a batch first.");
+    enableUnless(inspect_, batch && !batch->canReplay
+                               ? tr("Events are kept only for the latest failed batches.")
+                               : none);
+    enableUnless(showObject_, batch && batch->key.isEmpty() ? tr("This batch wrote no object.") : none);
+    inspect_->setVisible(pipeline_.isMapping());
+    showObject_->setVisible(!pipeline_.isMapping() || showObject_->isEnabled());
+    browse_->setVisible(!pipeline_.isMapping());
+}
+
+} // namespace ui

@@ -1,0 +1,41 @@
+// The details of one pipeline: its problem and the fix, its buffer, latest batches, log and properties. UI
+// thread.
+#pragma once
+
+#include "ui/core/panes/cluster_context.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/pipelines/pipeline.h"
+
+class QLabel;
+class QPushButton;
+class QTabWidget;
+
+namespace ui {
+
+class LogTextView;
+
+class PipelineDetail : public QWidget {
+    Q_OBJECT
+public:
+    PipelineDetail(ClusterContext& cluster, QWidget* parent);
+    void setPipeline(const Pipeline& pipeline);
+
+private:
+    QWidget* buildButtons();
+    void showBatches();
+    void showProperties();
+    void updateButtons();
+    const PipelineBatch* selectedBatch() const;
+    /// Offers "Edit function" if the target is a local command or URL.
+    void checkLocalFunction();
+
+    ClusterContext& cluster_;
+    Pipeline pipeline_;
+    QLabel *problem_, *fix_, *buffer_;
+    QTabWidget* tabs_;
+    TableCard *batches_, *properties_;
+    LogTextView* log_;
+    QPushButton *inspect_, *showObject_, *browse_, *editFunction_;
+};
+
+} // namespace ui

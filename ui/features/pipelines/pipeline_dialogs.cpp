@@ -1,0 +1,307 @@
+#include "ui/features/pipelines/pipeline_dialogs.h"
+
+#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/time_edit.h"
+#include "ui/features/msk/account_page.h"
+#include "ui/features/pipelines/function_fields.h"
+
+#include <QCheckBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QSpinBox>
+#include <QTabWidget>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A form with tabs. The add functions append a row to the tab that was added last.
+class PipelineDialog : public FormDialog {
+    Q_DECLARE_TR_FUNCTIONS(ui::PipelineDialog)
+public:
+    PipelineDialog(ClusterContext& cluster, const QString& title, const QString& what, QWidget* parent)
+        : FormDialog(cluster, title, what, parent), context_(cluster), tabs_(new QTabWidget(this)) {
+        setMinimumWidth(fontMetrics().averageCharWidth() * 90);
+        tabs_->setUsesScrollButtons(false);
+        form().addRow(tabs_);
+    }
+
+protected:
+    /// Returns the first mistake in the fields, or an empty string.
+    virtual QString mistake() const = 0;
+    virtual QList<AwsRequest> requests() const = 0;
+
+    void openForm() {
+        openWithAsyncAction(tr("Create"), "primary"_L1, [this](const auto& conclude) {
+            if (const QString found = mistake(); !found.isEmpty()) return conclude(found);
+            callInOrder(context_.account(), requests(), this, conclude);
+        });
+    }
+    void addTab(const QString& title) {
+        auto* tab = new QWidget(tabs_);
+        rows_ = new QFormLayout(tab);
+        rows_->setContentsMargins(0, 12, 0, 0);
+        tabs_->addTab(tab, title);
+    }
+    template <typename Field>
+    Field* addField(const QString& title, const char* name, Field* field) {
+        field->setObjectName(QLatin1StringView(name));
+        field->setAccessibleName(title);
+        rows_->addRow(title, field);
+        return field;
+    }
+    QLineEdit* addText(const QString& title, const char* name, const QString& placeholder) {
+        QLineEdit* edit = addField(title, name, new QLineEdit(this));
+        edit->setPlaceholderText(placeholder);
+        return edit;
+    }
+    Choice* addChoice(const QString& title, const char* name, const Choice::Items& items) {
+        return addField(title, name, new Choice(title, items, this));
+    }
+    QCheckBox* addCheck(const QString& title, const char* name) {
+        auto* box = new QCheckBox(title, this);
+        box->setObjectName(QLatin1StringView(name));
+        rows_->addRow(QString(), box);
+        return box;
+    }
+    QSpinBox* addNumber(const QString& title, const char* name, std::pair<int, int> range, int value) {
+        return addField(title, name, makeNumber(title, range.first, range.second, value));
+    }
+    QComboBox* addTopic() {
+        QComboBox* box = makeEditableChoice("topic", tr("Topic"), this);
+        rows_->addRow(tr("Topic"), box);
+        for (const auto& [key, row] : context_.bridge().topics())
+            if (!row.internal) box->addItem(qt(key.name));
+        return box;
+    }
+    void addNote(const QString& text) {
+        auto* note = new QLabel(text, this);
+        note->setWordWrap(true);
+        style::styleLabel(note, style::Text::caption, style::Tone::muted);
+        rows_->addRow(QString(), note);
+    }
+
+    ClusterContext& context_;
+    QTabWidget* tabs_;
+    QFormLayout* rows_ = nullptr;
+};
+
+class MappingDialog : public PipelineDialog {
+    Q_DECLARE_TR_FUNCTIONS(ui::MappingDialog)
+public:
+    MappingDialog(ClusterContext& cluster, const QString& clusterArn, QWidget* parent)
+        : PipelineDialog(cluster, tr("Create an event source mapping"),
+                         tr("A mapping reads a topic as a consumer group and invokes a Lambda function with "
+                            "each batch of records."),
+                         parent),
+          clusterArn_(clusterArn) {
+        addTab(tr("General"));
+        topic_ = addTopic();
+        addStartingPosition();
+        function_ = new FunctionFields(cluster, *rows_, tr("Target"), false);
+        addBatchingTab();
+        addErrorsTab();
+        addConsumerTab();
+        topic_->setFocus();
+        openForm();
+    }
+
+private:
+    void addStartingPosition() {
+        position_ = addChoice(tr("Starting position"), "startingPosition",
+                              {{tr("Latest"), u"LATEST"_s},
+                               {tr("Earliest (TRIM_HORIZON)"), u"TRIM_HORIZON"_s},
+                               {tr("At timestamp"), u"AT_TIMESTAMP"_s}});
+        time_ = addField(tr("Timestamp"), "startingTime", new TimeEdit(this));
+        time_->setTimeMs(QDateTime::currentSecsSinceEpoch() * 1000);
+        const auto showTime = [this, rows = rows_] { rows->setRowVisible(time_, startsAtTime()); };
+        connect(position_, &Choice::changed, this, showTime);
+        showTime();
+    }
+    void addBatchingTab() {
+        const MappingForm defaults;
+        addTab(tr("Batching and filters"));
+        batchSize_ = addNumber(tr("Batch size"), "batchSize", {1, 10'000}, defaults.batchSize);
+        window_ = addNumber(tr("Batch window"), "batchWindow", {-1, 300}, defaults.windowSeconds);
+        window_->setSuffix(u" s"_s);
+        window_->setSpecialValueText(tr("Default (500 ms)"));
+        filters_ = addField(tr("Filters"), "filters", makeCodeEdit(tr("Filters"), this));
+        filters_->setPlaceholderText(uR"({"value": {"status": ["paid"]}})"_s);
+        filters_->setFixedHeight(fontMetrics().height() * 6);
+        addNote(tr("Write one EventBridge pattern per line. A record that matches none is skipped."));
+    }
+    void addErrorsTab() {
+        addTab(tr("Error handling"));
+        retries_ = addNumber(tr("Retry attempts"), "retries", {-1, 10'000}, -1);
+        maxAge_ = addNumber(tr("Maximum record age"), "maxAge", {no_max_age, 604'800}, no_max_age);
+        maxAge_->setSuffix(u" s"_s);
+        for (QSpinBox* box : {retries_, maxAge_}) box->setSpecialValueText(tr("No limit"));
+        bisect_ = addCheck(tr("Split the batch on error"), "bisect");
+        partial_ = addCheck(tr("Report batch item failures"), "partialResponses");
+        destination_ = addText(tr("On-failure destination"), "failureDestination",
+                               tr("kafka://TOPIC, s3://BUCKET, or an SQS or SNS ARN"));
+        addNote(tr("By default, a failed batch is retried until it succeeds. As on AWS, these options need "
+                   "provisioned mode, which is turned on for you."));
+    }
+    void addConsumerTab() {
+        addTab(tr("Consumer"));
+        group_ = addText(tr("Consumer group"), "consumerGroup", tr("The mapping's UUID"));
+        addNote(tr("The group's committed offsets take precedence over the starting position."));
+        secretType_ = addChoice(tr("Authentication"), "secretType",
+                                {{tr("IAM or none"), QString()},
+                                 {u"SASL/SCRAM"_s, u"SASL_SCRAM_512_AUTH"_s},
+                                 {u"mTLS"_s, u"CLIENT_CERTIFICATE_TLS_AUTH"_s}});
+        secret_ = addText(tr("Secret ARN"), "secretArn", u"arn:aws:secretsmanager:…"_s);
+        const auto offerSecret = [this] {
+            enableUnless(secret_, secretType_->text().empty() ? tr("Only SASL/SCRAM and mTLS use a secret.")
+                                                              : QString());
+        };
+        connect(secretType_, &Choice::changed, this, offerSecret);
+        offerSecret();
+    }
+    bool startsAtTime() const { return position_->text() == "AT_TIMESTAMP"; }
+    MappingForm values() const {
+        return {.topic = topic_->currentText().trimmed(),
+                .function = function_->form(),
+                .startingPosition = position_->currentData().toString(),
+                .startingTimeMs = time_->timeMs().value_or(0),
+                .group = group_->text().trimmed(),
+                .secretType = secretType_->currentData().toString(),
+                .secretArn = secret_->text().trimmed(),
+                .batchSize = batchSize_->value(),
+                .windowSeconds = window_->value(),
+                .filters = filters_->toPlainText(),
+                .retries = retries_->value(),
+                .maxAgeSeconds = maxAge_->value() == no_max_age ? -1 : maxAge_->value(),
+                .bisect = bisect_->isChecked(),
+                .partialResponses = partial_->isChecked(),
+                .failureDestination = destination_->text().trimmed()};
+    }
+    QString mistake() const override {
+        return startsAtTime() && !time_->timeMs() ? TimeEdit::help() : formError(values());
+    }
+    QList<AwsRequest> requests() const override { return createRequests(values(), clusterArn_); }
+
+    static constexpr int no_max_age = 59; ///< One below AWS's minimum.
+    QString clusterArn_;
+    QComboBox* topic_;
+    FunctionFields* function_;
+    Choice *position_, *secretType_;
+    TimeEdit* time_;
+    QSpinBox *batchSize_, *window_, *retries_, *maxAge_;
+    QPlainTextEdit* filters_;
+    QCheckBox *bisect_, *partial_;
+    QLineEdit *destination_, *group_, *secret_;
+};
+
+class StreamDialog : public PipelineDialog {
+    Q_DECLARE_TR_FUNCTIONS(ui::StreamDialog)
+public:
+    StreamDialog(ClusterContext& cluster, const QString& clusterArn, QWidget* parent)
+        : PipelineDialog(cluster, tr("Create a Firehose stream"),
+                         tr("A stream buffers a topic's records and writes them to S3 as objects."), parent),
+          clusterArn_(clusterArn) {
+        addTab(tr("General"));
+        name_ = addText(tr("Name"), "streamName", u"orders-to-s3"_s);
+        topic_ = addTopic();
+        position_ = addChoice(tr("Starting position"), "startingPosition",
+                              {{tr("Stream creation time"), false}, {tr("Earliest"), true}});
+        rows_->addRow(tr("Bucket"), bucket_ = makeEditableChoice("bucket", tr("Bucket"), this));
+        createBucket_ = addCheck(tr("Create the bucket if it does not exist"), "createBucket");
+        createBucket_->setChecked(true);
+        prefix_ = addText(tr("Prefix"), "prefix", u"orders/!{timestamp:yyyy-MM-dd}/"_s);
+        errorPrefix_ = addText(tr("Error prefix"), "errorPrefix", u"errors/!{firehose:error-output-type}/"_s);
+        addNote(tr("Without a timestamp expression, yyyy/MM/dd/HH/ is appended to the prefix."));
+        addBufferingTab();
+        addTab(tr("Transformation"));
+        function_ = new FunctionFields(cluster, *rows_, tr("Function"), true);
+        name_->setFocus();
+        openForm();
+        cluster.account().call(u"riparium:ListBuckets"_s, {}, this, [this](const QJsonObject& response) {
+            QStringList names;
+            for (const QJsonValue it : response["buckets"_L1].toArray()) names << it["name"_L1].toString();
+            setSuggestions(*bucket_, names);
+        });
+    }
+
+private:
+    void addBufferingTab() {
+        const StreamForm defaults;
+        addTab(tr("Buffering and compression"));
+        bufferSize_ = addNumber(tr("Buffer size"), "bufferSize", {1, 128}, defaults.bufferMib);
+        bufferSize_->setSuffix(u" MiB"_s);
+        interval_ = addNumber(tr("Buffer interval"), "bufferInterval", {0, 900}, defaults.bufferSeconds);
+        interval_->setSuffix(u" s"_s);
+        addNote(tr("An object is written as soon as either limit is reached."));
+        compression_ = addChoice(tr("Compression"), "compression",
+                                 {{tr("None"), u"UNCOMPRESSED"_s},
+                                  {u"GZIP"_s, u"GZIP"_s},
+                                  {u"ZIP"_s, u"ZIP"_s},
+                                  {u"Snappy"_s, u"Snappy"_s},
+                                  {u"Hadoop Snappy"_s, u"HADOOP_SNAPPY"_s}});
+        newlines_ = addCheck(tr("Add a newline after each record"), "newlines");
+        newlines_->setChecked(defaults.newlines);
+    }
+    StreamForm values() const {
+        const QString bucket = bucket_->currentText().trimmed();
+        return {.name = name_->text().trimmed(),
+                .topic = topic_->currentText().trimmed(),
+                .fromEarliest = position_->currentData().toBool(),
+                .bucket = bucket,
+                .createBucket = createBucket_->isChecked() && bucket_->findText(bucket) < 0,
+                .prefix = prefix_->text(),
+                .errorPrefix = errorPrefix_->text(),
+                .bufferMib = bufferSize_->value(),
+                .bufferSeconds = interval_->value(),
+                .compression = compression_->currentData().toString(),
+                .newlines = newlines_->isChecked(),
+                .transformation = function_->form()};
+    }
+    QString mistake() const override { return formError(values()); }
+    QList<AwsRequest> requests() const override { return createRequests(values(), clusterArn_); }
+
+    QString clusterArn_;
+    QLineEdit *name_, *prefix_, *errorPrefix_;
+    QComboBox *topic_, *bucket_;
+    Choice *position_, *compression_;
+    QCheckBox *createBucket_, *newlines_;
+    QSpinBox *bufferSize_, *interval_;
+    FunctionFields* function_;
+};
+
+} // namespace
+
+QDialog* openMappingDialog(ClusterContext& cluster, const QString& clusterArn, QWidget* window) {
+    return new MappingDialog(cluster, clusterArn, window);
+}
+
+QDialog* openStreamDialog(ClusterContext& cluster, const QString& clusterArn, QWidget* window) {
+    return new StreamDialog(cluster, clusterArn, window);
+}
+
+QDialog* openLocalFunctionDialog(ClusterContext& cluster, const QString& clusterArn, const QString& name,
+                                 QWidget* window) {
+    auto* dialog =
+        new FormDialog(cluster, PipelineDialog::tr("Edit the function %1").arg(name),
+                       PipelineDialog::tr("The change applies to every pipeline that invokes it."), window);
+    dialog->setMinimumWidth(dialog->fontMetrics().averageCharWidth() * 80);
+    auto* fields = new FunctionFields(cluster, dialog->form(), PipelineDialog::tr("Target"), false);
+    fields->editLocal(name);
+    dialog->openWithAsyncAction(PipelineDialog::tr("Save"), "primary"_L1,
+                                [&cluster, clusterArn, dialog, fields](const auto& conclude) {
+                                    if (const QString found = formError(fields->form()); !found.isEmpty())
+                                        return conclude(found);
+                                    callInOrder(cluster.account(),
+                                                {putFunctionRequest(fields->form(), clusterArn)}, dialog,
+                                                conclude);
+                                });
+    return dialog;
+}
+
+} // namespace ui

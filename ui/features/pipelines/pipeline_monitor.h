@@ -1,0 +1,55 @@
+// Polls a cluster's pipelines for the Pipelines page, the sidebar, the Problems tab and the status bar. It
+// makes no call while the account is closed, and polls rarely while there are no pipelines.
+//
+// Pipelines run only while the account is open. So the monitor remembers in QSettings that the cluster has
+// some, and opens the account when that cluster is next opened. UI thread.
+#pragma once
+
+#include "ui/core/panes/cluster_context.h"
+#include "ui/features/pipelines/pipeline.h"
+
+#include <QTimer>
+
+namespace ui {
+
+class PipelineMonitor : public QObject {
+    Q_OBJECT
+public:
+    /// Returns the cluster's instance, which is created on first use and owned by the cluster.
+    static PipelineMonitor& of(ClusterContext& cluster);
+    /// Returns null if the instance has not been created yet.
+    static const PipelineMonitor* find(const ClusterContext& cluster);
+
+    /// The pipelines that read this cluster, and those that belong to no MSK cluster, such as Direct PUT.
+    const std::vector<Pipeline>& pipelines() const { return pipelines_; }
+    /// Returns null if there is no such pipeline.
+    const Pipeline* pipeline(const QString& arn) const;
+    /// The pipelines that have a problem. Empty while the cluster is not running, because they then wait.
+    std::vector<const Pipeline*> withProblems() const;
+    /// Empty until it has been loaded.
+    const QString& clusterArn() const { return clusterArn_; }
+    /// Why the cluster cannot have pipelines now, or an empty string.
+    QString unavailableReason() const;
+
+    /// Polls now, which opens the account. Responses to earlier polls are ignored.
+    void refresh();
+
+signals:
+    void changed();
+
+private:
+    explicit PipelineMonitor(ClusterContext& cluster);
+    void describePipelines(int sequence);
+    void onDescribed(const QJsonObject& response);
+    void onFailed(int sequence, const QString& failure);
+    void rememberPipelines(bool exist) const;
+
+    ClusterContext& cluster_;
+    std::vector<Pipeline> pipelines_;
+    QString clusterArn_, failure_;
+    int pollSequence_ = 0;
+    bool loaded_ = false; ///< The last poll succeeded.
+    QTimer timer_;
+};
+
+} // namespace ui

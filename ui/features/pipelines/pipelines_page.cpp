@@ -1,0 +1,198 @@
+#include "ui/features/pipelines/pipelines_page.h"
+
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/theme.h"
+#include "ui/features/components/component_monitor.h"
+#include "ui/features/components/install_dialog.h"
+#include "ui/features/pipelines/pipeline_detail.h"
+#include "ui/features/pipelines/pipeline_dialogs.h"
+#include "ui/features/pipelines/pipeline_requests.h"
+#include "ui/features/pipelines/s3_page.h"
+
+#include <QDialog>
+#include <QSplitter>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString pipelineCount(const ClusterContext& cluster) {
+    const PipelineMonitor* monitor = PipelineMonitor::find(cluster);
+    if (!monitor || monitor->pipelines().empty()) return {};
+    const std::size_t problems = monitor->withProblems().size();
+    return problems > 0 ? u"⚠ %1"_s.arg(problems) : QString::number(monitor->pipelines().size());
+}
+
+Line pipelineLine(const Pipeline& it) {
+    const bool hasProblem = !it.problem.isEmpty();
+    const QString topics = it.topics.join(u", "_s);
+    return {it.arn,
+            {{it.name(), {}, it.target},
+             {it.isMapping() ? u"Lambda"_s : u"Firehose"_s},
+             {topics, {}, topics},
+             {hasProblem ? PipelinesPage::tr("%1, with a problem").arg(it.state) : it.state,
+              {},
+              it.problem,
+              hasProblem},
+             countCell(it.lag, PipelinesPage::tr("Records whose offsets are not committed yet")),
+             countCell(it.deliveredRecords, PipelinesPage::tr("Records since Riparium started")),
+             countCell(it.failedRecords, PipelinesPage::tr("Records since Riparium started"))}};
+}
+
+} // namespace
+
+void addPipelinePanes(PaneRegistry& registry) {
+    registry.add(PaneInfo{.id = u"pipelines"_s,
+                          .title = PipelinesPage::tr("Pipelines"),
+                          .order = 36,
+                          .icon = u"send"_s,
+                          .create = makePage<PipelinesPage>,
+                          .count = pipelineCount,
+                          .section = PaneSection::pipelines,
+                          .keywords = u"Lambda, event source mapping, Firehose, delivery stream, OffsetLag"_s,
+                          .data = {}});
+    registry.add(pageAction(u"pipeline.mapping"_s, PipelinesPage::tr("Create an event source mapping…"),
+                            u"Lambda, trigger"_s, {u"pipelines"_s, {}, u"createMapping"_s}));
+    registry.add(pageAction(u"pipeline.stream"_s, PipelinesPage::tr("Create a Firehose stream…"),
+                            u"S3, delivery stream"_s, {u"pipelines"_s, {}, u"createStream"_s}));
+    registry.add(PaneInfo{.id = u"s3"_s,
+                          .title = u"S3"_s,
+                          .order = 97,
+                          .icon = u"folder"_s,
+                          .create = makePage<S3Page>,
+                          .section = PaneSection::account,
+                          .keywords = u"buckets, objects, Firehose output"_s,
+                          .needs = &api::Capabilities::local_cluster});
+}
+
+PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
+    : Page(parent), cluster_(cluster), monitor_(PipelineMonitor::of(cluster)) {
+    delete_ = makeButton(tr("Delete…"), "deletePipeline", this, [this] { confirmDelete(); });
+    toggle_ = makeButton({}, "togglePipeline", this, [this] {
+        if (const Pipeline* it = monitor_.pipeline(list_->key()))
+            change(enableRequest(*it, it->isDisabled()));
+    });
+    createStream_ = makeButton(tr("Create stream…"), "createStream", this, [this] { createStream(); });
+    createMapping_ = makeButton(tr("Create mapping…"), "createMapping", this, [this] {
+        watchCreation(openMappingDialog(cluster_, monitor_.clusterArn(), window()));
+    });
+    style::setKind(createMapping_, "primary"_L1);
+    QVBoxLayout* column =
+        beginPage(this, tr("Pipelines"), {}, {delete_, toggle_, createStream_, createMapping_});
+    column->addWidget(banner_ = new Banner(this));
+    auto* splitter = new QSplitter(Qt::Vertical, this);
+    splitter->setChildrenCollapsible(false);
+    list_ = new TableCard(u"pipelines"_s, tr("Pipelines"),
+                          {{tr("Pipeline")},
+                           {tr("Type")},
+                           {tr("Topic")},
+                           {tr("State")},
+                           {tr("Lag"), true},
+                           {tr("Delivered"), true},
+                           {tr("Failed"), true}},
+                          {-140, 80, 130, 190, 80, 90, 70}, splitter);
+    detail_ = new PipelineDetail(cluster, splitter);
+    splitter->setSizes({2000, 3000});
+    column->addWidget(splitter, 1);
+    connect(&monitor_, &PipelineMonitor::changed, this, [this] {
+        if (isVisible()) showList();
+    });
+    connect(list_, &TableCard::selectionChanged, this, &PipelinesPage::showSelected);
+    connect(&list_->empty(), &EmptyState::triggered, createMapping_, &QPushButton::click);
+    connect(&list_->empty(), &EmptyState::secondTriggered, createStream_, &QPushButton::click);
+}
+
+void PipelinesPage::open(const QStringList& path) {
+    wantedArn_ = path.value(0);
+    showList();
+    monitor_.refresh();
+}
+
+void PipelinesPage::showList() {
+    std::vector<Line> lines;
+    const QStringList before = std::exchange(listedArns_, {});
+    for (const Pipeline& it : monitor_.pipelines()) {
+        lines.push_back(pipelineLine(it));
+        listedArns_ << it.arn;
+        if (!before.contains(it.arn) && std::exchange(selectsNew_, false)) wantedArn_ = it.arn;
+    }
+    list_->set(std::move(lines));
+    if (listedArns_.contains(wantedArn_)) list_->select(std::exchange(wantedArn_, {}));
+    if (list_->key().isEmpty()) list_->select(listedArns_.value(0));
+
+    const QString unavailable = monitor_.unavailableReason();
+    const bool isLoading = unavailable.isEmpty() && monitor_.clusterArn().isEmpty();
+    const QString reason = isLoading ? tr("Loading the pipelines…") : unavailable;
+    enableUnless(createMapping_, reason, tr("Invoke a Lambda function with a topic's records"));
+    enableUnless(createStream_, reason, tr("Write a topic's records to S3 with Firehose"));
+    if (isLoading)
+        list_->empty().set(u"clock"_s, reason, {}, {});
+    else if (!unavailable.isEmpty())
+        list_->empty().set(u"info"_s, tr("Pipelines are not available"), unavailable, {});
+    else
+        list_->empty().set(u"send"_s, tr("No pipelines"),
+                           tr("An event source mapping invokes a Lambda function, a local command or a local "
+                              "URL with a topic's records. A Firehose stream writes them to S3. Pipelines "
+                              "that you create with the AWS CLI or Terraform also appear here."),
+                           tr("Create mapping…"), tr("Create stream…"));
+    showSelected();
+}
+
+void PipelinesPage::showSelected() {
+    const Pipeline* it = monitor_.pipeline(list_->key());
+    const QString none = it ? QString() : tr("Select a pipeline first.");
+    enableUnless(delete_, none);
+    enableUnless(toggle_,
+                 it && !it->isMapping() ? tr("As on AWS, a Firehose stream cannot be disabled.") : none);
+    toggle_->setText(it && it->isDisabled() ? tr("Enable") : tr("Disable"));
+    detail_->setVisible(it != nullptr);
+    if (it) detail_->setPipeline(*it);
+}
+
+void PipelinesPage::createStream() {
+    const auto openForm = [this] {
+        watchCreation(openStreamDialog(cluster_, monitor_.clusterArn(), window()));
+    };
+    const auto described = [this, openForm](const UpstreamStatus& upstream) {
+        if (!upstream.needsInstall) return openForm();
+        promptInstall(cluster_, this, awsEmulatorComponent,
+                      tr("A Firehose stream writes to S3, which the AWS emulator provides."), openForm);
+    };
+    describeUpstream(cluster_.account(), this, described,
+                     [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
+}
+
+void PipelinesPage::watchCreation(QDialog* dialog) {
+    connect(dialog, &QDialog::accepted, this, [this] {
+        selectsNew_ = true;
+        monitor_.refresh();
+    });
+}
+
+void PipelinesPage::confirmDelete() {
+    const Pipeline* it = monitor_.pipeline(list_->key());
+    if (!it) return;
+    const Deletion deletion{
+        it->name(),
+        (it->isMapping() ? tr("Delete the mapping to %1?") : tr("Delete the stream %1?")).arg(it->name()),
+        it->isMapping() ? tr("The function is no longer invoked. The function and the topic are kept.")
+                        : tr("Buffered records are not delivered. The objects in S3 and the topic are kept."),
+        tr("Delete")};
+    confirmDeletion(cluster_, this, deletion, [this, request = deleteRequest(*it)] { change(request); });
+}
+
+void PipelinesPage::change(const AwsRequest& request) {
+    callInOrder(cluster_.account(), {request}, this, [this](const QString& failure) {
+        if (failure.isEmpty())
+            banner_->hide();
+        else
+            banner_->showMessage(Banner::Kind::bad, failure);
+        monitor_.refresh();
+    });
+}
+
+} // namespace ui

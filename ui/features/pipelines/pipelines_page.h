@@ -1,0 +1,46 @@
+// The Pipelines page: the cluster's Lambda event source mappings and Firehose streams. Its path is a
+// pipeline's ARN. UI thread.
+#pragma once
+
+#include "ui/core/panes/page.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/pipelines/pipeline_monitor.h"
+
+namespace ui {
+
+class PaneRegistry;
+class PipelineDetail;
+struct AwsRequest;
+
+/// Adds this page and the S3 page.
+void addPipelinePanes(PaneRegistry& registry);
+
+class PipelinesPage : public Page {
+    Q_OBJECT
+public:
+    explicit PipelinesPage(ClusterContext& cluster, QWidget* parent = nullptr);
+    void open(const QStringList& path) override;
+    QStringList crumbs(const QStringList&) const override { return {}; }
+
+private:
+    void showList();
+    void showSelected();
+    void createStream();
+    /// Selects the new pipeline once the dialog has created it.
+    void watchCreation(QDialog* dialog);
+    void confirmDelete();
+    void change(const AwsRequest& request);
+
+    ClusterContext& cluster_;
+    PipelineMonitor& monitor_;
+    QStringList listedArns_;
+    QString wantedArn_;       ///< Selected as soon as it is listed.
+    bool selectsNew_ = false; ///< The next new pipeline is selected.
+    Banner* banner_;
+    TableCard* list_;
+    PipelineDetail* detail_;
+    QPushButton *createMapping_, *createStream_, *toggle_, *delete_;
+};
+
+} // namespace ui

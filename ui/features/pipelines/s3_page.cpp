@@ -1,0 +1,239 @@
+#include "ui/features/pipelines/s3_page.h"
+
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/filter_bar.h"
+#include "ui/features/components/component_monitor.h"
+#include "ui/features/components/install_dialog.h"
+#include "ui/features/components/log_view.h"
+#include "ui/features/msk/account_page.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QLineEdit>
+#include <QShortcut>
+#include <QSplitter>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// "a/b/" for "a/b/c" and for "a/b/".
+QString s3FolderOf(const QString& key) {
+    return key.left(key.lastIndexOf(u'/') + 1);
+}
+
+/// A row for a bucket or a folder. These sort before the objects.
+Line s3FolderLine(const QString& key, const QString& name) {
+    return {key, {{name, u'0' + name}, {QString(format::none), -1}, {QString(format::none), 0}}};
+}
+
+} // namespace
+
+S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
+    QPushButton* refresh = makeButton(tr("Refresh"), "refreshObjects", this, [this] { reload(); });
+    copy_ = makeButton(tr("Copy URI"), "copyUri", this, [this] { copyUri(); });
+    save_ = makeButton(tr("Save as…"), "saveObject", this, [this] { saveObject(); });
+    QVBoxLayout* column = beginPage(this, u"S3"_s, {}, {refresh, copy_, save_});
+    column->addWidget(banner_ = new Banner(this));
+    up_ = makeButton(tr("Up"), "folderUp", this, [this] { goUp(); });
+    location_ = new ElidedLabel(Qt::ElideMiddle, this);
+    location_->setObjectName(u"s3Location"_s);
+    more_ = makeButton(tr("Load more"), "moreObjects", this, [this] { list(); });
+    filter_ = makeFilterLine(tr("Filter (Ctrl+F)"), tr("Filter the objects"), this);
+    column->addLayout(lineOf({up_, location_}, {more_, filter_}));
+    auto* splitter = new QSplitter(Qt::Vertical, this);
+    splitter->setChildrenCollapsible(false);
+    splitter->addWidget(list_ = new TableCard(u"s3Objects"_s, tr("Objects"),
+                                              {{tr("Name")}, {tr("Size"), true}, {tr("Last modified")}},
+                                              {-300, 90, 140}, splitter));
+    splitter->addWidget(buildPreview());
+    splitter->setSizes({1000, 1000});
+    column->addWidget(splitter, 1);
+    connect(filter_, &QLineEdit::textChanged, list_, &TableCard::filter);
+    connect(list_, &TableCard::selectionChanged, this, &S3Page::onSelectionChanged);
+    connect(&list_->table(), &DataTable::rowActivated, this, &S3Page::activate);
+    connect(new QShortcut(Qt::Key_Backspace, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
+            &QShortcut::activated, up_, &QPushButton::click);
+    connect(&list_->empty(), &EmptyState::triggered, this,
+            [this] { promptInstall(cluster_, this, awsEmulatorComponent, {}, [this] { reload(); }); });
+}
+
+QWidget* S3Page::buildPreview() {
+    preview_ = new QWidget(this);
+    previewTitle_ = new ElidedLabel(Qt::ElideMiddle, preview_);
+    previewNote_ = new QLabel(preview_);
+    style::styleLabel(previewTitle_, style::Text::strong);
+    style::styleLabel(previewNote_, style::Text::caption, style::Tone::muted);
+    auto* column = new QVBoxLayout(preview_);
+    column->setContentsMargins(0, 4, 0, 0);
+    column->addLayout(lineOf({previewTitle_}, {previewNote_}));
+    column->addWidget(previewText_ = new LogTextView(tr("Preview"), preview_), 1);
+    previewText_->setObjectName(u"objectPreview"_s);
+    return preview_;
+}
+
+void S3Page::open(const QStringList& path) {
+    const QString key = path.value(1);
+    bucket_ = path.value(0);
+    folder_ = s3FolderOf(key);
+    location_->setText(bucket_.isEmpty() ? tr("All buckets") : u"s3://%1/%2"_s.arg(bucket_, folder_));
+    enableUnless(up_, bucket_.isEmpty() ? tr("This is the list of all buckets.") : QString(),
+                 tr("Go to the parent folder (Backspace)"));
+    filter_->clear();
+    objectKey_ = key == folder_ ? QString() : key;
+    reload();
+}
+
+bool S3Page::find() {
+    filter_->setFocus();
+    filter_->selectAll();
+    return true;
+}
+
+void S3Page::reload() {
+    const int sequence = ++listSequence_;
+    nextToken_.clear();
+    lines_.clear();
+    list_->set(lines_);
+    more_->hide();
+    banner_->hide();
+    list_->empty().set(u"clock"_s, tr("Loading…"), tr("The AWS emulator starts when it is first used."), {});
+    showObject(objectKey_);
+    const auto described = [this, sequence](const UpstreamStatus& upstream) {
+        if (sequence != listSequence_) return;
+        if (!upstream.needsInstall) return list();
+        list_->empty().set(
+            u"download"_s, tr("The AWS emulator is not installed"),
+            tr("S3 is provided by the component aws-emulator. To use your own LocalStack, Floci "
+               "or moto instead, enter its URL on the Components page."),
+            tr("Install the AWS emulator…"));
+    };
+    describeUpstream(cluster_.account(), this, described, [this](const QString& why) { showFailure(why); });
+}
+
+void S3Page::list() {
+    const int sequence = ++listSequence_;
+    QJsonObject in;
+    if (!bucket_.isEmpty()) in["bucket"_L1] = bucket_;
+    if (!folder_.isEmpty()) in["prefix"_L1] = folder_;
+    if (!nextToken_.isEmpty()) in["nextToken"_L1] = nextToken_;
+    cluster_.account().call(
+        bucket_.isEmpty() ? u"riparium:ListBuckets"_s : u"riparium:ListObjects"_s, in, this,
+        [this, sequence](const QJsonObject& response) {
+            if (sequence == listSequence_) onListed(response);
+        },
+        [this, sequence](const QString& why) {
+            if (sequence == listSequence_) showFailure(why);
+        });
+}
+
+void S3Page::onListed(const QJsonObject& response) {
+    for (const QJsonValue it : response["buckets"_L1].toArray())
+        lines_.push_back(s3FolderLine(it["name"_L1].toString(), it["name"_L1].toString()));
+    for (const QJsonValue it : response["prefixes"_L1].toArray())
+        lines_.push_back(s3FolderLine(it.toString(), it.toString().mid(folder_.size())));
+    for (const QJsonValue it : response["objects"_L1].toArray()) {
+        const QString key = it["key"_L1].toString(), name = key.mid(folder_.size());
+        const qint64 size = it["size"_L1].toInteger();
+        if (name.isEmpty()) continue; // The marker of the folder itself.
+        lines_.push_back(
+            {key, {{name, u'1' + name, key}, {format::bytes(size), size}, timeCell(it["time"_L1])}});
+    }
+    nextToken_ = response["nextToken"_L1].toString();
+    more_->setVisible(!nextToken_.isEmpty());
+    if (!lines_.empty())
+        list_->empty().set(u"search"_s, tr("No matching names"), {}, {});
+    else if (bucket_.isEmpty())
+        list_->empty().set(
+            u"folder"_s, tr("No buckets"),
+            tr("Create a Firehose stream on the Pipelines page, or a bucket with the AWS CLI."), {});
+    else
+        list_->empty().set(
+            u"folder"_s, tr("No objects"),
+            tr("A Firehose stream writes an object when its buffer is full or its interval ends."), {});
+    list_->set(lines_);
+    if (!objectKey_.isEmpty()) list_->select(objectKey_);
+    // The table is hidden while it is empty, so it could not take the focus when the page was opened.
+    if (hasFocus()) takeFocus();
+}
+
+void S3Page::showFailure(const QString& message) {
+    if (!lines_.empty()) return banner_->showMessage(Banner::Kind::bad, message);
+    list_->empty().set(u"warning"_s, tr("Could not read from S3"), message, {});
+}
+
+void S3Page::onSelectionChanged() {
+    const QString key = list_->key();
+    if (key.isEmpty() || key == objectKey_) return;
+    showObject(bucket_.isEmpty() || key.endsWith(u'/') ? QString() : key);
+}
+
+void S3Page::showObject(const QString& key) {
+    objectKey_ = key;
+    preview_->setVisible(!key.isEmpty());
+    enableUnless(save_, key.isEmpty() ? tr("Select an object first.") : QString());
+    enableUnless(copy_,
+                 bucket_.isEmpty() && list_->key().isEmpty() ? tr("Select a bucket first.") : QString());
+    if (key.isEmpty()) return;
+    previewTitle_->setText(key.mid(folder_.size()));
+    previewNote_->clear();
+    previewText_->clear();
+    previewText_->setPlaceholderText(tr("Loading…"));
+    const auto show = [this, key](const QString& placeholder, const QJsonObject& response = {}) {
+        if (key != objectKey_) return;
+        const QString text = response["text"_L1].toString();
+        const bool isBinary = text.contains(QChar(u'\0'));
+        previewText_->setPlaceholderText(isBinary
+                                             ? tr("This object is not text. Save it to open it in another "
+                                                  "program.")
+                                             : placeholder);
+        previewText_->setPlainText(isBinary ? QString() : text);
+        previewNote_->setText(response["truncated"_L1].toBool() ? tr("Only the beginning is shown")
+                                                                : QString());
+    };
+    cluster_.account().call(
+        u"riparium:GetObjectPreview"_s, {{u"bucket"_s, bucket_}, {u"key"_s, key}}, this,
+        [show](const QJsonObject& response) { show(tr("The object is empty."), response); }, show);
+}
+
+void S3Page::activate() {
+    const QString key = list_->key();
+    if (bucket_.isEmpty()) return cluster_.go(u"s3"_s, {key});
+    if (key.endsWith(u'/')) return cluster_.go(u"s3"_s, {bucket_, key});
+    previewText_->setFocus();
+}
+
+void S3Page::goUp() {
+    cluster_.go(u"s3"_s,
+                folder_.isEmpty() ? QStringList() : QStringList{bucket_, s3FolderOf(folder_.chopped(1))});
+}
+
+void S3Page::copyUri() {
+    const QString selected = objectKey_.isEmpty() ? list_->key() : objectKey_;
+    const QString uri = bucket_.isEmpty()
+                            ? u"s3://%1/"_s.arg(selected)
+                            : u"s3://%1/%2"_s.arg(bucket_, selected.isEmpty() ? folder_ : selected);
+    QGuiApplication::clipboard()->setText(uri);
+    banner_->showMessage(Banner::Kind::info, tr("Copied %1").arg(uri));
+}
+
+void S3Page::saveObject() {
+    const auto save = [this, bucket = bucket_, key = objectKey_](const QString& path, const QString&) {
+        banner_->progress(tr("Saving %1…").arg(path));
+        cluster_.account().call(
+            u"riparium:SaveObject"_s, {{u"bucket"_s, bucket}, {u"key"_s, key}, {u"path"_s, path}}, this,
+            [this, path](const QJsonObject&) {
+                banner_->showMessage(Banner::Kind::info, tr("Saved %1").arg(path));
+            },
+            [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
+    };
+    promptSavePath(this, tr("Save the object"), objectKey_.section(u'/', -1), {tr("All files (*)")}, save);
+}
+
+} // namespace ui
