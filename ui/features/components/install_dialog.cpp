@@ -5,6 +5,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/features/components/component_monitor.h"
 
+#include <QCoreApplication>
 #include <QDialog>
 #include <QFormLayout>
 #include <QLabel>

@@ -43,7 +43,7 @@ const style::StateColors& colorsOf(api::Severity severity) {
     return c.info;
 }
 
-QString displayName(api::Severity severity) {
+QString severityName(api::Severity severity) {
     switch (severity) {
     case api::Severity::bad:
         return ProblemsDock::tr("serious");
@@ -172,7 +172,7 @@ void ProblemCard::set(api::Severity severity, const ProblemText& text) {
         if (links_[i]->text() != shown) links_[i]->setText(shown);
         links_[i]->setAccessibleName(u"%1: %2"_s.arg(text.title, text.links[i].text));
     }
-    setAccessibleName(u"%1: %2"_s.arg(displayName(severity_), text.title));
+    setAccessibleName(u"%1: %2"_s.arg(severityName(severity_), text.title));
     setAccessibleDescription(text.detail);
     update();
 }

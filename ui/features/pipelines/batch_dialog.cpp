@@ -8,6 +8,7 @@
 #include "ui/core/widgets/table_card.h"
 #include "ui/features/components/log_view.h"
 
+#include <QCoreApplication>
 #include <QDialog>
 #include <QJsonDocument>
 #include <QLabel>

@@ -9,6 +9,7 @@
 #include "ui/features/pipelines/function_fields.h"
 
 #include <QCheckBox>
+#include <QCoreApplication>
 #include <QFormLayout>
 #include <QLabel>
 #include <QPlainTextEdit>
