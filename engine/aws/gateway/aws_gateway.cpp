@@ -1,7 +1,9 @@
 #include "aws/gateway/aws_gateway.h"
 
 #include "aws/gateway/account_folder.h"
+#include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "aws/gateway/components/component_installs.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
@@ -9,6 +11,9 @@
 #include "aws/gateway/replicator.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/shape.h"
+#include "aws/gateway/upstream/broker_log_delivery.h"
+#include "aws/gateway/upstream/cluster_resources.h"
+#include "aws/gateway/upstream/forwarder.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
 #include "base/assert.h"
@@ -44,6 +49,9 @@ AwsGateway::~AwsGateway() {
 }
 
 base::Result<> AwsGateway::open() {
+    const auto upstream_url = parse_upstream_url(options_.upstream);
+    if (!upstream_url) return upstream_url.error();
+    options_.upstream = *upstream_url;
     std::error_code error;
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
     if (const auto safe = local::check_symlinks(options_.folder); !safe) return safe;
@@ -58,9 +66,13 @@ base::Result<> AwsGateway::open() {
     lock_ = std::move(*lock);
     if (const auto read = load_store(); !read) return read;
     if (const auto ready = local::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
+    component_installs_ = std::make_unique<ComponentInstalls>();
     upstream_ = std::make_unique<Upstream>(*this);
+    forwarder_ = std::make_unique<Forwarder>(*this, std::bind_front(&AwsGateway::serve, this));
+    broker_logs_ = std::make_unique<BrokerLogDelivery>(*this);
     mappings_ = std::make_unique<MappingReconciler>(*this);
     firehose_ = std::make_unique<FirehoseReconciler>(*this);
+    cloudwatch_ = std::make_unique<CloudWatchMonitor>(*this);
     if (const auto listens = set_listening(options_.listen); !listens) return listens;
     if (const auto saved = save(); !saved) return saved;
     RIPARIUM_ASSERT(!store_.iam.root_keys.empty(), "load_store() gives the root a key");
@@ -117,7 +129,11 @@ base::Result<> AwsGateway::listen() {
         // The service is named in the signature, so the gateway routes requests after authenticating them.
         return http::Server::open(loop_, {options_.address, port},
                                   http::Router().otherwise(std::bind_front(&AwsGateway::serve, this)),
-                                  {.handle_too_large = true});
+                                  {.max_body_bytes = max_firehose_request_bytes,
+                                   .max_streamed_body_bytes = 5ULL << 30U, // S3's limit for one upload.
+                                   .handle_too_large = true,
+                                   .handler_timeout = std::chrono::minutes(16), // A function may run for 15.
+                                   .is_streamed = &Forwarder::takes});
     };
     const std::uint16_t before = store_.journal.port;
     auto server = at(options_.port.value_or(before > 0 ? before : AccountOptions::default_port));
@@ -130,6 +146,7 @@ base::Result<> AwsGateway::listen() {
     server_ = std::move(*server);
     store_.journal.port = server_->port();
     endpoint_ = "http://" + net::Endpoint(options_.address, server_->port()).text();
+    upstream_->set_gateway_url(endpoint_);
     return {};
 }
 
@@ -216,6 +233,7 @@ void AwsGateway::run(const std::shared_ptr<Call>& call, const std::function<Json
 }
 
 void AwsGateway::serve(http::Request request, http::Responder respond) {
+    if (request.stream) return forwarder_->serve(std::move(request), std::move(respond));
     const auto call = std::make_shared<Call>(*this);
     HttpRequest head{request.method, request.target, request.headers};
     call->respond = [&it = *call, head = std::move(head),
@@ -229,7 +247,7 @@ void AwsGateway::serve(http::Request request, http::Responder respond) {
     } catch (const ApiError& error) {
         return call->respond({}, &error);
     }
-    run(call, call->operation->run);
+    run_with_upstream_resources(call);
 }
 
 void AwsGateway::call_as_owner(const std::string& service, const std::string& operation,
@@ -245,14 +263,20 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
         call->service = &service_by_name(service);
         call->operation = &call->service->operation(operation);
         const JsonObject in = base::parse_object(json).value_or(JsonObject());
-        // Use the cluster's own region.
-        if (const std::string arn = text_at(in, "clusterArn"); !iam::region_of(arn).empty())
-            call->region = iam::region_of(arn);
+        // The owner has no signature to name a region, so the first ARN that has one decides.
+        call->region = text_at(in, "region", call->region);
+        for (const char* member : {"clusterArn", "MSKSourceConfiguration.MSKClusterARN", "EventSourceArn",
+                                   "FunctionName", "Resource"})
+            if (const std::string arn = text_at(in, member);
+                arn.starts_with("arn:") && !iam::region_of(arn).empty()) {
+                call->region = iam::region_of(arn);
+                break;
+            }
         call->in = validate_input(in, call->operation->model->input, call->service->invalid);
     } catch (const ApiError& error) {
         return call->respond({}, &error);
     }
-    run(call, call->operation->run);
+    run_with_upstream_resources(call);
 }
 
 void AwsGateway::call_when_started(std::function<void()> then) {
@@ -289,6 +313,8 @@ void AwsGateway::reconcile() {
 
 void AwsGateway::on_tick() {
     scale_storage(*this);
+    broker_logs_->on_tick();
+    cloudwatch_->on_tick();
     for (const auto& [arn, replicator] : replicators_) replicator->on_tick();
     for (const auto& [arn, reconciler] : reconcilers_)
         reconciler->push_account_state(nullptr); // Retry failed updates.

@@ -13,7 +13,11 @@
 
 namespace gateway {
 
+class CloudWatchMonitor;
+class ComponentInstalls;
+class BrokerLogDelivery;
 class FirehoseReconciler;
+class Forwarder;
 class MappingReconciler;
 class Replicator;
 class Upstream;
@@ -32,6 +36,7 @@ public:
     const AccountOptions& options() const { return options_; }
     /// Whether the port is bound to loopback.
     bool is_local() const { return options_.address.starts_with("127."); }
+    storage::Disk& disk() { return disk_; }
     const base::Clock& clock() const { return clock_; }
     base::TimestampMs now() const { return clock_.wall_ms(); }
 
@@ -49,9 +54,11 @@ public:
     /// Returns null if there is no such cluster.
     ClusterReconciler* reconciler(const std::string& arn);
     const Replicator* replicator(const std::string& arn) const;
+    ComponentInstalls& component_installs() { return *component_installs_; }
     Upstream& upstream() { return *upstream_; }
     MappingReconciler& mappings() { return *mappings_; }
     FirehoseReconciler& firehose() { return *firehose_; }
+    CloudWatchMonitor& cloudwatch() { return *cloudwatch_; }
     /// Runs one step of a call and responds, unless the step is waiting for a cluster.
     void run(const std::shared_ptr<Call>& call, const std::function<JsonObject(Call&)>& step);
     void call_as_owner(const std::string& service, const std::string& operation, const std::string& json,
@@ -82,12 +89,16 @@ private:
     std::function<void()> on_started_;
     net::Loop loop_{"gateway"}; // Declared before the objects that use it.
     net::Timer tick_timer_{loop_};
+    std::unique_ptr<ComponentInstalls> component_installs_;
     std::unique_ptr<Upstream> upstream_; // Declared before its users.
+    std::unique_ptr<Forwarder> forwarder_;
+    std::unique_ptr<BrokerLogDelivery> broker_logs_;
     std::unique_ptr<http::Server> server_;
     std::map<std::string, std::shared_ptr<ClusterReconciler>> reconcilers_; ///< Keyed by ARN.
     std::map<std::string, std::shared_ptr<Replicator>> replicators_;
     std::unique_ptr<MappingReconciler> mappings_;
     std::unique_ptr<FirehoseReconciler> firehose_;
+    std::unique_ptr<CloudWatchMonitor> cloudwatch_;
 };
 
 } // namespace gateway

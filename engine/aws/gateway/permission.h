@@ -12,15 +12,19 @@ namespace gateway {
 /// The resource that an action is authorized against.
 struct Resource {
     enum class Type {
-        any,       ///< "*": the operation lists resources, or creates one whose ARN is not known yet.
-        arn,       ///< The member is an ARN. Without one the resource is "*".
-        secret,    ///< The member is a secret's name or ARN.
-        key,       ///< The member is a KMS key's ID, ARN or alias.
-        user,      ///< This type and the following ones: the member is the resource's name.
-        role,      ///< An IAM role.
-        policy,    ///< A managed IAM policy.
-        alarm,     ///< A CloudWatch alarm.
-        log_group, ///< A CloudWatch Logs group.
+        any,             ///< "*": the operation lists resources, or creates one whose ARN is not known yet.
+        arn,             ///< The member is an ARN. Without one the resource is "*".
+        secret,          ///< The member is a secret's name or ARN.
+        key,             ///< The member is a KMS key's ID, ARN or alias.
+        mapping,         ///< The member is the UUID of an event source mapping.
+        user,            ///< This type and the following ones: the member is the resource's name.
+        role,            ///< An IAM role.
+        policy,          ///< A managed IAM policy.
+        profile,         ///< An IAM instance profile.
+        dashboard,       ///< A CloudWatch dashboard.
+        alarm,           ///< A CloudWatch alarm.
+        log_group,       ///< A CloudWatch Logs group.
+        delivery_stream, ///< A Firehose stream.
     };
     Type type = Type::any;
     std::string_view member; ///< The input member that names it. For a list, every item is authorized.

@@ -1,6 +1,8 @@
 #include "aws/gateway/protocols.h"
 
+#include "aws/gateway/authentication.h"
 #include "aws/gateway/authorization.h"
+#include "aws/gateway/cloudwatch/cbor_protocol.h"
 #include "aws/gateway/encodings.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/shape.h"
@@ -25,15 +27,13 @@ JsonObject json_body(const HttpRequest& request, const Call& call) {
 }
 
 JsonObject parse_rest_request(const HttpRequest& request, Call& call) {
-    const std::size_t mark = std::min(request.target.find('?'), request.target.size());
-    const std::string line = request.method + ' ' + request.target.substr(0, mark);
+    const std::string line = request.method + ' ' + std::string(request.path());
     for (const Operation& operation : call.service->operations) {
         JsonObject labels;
         if (!matches_route(operation.model->route, line, labels)) continue;
         call.operation = &operation;
         JsonObject given = json_body(request, call);
-        for (const auto& [name, value] :
-             iam::parse_query_string(request.target.substr(std::min(mark + 1, request.target.size()))))
+        for (const auto& [name, value] : query_of(request))
             if (const Shape* member = operation.model->input.member(name);
                 member && member->type == Shape::Type::list)
                 make_array_at(given, name).emplace_back(base::as_utf8(value));
@@ -62,6 +62,7 @@ JsonObject parse_query_request(const HttpRequest& request, Call& call) {
 
 /// Finds the operation and returns its unvalidated parameters.
 JsonObject read_parameters(const HttpRequest& request, Call& call) {
+    if (is_cbor_protocol(request)) return parse_cbor_request(request, call);
     if (call.service->accepts(Protocols::rest_json)) return parse_rest_request(request, call);
     const std::string target = iam::value_of(request.headers, "x-amz-target");
     Protocols used = Protocols::aws_json;
@@ -101,23 +102,26 @@ std::string xml_response(const Call& call, JsonObject out, const ApiError* error
 
 } // namespace
 
+iam::Pairs query_of(const HttpRequest& request) {
+    return iam::parse_query_string(
+        std::string_view(request.target).substr(std::min(request.path().size() + 1, request.target.size())));
+}
+
 bool is_query_protocol(const HttpRequest& request) {
     return (request.target == "/" || request.target.starts_with("/?")) &&
            iam::value_of(request.headers, "x-amz-target").empty();
 }
 
 void parse_call(const HttpRequest& request, Call& call) {
-    if (request.too_large)
+    const std::size_t max_bytes = iam::value_of(request.headers, "x-amz-target").starts_with("Firehose_")
+                                      ? max_firehose_request_bytes
+                                      : http::default_max_body_bytes;
+    if (request.too_large || request.body.size() > max_bytes)
         throw ApiError{413,
                        "RequestEntityTooLargeException",
-                       fmt::format("Request must be smaller than {} bytes.", http::default_max_body_bytes),
+                       fmt::format("Request must be smaller than {} bytes.", max_bytes),
                        {}};
     authenticate(request, call);
-    if (!iam::value_of(request.headers, "smithy-protocol").empty())
-        throw ApiError{415,
-                       "UnsupportedMediaTypeException",
-                       "Riparium supports the JSON and Query protocols, but not CBOR.",
-                       {}};
     const JsonObject given = read_parameters(request, call);
     call.in = validate_input(given, call.operation->model->input, call.service->invalid);
     authorize(call);
@@ -135,6 +139,7 @@ http::Response build_http_response(const HttpRequest& request, const Call& call,
                                    const ApiError* error) {
     http::Response page{error ? error->status : 200, "application/json", {}, {{"x-amzn-RequestId", call.id}}};
     if (error) page.headers.emplace_back("x-amzn-ErrorType", error->type);
+    if (is_cbor_protocol(request)) return cbor_response(std::move(page), out, error);
     if (is_query_protocol(request)) {
         page.content_type = "text/xml";
         page.body = xml_response(call, out, error);

@@ -41,7 +41,10 @@ struct Service {
     bool accepts(Protocols protocol) const;
 };
 
-/// Throws if the service is unknown. The first call loads the models, and aborts on a declaration error.
+/// Returns null if the service is not native. The first call loads the models, and aborts on a declaration
+/// error.
+const Service* find_service(std::string_view name);
+/// Throws if the service is not native.
 const Service& service_by_name(std::string_view name);
 
 /// Validates input against an operation of another service, for handlers that act on its behalf. Throws an
@@ -55,8 +58,13 @@ std::vector<Service> declared_services();
 std::vector<std::string> declaration_errors(const Service& service, const ServiceModel& model);
 
 // Defined in services/.
+std::vector<Operation> upstream_operations();
+Service lambda_service();
+std::vector<Operation> function_operations();
+std::vector<Operation> cloudwatch_alarm_operations();
 std::vector<Operation> cluster_operations(), update_operations(), configuration_operations(),
     topic_operations(), access_operations(), replicator_operations(), cost_operations();
+Service firehose_service();
 Service sts_service(), iam_service(), secretsmanager_service(), kms_service(), acm_pca_service(),
     ec2_service(), logs_service(), cloudwatch_service(), application_autoscaling_service(),
     riparium_service();

@@ -15,6 +15,10 @@ def each(names, value=ALL):
 
 REQUIRED = {'required': True}
 
+MAPPING_SETTINGS = ('FunctionName Enabled BatchSize MaximumBatchingWindowInSeconds FilterCriteria DestinationConfig MaximumRetryAttempts '
+                    'MaximumRecordAgeInSeconds BisectBatchOnFunctionError FunctionResponseTypes SourceAccessConfigurations KMSKeyArn '
+                    'AmazonManagedKafkaEventSourceConfig SelfManagedKafkaEventSourceConfig ProvisionedPollerConfig MetricsConfig LoggingConfig')
+
 # The names in botocore, where they differ from the name in a SigV4 credential scope.
 BOTOCORE_NAMES = {'monitoring': 'cloudwatch'}
 
@@ -37,57 +41,94 @@ OPERATIONS = {
                                  'topicReplication logDelivery',
     },
     'iam': {
-        **each('GetUser DeleteUser PutUserPolicy GetUserPolicy DeleteUserPolicy CreateAccessKey DeleteAccessKey GetRole DeleteRole '
-               'UpdateAssumeRolePolicy PutRolePolicy GetRolePolicy DeleteRolePolicy DeletePolicy AttachUserPolicy AttachRolePolicy '
-               'DetachUserPolicy DetachRolePolicy'),
-        **each('ListUsers ListRoles ListPolicies', ''),
-        **each('ListUserPolicies ListAccessKeys ListAttachedUserPolicies', 'UserName'),
-        **each('ListRolePolicies ListAttachedRolePolicies', 'RoleName'),
-        'CreateUser': 'UserName PermissionsBoundary',
-        'CreateRole': 'RoleName AssumeRolePolicyDocument PermissionsBoundary',
-        'CreatePolicy': 'PolicyName PolicyDocument',
+        **each('CreateUser GetUser UpdateUser DeleteUser TagUser UntagUser PutUserPolicy GetUserPolicy DeleteUserPolicy CreateAccessKey '
+               'UpdateAccessKey DeleteAccessKey DeleteLoginProfile CreateRole GetRole UpdateRole UpdateRoleDescription DeleteRole TagRole '
+               'UntagRole UpdateAssumeRolePolicy PutRolePolicy GetRolePolicy DeleteRolePolicy'),
+        **each('CreatePolicy GetPolicy DeletePolicy TagPolicy UntagPolicy CreatePolicyVersion GetPolicyVersion SetDefaultPolicyVersion '
+               'DeletePolicyVersion AttachUserPolicy AttachRolePolicy DetachUserPolicy DetachRolePolicy PutUserPermissionsBoundary '
+               'PutRolePermissionsBoundary DeleteUserPermissionsBoundary DeleteRolePermissionsBoundary'),
+        **each('CreateInstanceProfile GetInstanceProfile DeleteInstanceProfile AddRoleToInstanceProfile RemoveRoleFromInstanceProfile '
+               'TagInstanceProfile UntagInstanceProfile'),
+        **each('ListUsers ListRoles ListInstanceProfiles', 'PathPrefix'),
+        **each('ListUserPolicies ListAccessKeys ListAttachedUserPolicies ListUserTags ListGroupsForUser ListMFADevices ListSSHPublicKeys '
+               'ListSigningCertificates ListServiceSpecificCredentials', 'UserName'),
+        **each('ListRolePolicies ListAttachedRolePolicies ListRoleTags ListInstanceProfilesForRole', 'RoleName'),
+        **each('ListPolicyTags ListPolicyVersions', 'PolicyArn'),
+        'ListInstanceProfileTags': 'InstanceProfileName',
+        'ListVirtualMFADevices': 'AssignmentStatus',
+        'ListPolicies': 'Scope OnlyAttached PathPrefix',
+        'ListEntitiesForPolicy': 'PolicyArn EntityFilter',
         'SimulatePrincipalPolicy': 'PolicySourceArn ActionNames ResourceArns ResourcePolicy',
+    },
+    'lambda': {
+        **each('GetEventSourceMapping ListEventSourceMappings DeleteEventSourceMapping ListTags TagResource UntagResource'),
+        'CreateEventSourceMapping': 'EventSourceArn SelfManagedEventSource Topics StartingPosition StartingPositionTimestamp Tags ' + MAPPING_SETTINGS,
+        'UpdateEventSourceMapping': 'UUID ' + MAPPING_SETTINGS,
     },
     'sts': {
         'GetCallerIdentity': ALL,
-        'AssumeRole': 'RoleArn RoleSessionName DurationSeconds ExternalId Policy',
+        'AssumeRole': 'RoleArn RoleSessionName DurationSeconds ExternalId Policy PolicyArns',
         'GetSessionToken': 'DurationSeconds',
     },
     'secretsmanager': {
-        **each('GetSecretValue DescribeSecret DeleteSecret RestoreSecret'),
+        **each('GetSecretValue DescribeSecret DeleteSecret RestoreSecret UpdateSecretVersionStage TagResource UntagResource '
+               'GetRandomPassword'),
+        **each('GetResourcePolicy DeleteResourcePolicy', 'SecretId'),
+        'PutResourcePolicy': 'SecretId ResourcePolicy BlockPublicPolicy',
+        'ListSecretVersionIds': 'SecretId IncludeDeprecated',
         'CreateSecret': 'Name Tags Description KmsKeyId ClientRequestToken SecretString',
         'UpdateSecret': 'SecretId Description KmsKeyId ClientRequestToken SecretString',
         'PutSecretValue': 'SecretId VersionStages ClientRequestToken SecretString',
         'ListSecrets': 'MaxResults NextToken IncludePlannedDeletion Filters',
     },
-    'kms': {'CreateKey': 'Description', 'DescribeKey': 'KeyId', 'ListKeys': '', 'CreateAlias': ALL},
-    'acm-pca': {
-        **each('DescribeCertificateAuthority GetCertificateAuthorityCertificate GetCertificate'),
-        'CreateCertificateAuthority': '',
-        'ListCertificateAuthorities': 'MaxResults NextToken',
-        'IssueCertificate': 'CertificateAuthorityArn Csr Validity',
+    'kms': {
+        **each('UpdateKeyDescription EnableKey DisableKey ScheduleKeyDeletion CancelKeyDeletion GetKeyPolicy PutKeyPolicy '
+               'EnableKeyRotation DisableKeyRotation GetKeyRotationStatus TagResource UntagResource CreateAlias UpdateAlias DeleteAlias'),
+        **each('DescribeKey ListResourceTags ListAliases', 'KeyId'),
+        'CreateKey': 'Description Policy BypassPolicyLockoutSafetyCheck KeyUsage KeySpec CustomerMasterKeySpec Origin MultiRegion Tags',
+        'ListKeys': '',
     },
+    'acm-pca': {
+        **each('DescribeCertificateAuthority UpdateCertificateAuthority DeleteCertificateAuthority RestoreCertificateAuthority '
+               'GetCertificateAuthorityCsr ImportCertificateAuthorityCertificate GetCertificateAuthorityCertificate GetCertificate '
+               'RevokeCertificate TagCertificateAuthority UntagCertificateAuthority'),
+        'CreateCertificateAuthority': 'CertificateAuthorityConfiguration RevocationConfiguration CertificateAuthorityType '
+                                      'KeyStorageSecurityStandard UsageMode Tags',
+        'ListCertificateAuthorities': 'MaxResults NextToken',
+        'ListTags': 'CertificateAuthorityArn',
+        'IssueCertificate': 'CertificateAuthorityArn Csr Validity TemplateArn',
+    },
+    'firehose': each('CreateDeliveryStream DescribeDeliveryStream ListDeliveryStreams UpdateDestination DeleteDeliveryStream PutRecord '
+                     'PutRecordBatch TagDeliveryStream UntagDeliveryStream ListTagsForDeliveryStream StartDeliveryStreamEncryption '
+                     'StopDeliveryStreamEncryption'),
     'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': ''},
     'logs': {
-        **each('CreateLogGroup DeleteLogGroup', 'logGroupName'),
-        'DescribeLogGroups': 'logGroupNamePrefix limit nextToken',
+        **each('CreateLogGroup DeleteLogGroup PutRetentionPolicy DeleteRetentionPolicy PutLogGroupDeletionProtection TagResource '
+               'UntagResource ListTagsForResource TagLogGroup UntagLogGroup ListTagsLogGroup CreateLogStream DeleteLogStream'),
+        'AssociateKmsKey': 'logGroupName kmsKeyId',
+        'DisassociateKmsKey': 'logGroupName',
+        'DescribeLogGroups': 'logGroupNamePrefix logGroupNamePattern logGroupIdentifiers limit nextToken',
+        'DescribeLogStreams': 'logGroupName logStreamNamePrefix orderBy descending limit nextToken',
+        'PutLogEvents': 'logGroupName logStreamName logEvents',
+        'GetLogEvents': 'logGroupName logStreamName startTime endTime startFromHead limit nextToken',
         'FilterLogEvents': 'logGroupName logStreamNames logStreamNamePrefix startTime endTime filterPattern limit nextToken',
     },
     'monitoring': {
         'GetMetricStatistics': 'Namespace MetricName Dimensions StartTime EndTime Period Statistics',
         'GetMetricData': 'MetricDataQueries StartTime EndTime ScanBy',
         'ListMetrics': 'Namespace MetricName Dimensions NextToken',
-        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions Namespace MetricName Dimensions Period '
-                          'Statistic EvaluationPeriods DatapointsToAlarm Threshold ComparisonOperator TreatMissingData',
-        'DescribeAlarms': 'AlarmNames AlarmNamePrefix StateValue NextToken',
-        'DeleteAlarms': ALL,
+        'PutMetricAlarm': 'AlarmName AlarmDescription ActionsEnabled OKActions AlarmActions InsufficientDataActions Namespace MetricName '
+                          'Dimensions Period Unit Statistic ExtendedStatistic EvaluateLowSampleCountPercentile EvaluationPeriods '
+                          'DatapointsToAlarm Threshold ThresholdMetricId ComparisonOperator TreatMissingData Metrics Tags',
+        'DescribeAlarms': 'AlarmNames AlarmNamePrefix AlarmTypes StateValue ActionPrefix MaxRecords NextToken',
+        'SetAlarmState': 'AlarmName StateValue StateReason',
+        **each('DeleteAlarms PutDashboard GetDashboard ListDashboards DeleteDashboards ListTagsForResource TagResource UntagResource'),
     },
     'application-autoscaling': {
-        **each('DeregisterScalableTarget DeleteScalingPolicy', 'ServiceNamespace ResourceId ScalableDimension'),
-        'RegisterScalableTarget': 'ServiceNamespace ResourceId ScalableDimension MinCapacity MaxCapacity RoleARN',
+        **each('RegisterScalableTarget DeregisterScalableTarget DeleteScalingPolicy TagResource UntagResource ListTagsForResource'),
         'PutScalingPolicy': 'ServiceNamespace ResourceId ScalableDimension PolicyName PolicyType TargetTrackingScalingPolicyConfiguration',
-        'DescribeScalableTargets': 'ServiceNamespace ResourceIds NextToken',
-        'DescribeScalingPolicies': 'ServiceNamespace ResourceId NextToken',
+        'DescribeScalableTargets': 'ServiceNamespace ResourceIds ScalableDimension MaxResults NextToken',
+        'DescribeScalingPolicies': 'ServiceNamespace ResourceId ScalableDimension PolicyNames MaxResults NextToken',
     },
 }
 
@@ -114,8 +155,16 @@ OVERRIDES = {
         'replicationInfoList[].consumerGroupReplication': {'only': 'consumerGroupsToExclude consumerGroupsToReplicate '
                                                                    'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
     },
+    'lambda': {
+        # The handlers reject a schema registry.
+        'SchemaRegistryConfig': {'only': 'SchemaRegistryURI EventRecordFormat'},
+        # botocore's pattern needs two characters, but Kafka allows one.
+        'Topics[]': {'pattern': '[a-zA-Z0-9_.-]+'},
+        **each('Filters[].Pattern SourceAccessConfigurations[].Type SourceAccessConfigurations[].URI', REQUIRED),
+    },
     # On AWS the user defaults to the caller.
-    'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName DeleteAccessKey.UserName', REQUIRED),
+    'iam': each('GetUser.UserName CreateAccessKey.UserName ListAccessKeys.UserName UpdateAccessKey.UserName DeleteAccessKey.UserName',
+                REQUIRED),
     'sts': {
         # AWS's minimum is 900 seconds. Shorter sessions let users test expiry.
         'DurationSeconds': {'min': 1},
@@ -130,18 +179,44 @@ OVERRIDES = {
         'Filters[].Key': {**REQUIRED, 'enum': ['name', 'description', 'tag-key', 'tag-value', 'all']},
         'Filters[].Values': REQUIRED,
     },
-    # Only relative validity periods are emulated.
-    'acm-pca': {'Validity.Value': {'max': 36500}, 'Validity.Type': {'enum': ['DAYS', 'MONTHS', 'YEARS']}},
+    'firehose': {
+        # The handlers reject these sources and destinations, and format conversion, so their members do not matter.
+        **{name + 'Destination' + suffix: {'only': ''} for suffix in ('Configuration', 'Update') for name in
+           'Redshift Elasticsearch Amazonopensearchservice AmazonOpenSearchServerless Splunk HttpEndpoint Snowflake Iceberg'.split()},
+        **each('KinesisStreamSourceConfiguration DatabaseSourceConfiguration', {'only': ''}),
+        'DataFormatConversionConfiguration': {'only': 'Enabled'},
+        # The root may leave roles out. The handlers require them of other callers.
+        **each('RoleARN AuthenticationConfiguration', {'required': None}),
+        # botocore's pattern also allows a backslash. The other one does not match the names of all time zones.
+        'TopicName': {'pattern': '[a-zA-Z0-9._-]+'},
+        'CustomTimeZone': {'pattern': '[a-zA-Z0-9/_+-]*'},
+    },
+    # Only symmetric encryption keys are emulated.
+    'kms': {
+        **each('KeySpec CustomerMasterKeySpec', {'enum': ['SYMMETRIC_DEFAULT']}),
+        'KeyUsage': {'enum': ['ENCRYPT_DECRYPT']},
+        'Origin': {'enum': ['AWS_KMS']},
+        # The API reference states this range, but botocore does not.
+        'PendingWindowInDays': {'min': 7, 'max': 30},
+    },
+    'acm-pca': {
+        # Only relative validity periods are emulated.
+        'Validity.Value': {'max': 36500},
+        'Validity.Type': {'enum': ['DAYS', 'MONTHS', 'YEARS']},
+        'CertificateAuthorityConfiguration': {'only': 'KeyAlgorithm SigningAlgorithm Subject'},
+        'UpdateCertificateAuthority.Status': {'enum': ['ACTIVE', 'DISABLED']},
+    },
     # logGroupIdentifier, the alternative, is not emulated.
-    'logs': {'FilterLogEvents.logGroupName': REQUIRED},
+    'logs': {'logGroupName': REQUIRED},
     'monitoring': {
-        # Metric math, percentiles, units and anomaly detection are not emulated.
-        'MetricDataQueries[]': {'only': 'Id Label ReturnData MetricStat'},
-        'MetricStat': {'only': 'Metric Period Stat'},
-        **each('Statistics Metric.Namespace Metric.MetricName PutMetricAlarm.Namespace PutMetricAlarm.MetricName PutMetricAlarm.Period '
-               'Statistic EvaluationPeriods Threshold', REQUIRED),
-        'ComparisonOperator': {**REQUIRED, 'enum': ['GreaterThanThreshold', 'GreaterThanOrEqualToThreshold', 'LessThanThreshold',
-                                                    'LessThanOrEqualToThreshold']},
+        # Percentiles are stored in alarms, but not computed.
+        **each('Statistics EvaluationPeriods ComparisonOperator', REQUIRED),
+        # The API reference states these limits, but botocore does not.
+        'MetricDataQueries': {'max': 500},
+        # The label of an expression is copied to each of its series.
+        **each('MetricDataQueries[].Label Metrics[].Label', {'max': 1024}),
+        **each('MetricDataQueries[].Id Metrics[].Id', {'pattern': '[a-z][a-zA-Z0-9_]*'}),
+        'PutDashboard.DashboardName': {'pattern': '[a-zA-Z0-9_-]{1,255}'},
         # botocore has no limits here, and the handlers multiply these numbers.
         **each('Period PutMetricAlarm.EvaluationPeriods DatapointsToAlarm', {'max': 86400}),
     },
@@ -149,10 +224,13 @@ OVERRIDES = {
     'application-autoscaling': {
         **each('RegisterScalableTarget.ServiceNamespace DeregisterScalableTarget.ServiceNamespace PutScalingPolicy.ServiceNamespace '
                'DeleteScalingPolicy.ServiceNamespace', {'enum': ['kafka']}),
+        # botocore has no minimum here, and an empty page would never end.
+        'MaxResults': {'min': 1},
         'ScalableDimension': {'enum': ['kafka:broker-storage:VolumeSize']},
         **each('MinCapacity MaxCapacity', {'min': 1, 'max': 16384}),
         'PolicyType': {**REQUIRED, 'enum': ['TargetTrackingScaling']},
-        'TargetTrackingScalingPolicyConfiguration': {**REQUIRED, 'only': 'TargetValue DisableScaleIn PredefinedMetricSpecification'},
+        'TargetTrackingScalingPolicyConfiguration': {**REQUIRED, 'only': 'TargetValue DisableScaleIn PredefinedMetricSpecification '
+                                                                         'ScaleInCooldown ScaleOutCooldown'},
         'PredefinedMetricSpecification': {**REQUIRED, 'only': 'PredefinedMetricType'},
         'PredefinedMetricType': {'enum': ['KafkaBrokerStorageUtilization']},
     },

@@ -9,8 +9,12 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "aws/gateway/components/component_installs.h"
 #include "aws/gateway/operations.h"
+#include "aws/gateway/pipelines/firehose_reconciler.h"
+#include "aws/gateway/pipelines/mapping_reconciler.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
 #include "aws/iam/policy_lint.h"
 #include "aws/msk/description.h"
@@ -18,6 +22,7 @@
 #include "aws/msk/import.h"
 #include "base/assert.h"
 #include "base/enum_names.h"
+#include "kafka/metadata/kafka_release.h"
 #include "session/local/security/account_file.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
@@ -33,6 +38,8 @@ JsonObject get_account(Call& call) {
                    {"folder", call.gateway.options().folder.string()},
                    {"anyCredentials", call.gateway.identity_store().any_credentials},
                    {"notes", JsonArray()}};
+    out["upstream"] = JsonObject{{"url", call.gateway.upstream().url()},
+                                 {"available", call.gateway.upstream().is_available()}};
     for (const JournalNote& note : call.store().journal.notes)
         make_array_at(out, "notes").push_back(to_json(note));
     base::merge(out, to_json(call.store().settings));
@@ -153,6 +160,27 @@ JsonObject forget_cluster(Call& call) {
     return {};
 }
 
+/// Starts a FAILED cluster again. On AWS such a cluster can only be deleted, but here the cause is usually
+/// temporary, such as an address range that another process was using.
+JsonObject restart_cluster(Call& call) {
+    Cluster& cluster = cluster_of(call);
+    const msk::ClusterState state = live_cluster_info(call.gateway, cluster).state;
+    if (state != msk::ClusterState::failed)
+        throw_api_error("ValidationException",
+                        fmt::format("Only a FAILED cluster can be restarted, and {} is {}.",
+                                    cluster.info.name, base::enum_name(state)));
+    if (cluster.info.state == msk::ClusterState::failed) { // Its creation has not finished.
+        cluster.info.state = msk::ClusterState::creating;
+        cluster.info.state_info = {};
+        cluster.work = PendingWork{.since = call.now,
+                                   .wanted = cluster.info.provisioned,
+                                   .monitoring = cluster.info.provisioned.has_value()};
+    }
+    if (ClusterReconciler* reconciler = call.gateway.reconciler(cluster.info.arn))
+        reconciler->request_restart();
+    return {{"clusterArn", cluster.info.arn}};
+}
+
 /// Lists users and roles with their policies, but without secret keys.
 JsonObject list_all_identities(Call& call) {
     JsonArray all;
@@ -161,7 +189,7 @@ JsonObject list_all_identities(Call& call) {
             JsonObject one = only(to_json(identity), {"policies", "attached", "trust"});
             base::merge(one, {{"name", name},
                               {"kind", users ? "User" : "Role"},
-                              {"arn", users ? iam::user_arn(name) : iam::role_arn(name)}});
+                              {"arn", call.store().iam.arn_of(users ? "user" : "role", name)}});
             for (const auto& [id, secret] : identity.access_keys) make_array_at(one, "keys").emplace_back(id);
             all.push_back(std::move(one));
         }
@@ -194,6 +222,7 @@ msk::Properties settings_from_sources(const api::ResponseBody& response,
 /// Keeps only the configs that an MSK configuration allows and that differ from MSK's defaults.
 void keep_exportable_settings(msk::ExportModel& plan, const msk::ClusterInfo& info) {
     if (info.serverless) return plan.settings.clear();
+    plan.settings.erase(std::string(metadata::kafka_version_key));    // The request has the version.
     plan.settings.emplace("unclean.leader.election.enable", "false"); // Kafka's default differs from MSK's.
     const msk::Properties defaults = msk::default_settings(info);
     std::erase_if(plan.settings, [&](const auto& one) {
@@ -311,6 +340,14 @@ JsonObject import_cluster(Call& call) {
             {"guesses", base::array_of(imported->warnings)}};
 }
 
+JsonObject describe_pipelines(Call& call) {
+    JsonArray all;
+    for (const auto& statuses : {call.gateway.mappings().statuses(), call.gateway.firehose().statuses()})
+        for (const pipelines::PipelineStatus& status : statuses)
+            if (call.is_in_region(status.arn)) all.push_back(to_json(status));
+    return {{"pipelines", std::move(all)}};
+}
+
 } // namespace
 
 Service riparium_service() {
@@ -324,14 +361,21 @@ Service riparium_service() {
          {"PutEndpoint", aws_json, writes, needs("riparium:PutEndpoint", any_resource), put_endpoint},
          {"AdoptCluster", aws_json, writes, needs("riparium:AdoptCluster", any_resource), adopt_cluster},
          {"ForgetCluster", aws_json, writes, needs("riparium:ForgetCluster", any_resource), forget_cluster},
+         {"RestartCluster", aws_json, writes, needs("riparium:RestartCluster", cluster_resource),
+          restart_cluster},
          {"ListIdentities", aws_json, reads, needs("riparium:ListIdentities", any_resource),
           list_all_identities},
+         {"DescribePipelines", aws_json, reads, needs("riparium:DescribePipelines", any_resource),
+          describe_pipelines},
          {"CheckPolicy", aws_json, reads, needs("riparium:CheckPolicy", any_resource), check_policy},
          {"GetPolicyTemplate", aws_json, reads, needs("riparium:GetPolicyTemplate", cluster_resource),
           policy_template},
          {"ExportCluster", aws_json, reads, needs("riparium:ExportCluster", cluster_resource),
           export_cluster},
          {"ImportCluster", aws_json, writes, needs("riparium:ImportCluster", any_resource), import_cluster}}};
+    std::ranges::move(upstream_operations(), std::back_inserter(service.operations));
+    std::ranges::move(function_operations(), std::back_inserter(service.operations));
+    std::ranges::move(component_operations(), std::back_inserter(service.operations));
     std::ranges::move(cost_operations(), std::back_inserter(service.operations));
     return service;
 }

@@ -1,42 +1,14 @@
-// The stored state of each AWS service other than MSK. STS stores nothing, because its tokens are signed.
-// Plain values; any thread. Private to engine/aws/gateway.
+// The stored state of each AWS service other than MSK and IAM. STS stores nothing, because its tokens are
+// signed. Plain values; any thread. Private to engine/aws/gateway.
 #pragma once
 
+#include "aws/gateway/store/iam_store.h"
 #include "base/clock.h"
 #include "base/json_fields.h"
 
 #include <map>
 
 namespace gateway {
-
-// ---- IAM
-
-/// A user or a role.
-struct IamIdentity {
-    std::string id;
-    base::TimestampMs created = 0;
-    std::string trust_policy;                           ///< Roles only.
-    std::map<std::string, std::string> access_keys;     ///< Secret keys by ID. Users only.
-    std::map<std::string, std::string> inline_policies; ///< Documents by name.
-    std::vector<std::string> attached_policies;         ///< Names of managed policies.
-
-    void fields(base::JsonFields& f);
-    bool operator==(const IamIdentity&) const = default;
-};
-
-/// Its JSON is the document that iam::IdentityStore reads. A cluster that starts without the gateway reads it
-/// from account.json.
-struct IamStore {
-    bool any_credentials = true; ///< An unknown access key acts as the root.
-    std::string session_key;     ///< Signs session tokens.
-    std::map<std::string, std::string> root_keys;
-    std::map<std::string, IamIdentity> users, roles;     ///< By name.
-    std::map<std::string, std::string> managed_policies; ///< Documents by name.
-    std::vector<std::string> deleted_keys;               ///< Rejected even with `any_credentials`.
-
-    void fields(base::JsonFields& f);
-    bool operator==(const IamStore&) const = default;
-};
 
 // ---- Secrets Manager
 
@@ -65,6 +37,7 @@ struct Secret {
     std::string kms_key; ///< Empty for the AWS managed key.
     std::optional<std::vector<SecretTag>> tags;
     SecretVersion current, previous;
+    std::string policy; ///< The resource policy, or empty.
     std::optional<base::TimestampMs> deleted, recoverable_until;
 
     /// Whether it is deleted and its recovery window has ended.
@@ -92,6 +65,12 @@ struct KmsKey {
     std::string arn, id, description;
     base::TimestampMs created = 0;
     std::set<std::string> aliases = {};
+    std::string policy = {}; ///< Empty for the default key policy.
+    ResourceTags tags = {};
+    bool disabled = false, multi_region = false, aws_managed = false;
+    std::optional<std::int64_t> rotation_days = {}; ///< Set while rotation is enabled.
+    std::optional<base::TimestampMs> deletion_date =
+        {}; ///< Set while deletion is pending; implies `disabled`.
 
     void fields(base::JsonFields& f);
     bool operator==(const KmsKey&) const = default;
@@ -113,6 +92,13 @@ struct KmsStore {
 struct PrivateCa {
     std::string arn;
     std::map<std::string, std::string> certificates; ///< PEM by ARN.
+    std::set<std::string> revoked;                   ///< The ARNs of certificates.
+    base::JsonObject settings; ///< The members of AWS's CertificateAuthority that requests have set.
+    base::TimestampMs created = 0;
+    std::optional<base::TimestampMs> restorable_until; ///< Set while it is deleted.
+    bool disabled = false;
+    std::string signing_request, imported_certificate, imported_chain; ///< PEM, or empty.
+    ResourceTags tags;
 
     void fields(base::JsonFields& f);
     bool operator==(const PrivateCa&) const = default;
@@ -129,11 +115,15 @@ struct AcmPcaStore {
 
 /// The resources that were created because a request named them. Those of the default VPC are not stored.
 struct Ec2Store {
+    static constexpr const char* default_vpc = "vpc-00000000000000001";
     static constexpr const char* default_security_group = "sg-00000000000000001";
 
     std::map<std::string, std::int64_t> subnet_azs; ///< Zero-based AZ index by subnet ID.
     std::set<std::string> security_groups;
+    std::set<std::string> upstream_ids; ///< Those of the above that were found in the AWS emulator.
 
+    /// Whether the ID exists only here: it belongs to the default VPC, or was created for a request.
+    bool is_own(const std::string& id) const;
     /// These two add the resources of the default VPC, which has one subnet per AZ.
     std::map<std::string, std::int64_t> all_subnet_azs() const;
     std::set<std::string> all_security_groups() const;
@@ -162,18 +152,30 @@ struct CloudWatchMetric {
     bool operator==(const CloudWatchMetric&) const = default;
 };
 
-/// The metric's cluster evaluates the alarm, so the condition is only echoed from `other_members`.
+/// Its JSON has the members of PutMetricAlarm, which AlarmRule::parse reads, and the object "riparium".
 struct MetricAlarm {
     std::string arn, name;
-    CloudWatchMetric metric;
+    CloudWatchMetric metric; ///< Empty for an alarm on metric math.
+    std::map<std::string, std::string> tags;
+    bool has_no_copy = false; ///< The metric's cluster has no copy of this alarm.
     base::JsonObject other_members;
 
     void fields(base::JsonFields& f);
     bool operator==(const MetricAlarm&) const = default;
 };
 
+struct CloudWatchDashboard {
+    std::string body;
+    base::TimestampMs modified = 0;
+    std::map<std::string, std::string> tags;
+
+    void fields(base::JsonFields& f);
+    bool operator==(const CloudWatchDashboard&) const = default;
+};
+
 struct CloudWatchStore {
-    std::map<std::string, MetricAlarm> alarms; ///< By name.
+    std::map<std::string, MetricAlarm> alarms;             ///< By ARN. Older versions used the name.
+    std::map<std::string, CloudWatchDashboard> dashboards; ///< By name.
 
     void fields(base::JsonFields& f);
     bool operator==(const CloudWatchStore&) const = default;
@@ -181,9 +183,14 @@ struct CloudWatchStore {
 
 // ---- CloudWatch Logs
 
+/// The group's streams and events are in files of their own (log_files.h).
 struct LogGroup {
     std::string name;
     base::TimestampMs created = 0;
+    std::optional<std::int32_t> retention_days = {};
+    std::string kms_key = {}, log_class = "STANDARD";
+    bool deletion_protection = false;
+    ResourceTags tags = {};
 
     void fields(base::JsonFields& f);
     bool operator==(const LogGroup&) const = default;
@@ -218,6 +225,7 @@ struct ScalingPolicy {
 struct StorageScaling {
     ScalableTarget target;
     std::optional<ScalingPolicy> policy;
+    ResourceTags tags;
 
     void fields(base::JsonFields& f);
     bool operator==(const StorageScaling&) const = default;
