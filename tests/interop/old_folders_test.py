@@ -13,6 +13,15 @@ from server import ROOT, Folder, Server
 RECORDS = [f'record {number}' for number in range(30)]
 
 
+def without_new_members(now, before):
+    """A response may have gained members since the older build."""
+    if isinstance(now, dict) and isinstance(before, dict):
+        return {key: without_new_members(value, before[key]) for key, value in now.items() if key in before}
+    if isinstance(now, list) and isinstance(before, list) and len(now) == len(before):
+        return list(map(without_new_members, now, before))
+    return now
+
+
 class OldFolders(unittest.TestCase):
     maxDiff = None
 
@@ -68,7 +77,9 @@ class OldFolders(unittest.TestCase):
                         rates = {row['item']: row['rate'] for row in now['rates']}
                         self.assertEqual((rates['serverless-cluster-hour'], rates['kafka.m5.large']), (0.25, 0.21))
                     else:
-                        self.assertEqual(now, response)
+                        if call[1] == 'list_policies':
+                            now['Policies'] = [policy for policy in now['Policies'] if ':aws:policy/' not in policy['Arn']]
+                        self.assertEqual(without_new_members(now, response), response)
             self.assertTrue(account.client('kafka', before['keys']['kept']).list_clusters_v2()['ClusterInfoList'])
             self.assertEqual(aws.expect_error(account.client('kafka', before['keys']['deleted']).list_clusters_v2)[0], 403)
             ctl_output(account.data_dir('orders'), 'topic', 'create', 'logins:1:2')

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Applies the configurations in terraform/ and Riparium's own export with OpenTofu and the real AWS provider.
 
-Each must plan without changes afterwards, and be destroyed. The provider gets only AWS_ENDPOINT_URL and the root's key.
+Each must plan without changes afterwards, and be destroyed. The provider gets only the environment that the guide gives.
 """
 import json
 import os
@@ -35,9 +35,11 @@ class Terraform(unittest.TestCase):
         (self.root / 'tofurc').write_text('provider_installation {\n  dev_overrides {\n    "hashicorp/aws" = "%s"\n  }\n}\n' % provider)
 
     def tofu(self, name, *arguments):
+        environment = {key: value for key, value in self.account.environment_of().items() if not key.lower().endswith('_proxy')}
+        # The provider reads a bucket's tags from the host 000000000000.127.0.0.1, which only a proxy can reach.
+        environment.update(HTTP_PROXY=self.account.endpoint, TF_CLI_CONFIG_FILE=str(self.root / 'tofurc'), AWS_MAX_ATTEMPTS='2')
         done = subprocess.run([TOOLS / 'bin/tofu', *arguments, '-no-color'], cwd=self.root / name, stdin=subprocess.DEVNULL, text=True,
-                              capture_output=True, timeout=900, check=False,
-                              env={**self.account.environment_of(), 'TF_CLI_CONFIG_FILE': str(self.root / 'tofurc'), 'AWS_MAX_ATTEMPTS': '2'})
+                              capture_output=True, timeout=900, check=False, env=environment)
         self.assertEqual(done.returncode, 0, f'tofu {arguments[0]}:\n{done.stdout[-6000:]}{done.stderr}')
 
     def apply(self, name, **variables):

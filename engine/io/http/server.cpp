@@ -220,6 +220,10 @@ private:
         request.target = message.target();
         for (const auto& field : message)
             request.headers.emplace_back(base::lower_case(field.name_string()), field.value());
+        // A client that uses this server as its proxy sends the absolute form (RFC 9112, section 3.2.2).
+        if (const std::string origin = fmt::format("http://{}/", header_value(request.headers, "host"));
+            request.target.starts_with(origin))
+            request.target.erase(0, origin.size() - 1);
         error_code ignored;
         const tcp::endpoint remote = socket_.remote_endpoint(ignored),
                             local = socket_.local_endpoint(ignored);
