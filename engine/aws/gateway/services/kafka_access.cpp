@@ -28,10 +28,13 @@ std::string secret_error(const Call& call, const std::string& arn,
     const KmsKey* key = call.store().kms.find(secret->kms_key);
     if (secret->kms_key.empty() || (key && key->aws_managed))
         return "The secret must be encrypted with a customer managed key.";
-    if (scram_username_of(secret).empty())
+    // A secret without a value is accepted. Terraform sets the value in parallel, which on AWS happens long
+    // before the cluster is ready.
+    const std::string username = scram_username_of(secret);
+    if (username.empty() && !secret->current.id.empty())
         return R"(The secret must be JSON: {"username": "...", "password": "..."}.)";
     for (const std::string& other : associated)
-        if (scram_username_of(find_in(secrets, other)) == scram_username_of(secret))
+        if (!username.empty() && scram_username_of(find_in(secrets, other)) == username)
             return "Another secret of this cluster has this username.";
     return associated.size() < 1000 ? "" : "A cluster can have at most 1000 users.";
 }
