@@ -62,6 +62,11 @@ private slots:
                      "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nab"
                      "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nConnection: close\r\n\r\nc");
     }
+    void a_target_in_absolute_form_is_routed_by_its_path() {
+        TestServer server;
+        const Socket client(server, "GET http://a.localhost:1/hello HTTP/1.0\r\nHost: a.localhost:1\r\n\r\n");
+        QVERIFY(client.read_until_closed().endsWith("hello"));
+    }
     void half_closed_and_http_1_0_clients_get_their_response() {
         TestServer server;
         const Socket client(server, get_hello);
