@@ -137,6 +137,19 @@ class Plaintext(MappingTest):
         record = consumer.poll(TIMEOUT)
         return record.key(), json.loads(record.value())
 
+    def test_the_lag_is_a_metric_for_alarms(self):
+        self.handler(lambda event: (500, 'down'))
+        self.produce('a', 'b', 'c')
+        self.create()
+        watch = self.account.client('cloudwatch')
+        metric = {'Namespace': 'AWS/Lambda', 'MetricName': 'OffsetLag', 'Dimensions': [{'Name': 'FunctionName', 'Value': self.name}]}
+        watch.put_metric_alarm(AlarmName='lag', **metric, Statistic='Maximum', Period=1, EvaluationPeriods=1, Threshold=2,
+                               ComparisonOperator='GreaterThanThreshold')
+        until(lambda: watch.describe_alarms(StateValue='ALARM')['MetricAlarms'], 'the alarm')
+        self.assertEqual(watch.list_metrics(**metric)['Metrics'], [metric])
+        points = watch.get_metric_statistics(**metric, StartTime=time.time() - 600, EndTime=time.time(), Period=60, Statistics=['Maximum'])
+        self.assertEqual(points['Datapoints'][-1]['Maximum'], 3)
+
     def test_the_api_returns_what_was_set(self):
         self.handler()
         settings = {'BatchSize': 7, 'MaximumRetryAttempts': 3, 'BisectBatchOnFunctionError': True, **PROVISIONED,

@@ -62,6 +62,12 @@ class Terraform(unittest.TestCase):
         self.assertEqual({tag['Key'] for tag in role['Tags']}, {'only-in-2', 'revision'})
         self.destroy('identities')
 
+    def test_alarms_and_a_dashboard_are_created_and_updated(self):
+        self.apply('alarms', revision=1)
+        self.apply('alarms', revision=2)
+        self.destroy('alarms')
+        self.assertEqual(self.account.client('cloudwatch').describe_alarms()['MetricAlarms'], [])
+
     def test_a_cluster_with_its_network_logs_user_and_scaling(self):
         self.apply('cluster')
         arn = self.account.kafka.list_clusters_v2()['ClusterInfoList'][0]['ClusterArn']
