@@ -51,6 +51,7 @@ void apply_provisioned_request(const Call& call, Cluster& cluster, const JsonObj
             "dataVolumeKMSKeyId",
             fmt::format("The key {} is disabled or pending deletion. Enable it first.", known->arn));
     resolve_dependencies(call, provisioned);
+    provisioned.zone_ids = zone_ids_of(call, provisioned.subnets);
     if (!key.empty())
         cluster.master_key =
             (call.gateway.options().folder / "keys" / (iam::sha256_hex(key).substr(0, 32) + ".key")).string();
