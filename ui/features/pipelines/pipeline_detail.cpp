@@ -152,9 +152,8 @@ const PipelineBatch* PipelineDetail::selectedBatch() const {
 void PipelineDetail::updateButtons() {
     const PipelineBatch* batch = selectedBatch();
     const QString none = batch ? QString() : tr("Select a batch first.");
-    enableUnless(inspect_, batch && !batch->canReplay
-                               ? tr("Events are kept only for the latest failed batches.")
-                               : none);
+    enableUnless(inspect_,
+                 batch && !batch->canReplay ? tr("The event of this batch is no longer kept.") : none);
     enableUnless(showObject_, batch && batch->key.isEmpty() ? tr("This batch wrote no object.") : none);
     inspect_->setVisible(pipeline_.isMapping());
     showObject_->setVisible(!pipeline_.isMapping() || showObject_->isEnabled());

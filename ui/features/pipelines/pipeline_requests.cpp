@@ -168,7 +168,9 @@ QList<AwsRequest> createRequests(const StreamForm& form, const QString& clusterA
             QJsonObject{{u"Enabled"_s, true}, {u"Processors"_s, processors}};
 
     QList<AwsRequest> requests;
-    if (form.createBucket) requests << AwsRequest{u"riparium:CreateBucket"_s, {{u"bucket"_s, form.bucket}}};
+    if (form.createBucket)
+        requests << AwsRequest{u"riparium:CreateBucket"_s,
+                               {{u"bucket"_s, form.bucket}, {u"region"_s, regionOfArn(clusterArn)}}};
     if (form.transformation.isLocal()) requests << putFunctionRequest(form.transformation, clusterArn);
     return requests << AwsRequest{u"firehose:CreateDeliveryStream"_s,
                                   {{u"DeliveryStreamName"_s, form.name},
