@@ -25,6 +25,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// The JSON in this file has single quotes, because moc cannot parse raw strings.
+QByteArray doubleQuoted(const char* json) {
+    return QByteArray(json).replace('\'', '"');
+}
+
 struct PipelineWindow : support::WindowFixture {
     PipelineWindow() { support::scriptPipelines(*account); }
 
@@ -45,7 +50,7 @@ struct PipelineWindow : support::WindowFixture {
         support::settle(*this);
     }
     void setEmulator(const char* membersJson) {
-        support::scriptEmulator(*account, membersJson);
+        support::scriptEmulator(*account, doubleQuoted(membersJson).constData());
         ui::ComponentMonitor::of(cluster.account()).refresh();
         support::settle(*this);
     }
@@ -68,7 +73,7 @@ struct PipelineWindow : support::WindowFixture {
 };
 
 QJsonObject requestJson(const char* text) {
-    return QJsonDocument::fromJson(text).object();
+    return QJsonDocument::fromJson(doubleQuoted(text)).object();
 }
 
 } // namespace
@@ -91,14 +96,15 @@ private slots:
         QCOMPARE(requests.size(), 2);
         QCOMPARE(
             requests[0].input,
-            requestJson(R"({"name": "f", "command": "./run", "timeoutSeconds": 5, "region": "eu-west-1"})"));
+            requestJson("{'name': 'f', 'command': './run', 'timeoutSeconds': 5, 'region': 'eu-west-1'}"));
         const char* expected =
-            R"({"FunctionName": "arn:aws:lambda:eu-west-1:7:function:f", "Topics": ["orders"],
-            "EventSourceArn": "arn:aws:kafka:eu-west-1:7:cluster/c/1", "BatchSize": 100,
-            "StartingPosition": "AT_TIMESTAMP", "StartingPositionTimestamp": 1.5, "MaximumBatchingWindowInSeconds": 0,
-            "FilterCriteria": {"Filters": [{"Pattern": "{\"value\":[1]}"}]}, "MaximumRetryAttempts": 0,
-            "ProvisionedPollerConfig": {"MinimumPollers": 1},
-            "DestinationConfig": {"OnFailure": {"Destination": "arn:aws:s3:::failed"}}})";
+            "{'FunctionName': 'arn:aws:lambda:eu-west-1:7:function:f', 'Topics': ['orders'],"
+            "'EventSourceArn': 'arn:aws:kafka:eu-west-1:7:cluster/c/1', 'BatchSize': 100,"
+            "'StartingPosition': 'AT_TIMESTAMP', 'StartingPositionTimestamp': 1.5, "
+            "'MaximumBatchingWindowInSeconds': 0,"
+            "'FilterCriteria': {'Filters': [{'Pattern': '{\\'value\\':[1]}'}]}, 'MaximumRetryAttempts': 0,"
+            "'ProvisionedPollerConfig': {'MinimumPollers': 1},"
+            "'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::failed'}}}";
         QCOMPARE(requests[1].input, requestJson(expected));
         QCOMPARE(formError(form), QString());
         form.filters = u"{"_s;
@@ -118,11 +124,13 @@ private slots:
         QCOMPARE(requests.size(), 2);
         QCOMPARE(requests[0].operation, u"riparium:CreateBucket"_s);
         QCOMPARE(requests[1].input["MSKSourceConfiguration"_L1]["ReadFromTimestamp"_L1], QJsonValue(0));
-        const char* expected = R"({"BucketARN": "arn:aws:s3:::b", "CompressionFormat": "UNCOMPRESSED",
-            "Prefix": "!{timestamp:yyyy}/", "ErrorOutputPrefix": "e/", "BufferingHints": {"SizeInMBs": 5, "IntervalInSeconds": 60},
-            "ProcessingConfiguration": {"Enabled": true, "Processors": [{"Type": "Lambda", "Parameters":
-                [{"ParameterName": "LambdaArn", "ParameterValue": "arn:aws:lambda:eu-west-1:7:function:f"}]},
-                {"Type": "AppendDelimiterToRecord"}]}})";
+        const char* expected =
+            "{'BucketARN': 'arn:aws:s3:::b', 'CompressionFormat': 'UNCOMPRESSED',"
+            "'Prefix': '!{timestamp:yyyy}/', 'ErrorOutputPrefix': 'e/', 'BufferingHints': {'SizeInMBs': 5, "
+            "'IntervalInSeconds': 60},"
+            "'ProcessingConfiguration': {'Enabled': true, 'Processors': [{'Type': 'Lambda', 'Parameters':"
+            "[{'ParameterName': 'LambdaArn', 'ParameterValue': 'arn:aws:lambda:eu-west-1:7:function:f'}]},"
+            "{'Type': 'AppendDelimiterToRecord'}]}}";
         QCOMPARE(requests[1].input["ExtendedS3DestinationConfiguration"_L1].toObject(),
                  requestJson(expected));
     }
@@ -174,7 +182,7 @@ private slots:
         f.go(u"pipelines"_s, {u"arn:mapping"_s});
         f.press("togglePipeline");
         QCOMPARE(f.account->lastInputs[u"UpdateEventSourceMapping"_s],
-                 requestJson(R"({"UUID": "6d1f", "Enabled": false, "region": "eu-west-1"})"));
+                 requestJson("{'UUID': '6d1f', 'Enabled': false, 'region': 'eu-west-1'}"));
         f.press("editFunction");
         f.confirm();
         QCOMPARE(f.sent("PutLocalFunction", "timeoutSeconds"), QJsonValue(30));
@@ -227,17 +235,17 @@ private slots:
     }
     void the_emulator_is_installed_on_first_use_only_with_consent() {
         PipelineWindow f;
-        f.setEmulator(R"({"state": "NOT_INSTALLED"})");
+        f.setEmulator("{'state': 'NOT_INSTALLED'}");
         f.go(u"pipelines"_s);
         f.press("createStream");
         QVERIFY(f.shows(u"MIT"_s) && f.shows(u"to download"_s));
         QCOMPARE(f.calls("InstallComponent"), 0);
         f.confirm();
-        f.setEmulator(R"({"state": "NOT_INSTALLED", "error": "The checksum is wrong."})");
+        f.setEmulator("{'state': 'NOT_INSTALLED', 'error': 'The checksum is wrong.'}");
         QVERIFY(f.shows(u"The checksum is wrong."_s));
         f.confirm();
         QCOMPARE(f.calls("InstallComponent"), 2);
-        f.setEmulator(R"({"state": "INSTALLING", "fraction": 0.4})");
+        f.setEmulator("{'state': 'INSTALLING', 'fraction': 0.4}");
         QCOMPARE(f.dialog()->findChild<QProgressBar*>()->value(), 40);
         f.setEmulator("{}");
         QVERIFY(f.shows(u"Create a Firehose stream"_s));
@@ -245,7 +253,7 @@ private slots:
     }
     void closing_the_prompt_cancels_the_installation() {
         PipelineWindow f;
-        f.setEmulator(R"({"state": "INSTALLING"})");
+        f.setEmulator("{'state': 'INSTALLING'}");
         f.go(u"components"_s);
         f.press("installSelected");
         f.dialog()->close();
@@ -253,7 +261,7 @@ private slots:
     }
     void a_running_component_shows_its_usage_and_its_log() {
         PipelineWindow f;
-        f.setEmulator(R"({"process": {"state": "RUNNING", "memoryBytes": 88080384, "cpuCores": 0.5}})");
+        f.setEmulator("{'process': {'state': 'RUNNING', 'memoryBytes': 88080384, 'cpuCores': 0.5}}");
         f.go(u"components"_s);
         QTRY_VERIFY(f.shows(u"MiB, 0.5 core"_s) && f.shows(u"aws-emulator 84"_s));
         f.press("changeUpstream");
