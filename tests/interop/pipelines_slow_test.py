@@ -47,7 +47,6 @@ def eventually(probe, what):
     deadline = time.monotonic() + TIMEOUT
     while not (found := probe()):
         assert time.monotonic() < deadline, f'never: {what}'
-        time.sleep(0.1)  # The probes are costly.
     return found
 
 
