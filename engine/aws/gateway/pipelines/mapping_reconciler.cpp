@@ -169,10 +169,10 @@ const MappingReconciler::FunctionLookup& MappingReconciler::look_up_function(con
 }
 
 std::string MappingReconciler::role_of(const EventSourceMapping& mapping) const {
-    std::string role;
     if (const auto* own =
             find_in(gateway_.store().lambda.local_functions, pipelines::function_name(mapping.function_arn)))
         return own->role_arn.empty() ? mapping.role_arn : own->role_arn;
+    std::string role;
     if (const auto* lookup = find_in(functions_, mapping.function_arn); lookup && lookup->configuration)
         role = lookup->configuration->role_arn;
     // A role that does not exist must not give the mapping the root's permissions.

@@ -340,11 +340,11 @@ JsonObject import_cluster(Call& call) {
             {"guesses", base::array_of(imported->warnings)}};
 }
 
+/// Lists the pipelines of all regions.
 JsonObject describe_pipelines(Call& call) {
     JsonArray all;
     for (const auto& statuses : {call.gateway.mappings().statuses(), call.gateway.firehose().statuses()})
-        for (const pipelines::PipelineStatus& status : statuses)
-            if (call.is_in_region(status.arn)) all.push_back(to_json(status));
+        for (const pipelines::PipelineStatus& status : statuses) all.push_back(to_json(status));
     return {{"pipelines", std::move(all)}};
 }
 
