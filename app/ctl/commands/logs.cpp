@@ -4,6 +4,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "base/clock.h"
 #include "base/enum_names.h"
 
 #include <boost/json/serialize.hpp>

@@ -6,6 +6,7 @@
 #include "aws/gateway/account_folder.h"
 #include "aws/msk/cost_report.h"
 #include "aws/msk/description.h"
+#include "base/clock.h"
 #include "session/local/security/account_file.h"
 
 #include <fmt/format.h>
