@@ -21,7 +21,6 @@
 #include <QPlainTextEdit>
 #include <QScopedValueRollback>
 #include <QSettings>
-#include <QSpinBox>
 #include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
@@ -242,8 +241,6 @@ private slots:
         QVERIFY(soon([&] { return seen<QLabel>(u"pipelineProblem"_s); }));
         QVERIFY(press(u"inspectBatch"_s) && press(u"replayBatch"_s));
         QVERIFY(soon([&] { return showsText(u"The replay failed"_s); }));
-        if (qEnvironmentVariableIsSet("TRY_SHOTS"))
-            window_->grab().save(qEnvironmentVariable("TRY_SHOTS") + u"/real-mapping.png"_s); // TRY
         QVERIFY(press(u"closeBatch"_s) && press(u"editFunction"_s));
         QVERIFY(soon([&] { return seen<QLineEdit>(u"functionLocation"_s)->text() == "exit 3"_L1; }));
         seen<QLineEdit>(u"functionLocation"_s)->setText(u"true"_s);
@@ -256,41 +253,6 @@ private slots:
         for (QPushButton* it : seen<QDialog>()->findChildren<QPushButton*>())
             if (!it->isDefault()) it->click();
         QVERIFY(soon([&] { return list->rowCount() == 0; }));
-    }
-
-    void try_stream() {
-        if (!qEnvironmentVariableIsSet("TRY_SHOTS")) return;
-        const auto shot = [&](const QString& n) {
-            window_->grab().save(qEnvironmentVariable("TRY_SHOTS") + u'/' + n + u".png"_s);
-            if (auto* d = seen<QDialog>())
-                d->grab().save(qEnvironmentVariable("TRY_SHOTS") + u'/' + n + u"-d.png"_s);
-        };
-        QVERIFY(press(u"createStream"_s));
-        QVERIFY(soon([&] { return seen<QDialog>(); }));
-        if (seen<QDialog>(u"installComponent"_s)) QVERIFY(press(u"confirmInstall"_s));
-        const bool form =
-            QTest::qWaitFor([&] { return seen<QLineEdit>(u"streamName"_s) != nullptr; }, 150'000);
-        shot(u"real-form"_s);
-        QVERIFY(form);
-        seen<QLineEdit>(u"streamName"_s)->setText(u"archive"_s);
-        seen<QComboBox>(u"bucket"_s)->setEditText(u"archive"_s);
-        seen<QDialog>()->findChild<QSpinBox*>(u"bufferInterval"_s)->setValue(1);
-        QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
-        const bool made = QTest::qWaitFor([&] { return !seen<QDialog>(); }, 70'000);
-        shot(u"real-made"_s);
-        QVERIFY(made);
-        window_->currentCluster()->bridge().submit(api::ProduceRecord{
-            .topic = "orders", .value = std::vector<base::Byte>(5, base::Byte('a')), .repeat = 3});
-        soon([&] {
-            return seen<QPushButton>(u"showObject"_s) && seen<QPushButton>(u"showObject"_s)->isEnabled();
-        });
-        shot(u"real-stream"_s);
-        QVERIFY(press(u"showObject"_s));
-        const bool shown = soon(
-            [&] { return seen<QPlainTextEdit>(u"objectPreview"_s)->toPlainText().contains(u"aaaaa"_s); });
-        QTest::qWait(2000);
-        shot(u"real-s3"_s);
-        QVERIFY(shown);
     }
 
     void a_replicator_is_created_watched_edited_and_deleted() {

@@ -64,7 +64,7 @@ InstallDialog::InstallDialog(AccountLink& account, const QString& component, con
     progress_->hide();
     column->addWidget(status_ = new QLabel(this));
     status_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    for (QLabel* label : {summary_, note, status_}) label->setWordWrap(true);
+    for (QLabel* label : {summary_, licence_, note, status_}) label->setWordWrap(true);
     column->addStretch();
     install_ = endDialog(this, tr("Download and install"), "primary"_L1, [this] { install(); });
     install_->setObjectName(u"confirmInstall"_s);

@@ -82,6 +82,8 @@ QWidget* PipelineDetail::buildButtons() {
 
 void PipelineDetail::setPipeline(const Pipeline& pipeline) {
     const bool isOther = pipeline.arn != pipeline_.arn;
+    // Without a selection, showBatches() selects the newest batch, which is the one that failed.
+    if (pipeline_.problem.isEmpty() && !pipeline.problem.isEmpty()) batches_->table().clearSelection();
     pipeline_ = pipeline;
     if (isOther) {
         batches_->set({});

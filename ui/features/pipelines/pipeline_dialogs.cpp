@@ -142,13 +142,15 @@ private:
         retries_ = addNumber(tr("Retry attempts"), "retries", {-1, 10'000}, -1);
         maxAge_ = addNumber(tr("Maximum record age"), "maxAge", {no_max_age, 604'800}, no_max_age);
         maxAge_->setSuffix(u" s"_s);
-        for (QSpinBox* box : {retries_, maxAge_}) box->setSpecialValueText(tr("No limit"));
+        retries_->setSpecialValueText(tr("Default"));
+        maxAge_->setSpecialValueText(tr("No limit"));
         bisect_ = addCheck(tr("Split the batch on error"), "bisect");
         partial_ = addCheck(tr("Report batch item failures"), "partialResponses");
         destination_ = addText(tr("On-failure destination"), "failureDestination",
                                tr("kafka://TOPIC, s3://BUCKET, or an SQS or SNS ARN"));
-        addNote(tr("By default, a failed batch is retried until it succeeds. As on AWS, these options need "
-                   "provisioned mode, which is turned on for you."));
+        addNote(
+            tr("Without a destination, a failed batch is retried until it succeeds. With one, the default is "
+               "10 retries. Provisioned mode is turned on for the options that need it on AWS."));
     }
     void addConsumerTab() {
         addTab(tr("Consumer"));

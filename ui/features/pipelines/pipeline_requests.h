@@ -42,7 +42,7 @@ struct MappingForm {
     int batchSize = 100;
     int windowSeconds = -1; ///< -1 for the default of 500 ms.
     QString filters;        ///< One pattern per line.
-    int retries = -1;       ///< -1 for no limit.
+    int retries = -1;       ///< -1 for AWS's default.
     int maxAgeSeconds = -1; ///< -1 for no limit.
     bool bisect = false, partialResponses = false;
     QString failureDestination; ///< An ARN, "s3://BUCKET" or "kafka://TOPIC". May be empty.
