@@ -11,7 +11,7 @@ import unittest
 import zipfile
 
 import aws_emulator
-from aws import Account, expect_error
+from aws import Account, check_response, expect_error
 from raw_client import until
 from server import CTL, Folder
 
@@ -45,6 +45,7 @@ class EmulatorTest(unittest.TestCase):
     def start(self):
         self.account = Account(str(self.folder)).start()
         self.addCleanup(self.account.kill)
+        self.account.session.events.unregister('after-call', check_response)  # MiniStack sends empty enum values.
         self.s3, self.sqs, self.ec2, self.functions = map(self.account.client, ('s3', 'sqs', 'ec2', 'lambda'))
 
     def process(self):
@@ -71,7 +72,7 @@ class EmulatorTest(unittest.TestCase):
         [socket] = self.folder.rglob('*.sock')
         self.assertEqual(socket.parent.stat().st_mode & 0o777, 0o700)
         self.assertGreater(process['memoryBytes'], 10e6)
-        until(lambda: '[probe] Hello' in self.account.call_raw('GetComponentLog', name='aws-emulator')['lines'], "the function's output")
+        until(lambda: 'Hello' in self.account.call_raw('GetComponentLog', name='aws-emulator')['lines'], "the function's output")
         self.assertIn('it is running', subprocess.run([CTL, 'components', 'remove', 'aws-emulator'], capture_output=True, text=True).stderr)
         with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
             self.account.call_raw('RemoveComponent', name='aws-emulator')

@@ -90,11 +90,6 @@ def note_write_error(record):
     return record.levelno >= logging.WARNING or record.name != 'persistence'
 
 
-def print_function_output(function, _request_id, text, *_, **__):
-    for line in (text or '').splitlines():
-        print(f'[{function["config"]["FunctionName"]}] {line}')
-
-
 class StateSaver:
     """Saves configuration before the response is sent, and messages, records and items within seconds."""
 
@@ -114,8 +109,7 @@ class StateSaver:
             module.handle_request = self.saving(self.services.pop(name), module.handle_request)
         if name == 'lambda_svc':
             # MiniStack's own Logs and CloudWatch would grow with each invocation, and no client can read them.
-            module._emit_lambda_logs = print_function_output
-            module._emit_lambda_metrics = lambda *_, **__: None
+            module._emit_lambda_logs = module._emit_lambda_metrics = lambda *_, **__: None
         return module
 
     def saving(self, service, handler):
