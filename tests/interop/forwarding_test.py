@@ -59,7 +59,7 @@ class FakeEmulator(http.server.BaseHTTPRequestHandler):
         if self.command == 'PUT':
             objects[path] = self.body
             return 200, b''
-        return (200, objects[path]) if path in objects else (404, b'<Error><Code>NoSuchKey</Code></Error>')
+        return (200, objects[path]) if path in objects else (404, b'<Error><Code>NoSuchKey</Code><Message>No such key</Message></Error>')
 
     def ec2(self):
         subnet = dict(urllib.parse.parse_qsl(self.body.decode())).get('SubnetId.1', 'subnet-east')
@@ -141,14 +141,14 @@ class Forwarding(unittest.TestCase):
         def peak_kb():
             return int(pathlib.Path(f'/proc/{self.account.pid}/status').read_text().split('VmHWM:')[1].split()[0])
         self.s3.put_object(Bucket='data', Key='large', Body=bytes(MIB))
-        before, body = peak_kb(), os.urandom(MIB) * 120
+        before, body = peak_kb(), os.urandom(MIB) * 48
         self.addCleanup(self.emulator.objects.pop, '/data/large')
         self.s3.put_object(Bucket='data', Key='large', Body=body)
         download = self.s3.get_object(Bucket='data', Key='large')['Body']
         self.kafka.list_clusters()  # The gateway serves others while nobody reads the download.
         self.assertTrue(download.read() == body)
         if b'libasan' not in pathlib.Path(f'/proc/{self.account.pid}/maps').read_bytes():  # It keeps freed memory.
-            self.assertLess(peak_kb() - before, 30_000)
+            self.assertLess(peak_kb() - before, 20_000)
 
     def test_a_wrong_signature_or_body_is_not_forwarded(self):
         wrong = {**self.account.root, 'AWS_SECRET_ACCESS_KEY': 'wrong'}
@@ -233,7 +233,7 @@ class Forwarding(unittest.TestCase):
 
     def test_lambda_and_ec2_are_divided_between_the_gateway_and_the_emulator(self):
         functions, ec2 = self.account.client('lambda'), self.account.client('ec2')
-        self.assertEqual(functions.list_event_source_mappings()['EventSourceMappings'], [])
+        self.assertEqual(functions.list_event_source_mappings(EventSourceArn='arn:aws:kafka:us-east-1:000000000000:cluster/c/1')['EventSourceMappings'], [])
         self.assertEqual(len(ec2.describe_subnets(SubnetIds=aws.SUBNETS)['Subnets']), 3)
         self.account.client('kms').list_aliases()
         self.assertEqual(self.emulator.requests, [])

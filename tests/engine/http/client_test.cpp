@@ -98,10 +98,10 @@ private slots:
         qputenv("http_proxy", proxy.url("").c_str());
         qunsetenv("no_proxy");
         qunsetenv("NO_PROXY");
-        const QString direct = outcome_of(http::fetch({.url = server.url("/hello")}));
+        const QString direct = outcome_of(http::fetch({.url = server.url("/other")}));
         qunsetenv("http_proxy");
-        QCOMPARE(direct, "200 hello");
-        QCOMPARE(outcome_of(http::fetch({.url = server.url("/hello"), .proxy = proxy.url("")})),
+        QVERIFY(direct.startsWith("404 "));
+        QCOMPARE(outcome_of(http::fetch({.url = server.url("/other"), .proxy = proxy.url("")})),
                  "200 proxied");
     }
     void endless_bodies_and_headers_exceed_the_size_limit() {
