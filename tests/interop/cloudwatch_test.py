@@ -31,6 +31,7 @@ class CloudWatch(unittest.TestCase):
         cls.account.create('watched', Provisioned=aws.provisioned(**aws.PLAIN))
         with unittest.mock.patch('botocore.model.ServiceModel.resolved_protocol', 'smithy-rpc-v2-cbor'):
             cls.watch = cls.account.client('cloudwatch')
+        cls.watch.meta.service_model.resolved_protocol = 'smithy-rpc-v2-cbor'  # boto3 prefers JSON.
 
     def alarm(self, name):
         return self.watch.describe_alarms(AlarmNames=[name])['MetricAlarms'][0]
