@@ -80,8 +80,9 @@ private slots:
                     firehose_key("", Output::data, firehose_noon + std::int64_t(i), i + 1));
     }
     void prefix_expressions_are_evaluated() {
-        const std::string members = R"("Prefix": "!{timestamp:'year='yy/DDD/MMM/EEEE/ww/h''a/SS}/",
-            "ErrorOutputPrefix": "!{firehose:error-output-type}/!{firehose:random-string}/")";
+        const std::string members =
+            "\"Prefix\": \"!{timestamp:'year='yy/DDD/MMM/EEEE/ww/h''a/SS}/\","
+            "\"ErrorOutputPrefix\": \"!{firehose:error-output-type}/!{firehose:random-string}/\"";
         QCOMPARE(firehose_prefix(members), "year=24/186/Jul/Thursday/27/12'PM/78/");
         QCOMPARE(firehose_prefix(members, Output::errors).size(),
                  std::string("processing-failed//").size() + 11);
@@ -106,11 +107,11 @@ private slots:
             {R"("Prefix": "!{timestamp:yyyy}/")", "ErrorOutputPrefix cannot be null"},
             {R"("Prefix": "!{firehose:error-output-type}")", "Prefix cannot contain"},
             {R"("ErrorOutputPrefix": "!{timestamp:yyyy}")", "must contain"},
-            {R"("Prefix": "!{timestamp:yyyy")", "not closed"},
+            {"\"Prefix\": \"!{timestamp:yyyy\"", "not closed"},
             {R"("Prefix": "!{timestamp:year}")", "letter e"},
             {R"("Prefix": "!{partitionKeyFromQuery:a}")", "dynamic partitioning"},
             {R"("Prefix": "a/!{timestamp:..}/other/")", "path segment"},
-            {R"("Prefix": ")" + std::string(510, 'p') + '"', "512"},
+            {"\"Prefix\": \"" + std::string(510, 'p') + '"', "512"},
             {R"("BucketARN": "arn:aws:s3:::..")", "S3 bucket"},
             {R"("CustomTimeZone": "../../../etc/localtime")", "time zone"},
             {R"("DataFormatConversionConfiguration": {})", "format conversion"},
