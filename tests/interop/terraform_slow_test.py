@@ -28,7 +28,7 @@ class Terraform(unittest.TestCase):
     def setUp(self):
         os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
         self.root = pathlib.Path(self.enterContext(Folder()))
-        self.account = self.enterContext(aws.Account(str(self.root / 'account'), '--strict'))
+        self.account = self.enterContext(aws.Account(str(self.root / 'account')))
         shutil.copytree(pathlib.Path(__file__).with_name('terraform'), self.root, dirs_exist_ok=True)
         # With an override, OpenTofu neither contacts a registry nor copies the provider.
         provider = next(TOOLS.glob('plugins/*/hashicorp/aws/*/linux_*'))

@@ -79,6 +79,16 @@ http::Response s3_error_response(const ApiError& error, const std::string& reque
     return {error.status, "application/xml", to_xml(document, {}), {{"x-amz-request-id", request_id}}};
 }
 
+/// S3 disables the ACLs of a new bucket since April 2023. Many configurations still set one, among them the
+/// example of Terraform's aws_msk_cluster.
+void enable_acls_of_new_bucket(http::Request& request) {
+    constexpr const char* ownership = "x-amz-object-ownership";
+    const bool creates_bucket = request.method == "PUT" && request.target.find('?') == std::string::npos &&
+                                request.target.find('/', 1) >= request.target.size() - 1;
+    if (creates_bucket && http::header_value(request.headers, ownership).empty())
+        request.headers.emplace_back(ownership, "ObjectWriter");
+}
+
 /// Returns nothing for a chunked body.
 std::optional<std::uint64_t> announced_length(const http::Request& request) {
     if (!http::header_value(request.headers, "transfer-encoding").empty()) return std::nullopt;
@@ -131,6 +141,7 @@ private:
         if (length_ == 0U && !verifier_->add({}, true)) throw verifier_->error();
         if (signature_.expires_at) request_.target = target_without_signature(request_);
         convert_to_path_style(request_);
+        if (!call_.is_strict()) enable_acls_of_new_bucket(request_);
         forward();
     }
 

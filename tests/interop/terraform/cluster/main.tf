@@ -16,6 +16,11 @@ resource "aws_s3_bucket" "logs" {
   force_destroy = true
 }
 
+resource "aws_s3_bucket_acl" "logs" {
+  bucket = aws_s3_bucket.logs.id
+  acl    = "private"
+}
+
 resource "aws_iam_role" "firehose" {
   name = "firehose"
   assume_role_policy = jsonencode({
