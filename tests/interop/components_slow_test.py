@@ -29,7 +29,7 @@ def is_alive(pid):
 
 
 def tcp_listeners(pid):
-    lines = [line for table in ('tcp', 'tcp6') if os.path.exists(f'/proc/net/{table}') for line in open(f'/proc/net/{table}')]
+    lines = [line for table in pathlib.Path('/proc/net').glob('tcp*') for line in table.read_text().splitlines()]
     listening = {f'socket:[{row[9]}]' for row in map(str.split, lines) if row[3] == '0A'}
     return listening & {os.path.realpath(link).rpartition('/')[2] for link in pathlib.Path(f'/proc/{pid}/fd').iterdir()}
 
@@ -44,7 +44,8 @@ class EmulatorTest(unittest.TestCase):
 
     def start(self):
         self.account = Account(str(self.folder)).start()
-        self.addCleanup(self.account.kill)
+        self.addCleanup(self.account.log.close)
+        self.addCleanup(self.account.stop)
         self.account.session.events.unregister('after-call', check_response)  # MiniStack sends empty enum values.
         self.s3, self.sqs, self.ec2, self.functions = map(self.account.client, ('s3', 'sqs', 'ec2', 'lambda'))
 
