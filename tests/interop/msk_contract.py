@@ -82,7 +82,7 @@ class MskContract:
         self.call_on_cluster('UpdateTopic', TopicName='orders', PartitionCount=3)
         self.call_on_cluster('DeleteTopic', TopicName='gone')
         self.assertEqual([item['TopicName'] for item in self.call_on_cluster('ListTopics')['Topics']], ['orders'])
-        self.assertIn('retention.ms=1234567', text_of(self.call_on_cluster('DescribeTopic', TopicName='orders')['Configs']))
+        self.assertIn('"retention.ms":"1234567"', text_of(self.call_on_cluster('DescribeTopic', TopicName='orders')['Configs']))
         self.assertEqual(self.setting('topic', 'orders', 'retention.ms'), '1234567')
         seen = self.admin().list_topics('orders', 30).topics['orders'].partitions
         self.assertEqual([item['Replicas'] for item in self.call_on_cluster('DescribeTopicPartitions', TopicName='orders')['Partitions']],

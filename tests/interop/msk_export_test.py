@@ -71,7 +71,7 @@ class Export(unittest.TestCase):
                 self.run_tool(program, self.exported(tool, self.arn), env=environment, cwd=folder)
                 arn = other.kafka.list_clusters()['ClusterInfoList'][0]['ClusterArn']
                 self.assertEqual(other.info(arn)['Tags'], {'on': SPECIAL_CHARACTERS})
-                self.assertIn(b'cleanup.policy=compact', base64.b64decode(other.kafka.describe_topic(ClusterArn=arn, TopicName='orders.v1')['Configs']))
+                self.assertIn(b'"cleanup.policy":"compact"', base64.b64decode(other.kafka.describe_topic(ClusterArn=arn, TopicName='orders.v1')['Configs']))
                 self.assertEqual(len(other.kafka.list_scram_secrets(ClusterArn=arn)['SecretArnList']), 1)
 
     def test_what_the_cli_describes_is_imported(self):
@@ -85,7 +85,7 @@ class Export(unittest.TestCase):
         text += 'resource "kafka_topic" "odd" {\n name = "odd"\n partitions = 1\n config = { "retention.ms" = "long" }\n}\n'
         arn = self.account.active(self.account.call_raw('ImportCluster', text=text)['clusterArn'])['ClusterArn']
         topic = self.kafka.describe_topic(ClusterArn=arn, TopicName='orders.v1')
-        self.assertEqual((topic['PartitionCount'], b'cleanup.policy=compact' in base64.b64decode(topic['Configs'])), (4, True))
+        self.assertEqual((topic['PartitionCount'], b'"cleanup.policy":"compact"' in base64.b64decode(topic['Configs'])), (4, True))
         self.assertEqual(*(ctl_output(self.account.data_dir(name), 'acl', 'list') for name in ('drawn', 'again')))
         self.assertIn('The topic odd was left out', self.account.call_raw('GetAccount')['notes'][-1]['text'])
 

@@ -111,7 +111,7 @@ class Replicator(unittest.TestCase):
             for turn, arn in enumerate((both[0], both[1], both[1], both[0])):
                 setting = b'retention.ms=765432%d' % turn
                 account.kafka.update_topic(ClusterArn=arn, TopicName='orders', Configs=base64.b64encode(setting).decode())
-                until(lambda: all(setting in base64.b64decode(account.kafka.describe_topic(ClusterArn=item, TopicName='orders')['Configs'])
+                until(lambda: all(b'"%s"' % setting.replace(b'=', b'":"') in base64.b64decode(account.kafka.describe_topic(ClusterArn=item, TopicName='orders')['Configs'])
                                   for item in both), setting)
             ctl_output(account.data_dir('west'), 'stop')
             self.write(account.brokers(both[0]), 'a', 'b')
@@ -197,7 +197,7 @@ class Replicator(unittest.TestCase):
                 account.kafka.update_topic(ClusterArn=source, TopicName='orders', Configs=base64.b64encode(b'retention.ms=7654321').decode())
                 for principal, operation in ('writer', 'write'), ('reader', 'read'):
                     ctl_output(account.data_dir('Source'), 'acl', 'allow', '--principal', principal, '--operation', operation, '--topic', 'orders')
-                until(lambda: b'=7654321' in base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName=copy)['Configs']), 'the setting')
+                until(lambda: b'"7654321"' in base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName=copy)['Configs']), 'the setting')
                 acls = until(lambda: 'User:reader' in (listed := ctl_output(account.data_dir('Target'), 'acl', 'list')) and listed, 'the ACL')
                 self.assertEqual((copy in acls, 'User:writer' in acls), (True, False))
 

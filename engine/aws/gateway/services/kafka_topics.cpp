@@ -142,11 +142,11 @@ JsonObject describe_topic(Call& call) {
         {{&reconciler, api::DescribeConfig{{api::ConfigResource::topic, topic.name}}}},
         [summary = topic_summary(call, topic)](Call&, const Call::ClusterResponses& responses) {
             throw_failures(responses);
-            msk::Properties configs;
+            JsonObject configs; // Terraform's AWS provider reads them as JSON.
             for (const api::ConfigEntry& entry : responses[0].get<api::ConfigResponse>().entries)
                 if (entry.value) configs[entry.name] = *entry.value;
             JsonObject out = summary;
-            out["configs"] = encode_blob(msk::print_properties(configs));
+            out["configs"] = encode_blob(base::json_text(configs));
             out["status"] = "ACTIVE";
             return out;
         });
