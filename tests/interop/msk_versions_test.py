@@ -98,15 +98,15 @@ class VersionsTest(unittest.TestCase):
 class RestartTest(unittest.TestCase):
     def test_a_failed_cluster_restarts_once_its_addresses_are_free(self):
         with Folder() as folder:
-            with aws.Account(folder.path) as account:
+            with aws.Account(folder) as account:
                 arn = account.create('orders', Provisioned=aws.provisioned(**aws.PLAIN))
                 bootstrap = account.brokers(arn)
-            with socket.create_server(first_address(bootstrap)) as intruder, aws.Account(folder.path) as account:
+            with socket.create_server(first_address(bootstrap)) as intruder, aws.Account(folder) as account:
                 until(lambda: account.info(arn)['State'] == 'FAILED', 'the start fails')
                 intruder.close()
 
                 def restart():
-                    return subprocess.run([CTL, 'aws', 'restart', 'orders', '--account', folder.path], capture_output=True, text=True)
+                    return subprocess.run([CTL, 'aws', 'restart', 'orders', '--account', folder], capture_output=True, text=True)
                 self.assertEqual((done := restart()).returncode, 0, done.stderr)
                 self.assertEqual((account.info(arn)['State'], account.brokers(arn)), ('ACTIVE', bootstrap))
                 self.assertIn('Only a FAILED cluster', restart().stderr)
