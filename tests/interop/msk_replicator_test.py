@@ -150,6 +150,19 @@ class Replicator(unittest.TestCase):
             copy = self.consumer(account.brokers(both[1]), 'none')
             self.assertEqual(until(lambda: clients.watermarks(copy, 'orders')[1], 'a copy'), 1)
 
+    def test_a_config_that_an_older_target_lacks_is_left_out(self):
+        with Folder() as folder, self.account(folder) as account:
+            source, target = (account.create(end, Provisioned=aws.provisioned(**aws.PLAIN, KafkaVersion=version))
+                              for end, version in (('newer', '4.1.x.kraft'), ('older', '2.8.1')))
+            account.kafka.create_topic(ClusterArn=source, TopicName='orders', PartitionCount=1, ReplicationFactor=2,
+                                       Configs=base64.b64encode(b'compression.zstd.level=5\nretention.ms=7654321').decode())
+            self.assertIsNone(aws.round_trip(account.brokers(source), 'orders'))
+            self.replicate(account, 'down', source, target, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='orders')['Topics'], 'the copy')
+            self.assertIn(b'=7654321', base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName='orders')['Configs']))
+            copy = self.consumer(account.brokers(target), 'none')
+            until(lambda: with_retries(lambda: clients.watermarks(copy, 'orders'))[1] == 1, 'its record')
+
     def test_records_written_after_source_truncation_are_copied(self):
         with Folder() as folder, self.account(folder) as account:
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('loses', 'keeps')]
