@@ -242,6 +242,8 @@ class Firehose(unittest.TestCase):
             produce(b'a', None, b'b')
             self.put('direct', b'c', b'd')
             self.await_problem('topic', 'S3.NoSuchBucket')
+            lags = lambda: account.client('cloudwatch').list_metrics(Namespace='AWS/Firehose', MetricName='KafkaOffsetLag')['Metrics']
+            self.assertEqual([lag['Dimensions'] for lag in until(lags, 'the lag metric')], [[{'Name': 'DeliveryStreamName', 'Value': 'topic'}]])
             account.kill()
             self.upstream.buckets.update(topic={}, direct={})
             self.firehose = account.start().client('firehose')
