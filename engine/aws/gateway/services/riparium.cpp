@@ -178,6 +178,7 @@ JsonObject restart_cluster(Call& call) {
     }
     if (ClusterReconciler* reconciler = call.gateway.reconciler(cluster.info.arn))
         reconciler->request_restart();
+    call.gateway.schedule_reconcile(); // The store may be unchanged, which triggers no pass.
     return {{"clusterArn", cluster.info.arn}};
 }
 
