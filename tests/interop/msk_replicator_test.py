@@ -159,7 +159,7 @@ class Replicator(unittest.TestCase):
             self.assertIsNone(aws.round_trip(account.brokers(source), 'orders'))
             self.replicate(account, 'down', source, target, TopicNameConfiguration={'Type': 'IDENTICAL'})
             until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='orders')['Topics'], 'the copy')
-            self.assertIn(b'=7654321', base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName='orders')['Configs']))
+            self.assertIn(b'"7654321"', base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName='orders')['Configs']))
             copy = self.consumer(account.brokers(target), 'none')
             until(lambda: with_retries(lambda: clients.watermarks(copy, 'orders'))[1] == 1, 'its record')
 

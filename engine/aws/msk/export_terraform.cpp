@@ -67,12 +67,29 @@ std::string user_blocks(const ExportModel& it) {
                                   {"secret_arn_list", secrets}});
 }
 
+/// MSK's API manages only the topics of a provisioned cluster.
+std::string terraform_topic_block(const ExportModel& it, std::size_t index) {
+    const ExportModel::Topic& topic = it.topics[index];
+    const std::string name = "topic_" + identifier(topic.name, index);
+    JsonObject body{{"name", topic.name}, {"replication_factor", topic.replication_factor}}, configs;
+    for (const auto& [key, value] : topic.configs) configs[key] = value;
+    if (it.request.contains("serverless")) {
+        body["partitions"] = topic.partitions;
+        if (!configs.empty()) body["config"] = configs;
+        return resource_block("kafka_topic", name, body);
+    }
+    body["partition_count"] = topic.partitions;
+    body["cluster_arn"] = expression("aws_msk_cluster.main.arn");
+    if (!configs.empty()) body["configs"] = base::json_text(configs);
+    return resource_block("aws_msk_topic", name, body);
+}
+
 } // namespace
 
 std::string terraform_text(const ExportModel& it) {
     std::string text;
-    if (!it.topics.empty() || !it.acls.empty())
-        text += "# Topics and ACLs are created over the Kafka protocol. Configure the broker connection of "
+    if ((!it.topics.empty() && it.request.contains("serverless")) || !it.acls.empty())
+        text += "# The kafka_* resources use the Kafka protocol. Configure the broker connection of "
                 "the provider \"kafka\".\n"
                 "terraform {\n  required_providers {\n    kafka = { source = \"Mongey/kafka\" }\n  }\n}\n\n";
     for (const std::string_view name : {"subnets", "security_groups", "authorities"})
@@ -84,14 +101,7 @@ std::string terraform_text(const ExportModel& it) {
                                 {"server_properties", print_properties(it.settings)}});
     text += cluster_block(it);
     if (!it.users.empty()) text += user_blocks(it);
-    for (std::size_t i = 0; i < it.topics.size(); ++i) {
-        const ExportModel::Topic& topic = it.topics[i];
-        JsonObject body{{"name", topic.name},
-                        {"partitions", topic.partitions},
-                        {"replication_factor", topic.replication_factor}};
-        for (const auto& [key, value] : topic.configs) base::make_object_at(body, "config")[key] = value;
-        text += resource_block("kafka_topic", "topic_" + identifier(topic.name, i), body);
-    }
+    for (std::size_t i = 0; i < it.topics.size(); ++i) text += terraform_topic_block(it, i);
     for (std::size_t i = 0; i < it.acls.size(); ++i) {
         const api::Acl& acl = it.acls[i];
         text += resource_block(

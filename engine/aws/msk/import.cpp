@@ -58,10 +58,11 @@ void import_topic(Imported& imported, std::string_view label, const JsonObject& 
                              {}};
     if (topic.name.empty())
         return imported.warnings.push_back(fmt::format("{} has no name: the topic was left out.", label));
-    for (const auto& one : object_at(it, "config"))
+    const std::optional<JsonObject> as_json = base::parse_object(text_at(it, "configs"));
+    for (const auto& one : as_json ? *as_json : object_at(it, "config"))
         topic.configs[one.key()] =
             one.value().is_string() ? std::string(one.value().get_string()) : base::json_text(one.value());
-    if (const auto lines = parse_properties(text_at(it, "configs")))
+    if (const auto lines = parse_properties(as_json ? std::string() : text_at(it, "configs")))
         topic.configs.insert(lines->begin(), lines->end());
     else
         imported.warnings.push_back(
