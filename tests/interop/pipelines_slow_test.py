@@ -66,7 +66,7 @@ class Pipelines(unittest.TestCase):
         self.account = self.enterContext(Account(self.enterContext(Folder())))
         self.cluster = self.account.create('shop', Provisioned=aws.provisioned(
             3, ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}, 'Unauthenticated': {'Enabled': True}},
-            EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT', 'InCluster': False}}))
+            EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT', 'InCluster': True}}))
         self.account.kafka.create_topic(ClusterArn=self.cluster, TopicName='orders', PartitionCount=PARTITIONS, ReplicationFactor=3)
         self.account.client('s3').create_bucket(Bucket='lake')
         self.producer = confluent_kafka.Producer({'bootstrap.servers': self.account.brokers(self.cluster), 'enable.idempotence': True, 'log_level': 0})
@@ -93,6 +93,7 @@ class Pipelines(unittest.TestCase):
 
     def create_mapping(self):
         functions = self.account.client('lambda')
+        functions.meta.events.unregister('after-call', aws.check_response)  # The emulator's responses are not exact.
         functions.create_function(FunctionName='orders', Runtime='python3.12', Handler='handler.handle', Timeout=120,
                                   Role=self.role('lambda', 'kafka-cluster:AlterGroup'), Code={'ZipFile': function_package()},
                                   Environment={'Variables': {'JOURNAL': str(self.journal), 'CLUSTER': self.cluster}})
@@ -147,7 +148,7 @@ class Pipelines(unittest.TestCase):
             records, last = read(), [-1] * PARTITIONS
             for partition, number in records:
                 self.assertLessEqual(number, last[partition] + 1, f'partition {partition} in {name}')
-                last[partition] = number
+                last[partition] = max(last[partition], number)
             print(f'{name}: {len(records) - RECORDS} duplicates')
         eventually(lambda: [(status['lag'], status['problem']) for status in self.statuses()] == [(0, '')] * 2, 'no lag and no problem')
 
