@@ -111,7 +111,7 @@ class Replicator(unittest.TestCase):
             for turn, arn in enumerate((both[0], both[1], both[1], both[0])):
                 setting = b'retention.ms=765432%d' % turn
                 account.kafka.update_topic(ClusterArn=arn, TopicName='orders', Configs=base64.b64encode(setting).decode())
-                until(lambda: all(setting in base64.b64decode(account.kafka.describe_topic(ClusterArn=item, TopicName='orders')['Configs'])
+                until(lambda: all(b'"%s"' % setting.replace(b'=', b'":"') in base64.b64decode(account.kafka.describe_topic(ClusterArn=item, TopicName='orders')['Configs'])
                                   for item in both), setting)
             ctl_output(account.data_dir('west'), 'stop')
             self.write(account.brokers(both[0]), 'a', 'b')
@@ -149,6 +149,19 @@ class Replicator(unittest.TestCase):
             self.write(account.brokers(both[0]), 'new')
             copy = self.consumer(account.brokers(both[1]), 'none')
             self.assertEqual(until(lambda: clients.watermarks(copy, 'orders')[1], 'a copy'), 1)
+
+    def test_a_config_that_an_older_target_lacks_is_left_out(self):
+        with Folder() as folder, self.account(folder) as account:
+            source, target = (account.create(end, Provisioned=aws.provisioned(**aws.PLAIN, KafkaVersion=version))
+                              for end, version in (('newer', '4.1.x.kraft'), ('older', '2.8.1')))
+            account.kafka.create_topic(ClusterArn=source, TopicName='orders', PartitionCount=1, ReplicationFactor=2,
+                                       Configs=base64.b64encode(b'compression.zstd.level=5\nretention.ms=7654321').decode())
+            self.assertIsNone(aws.round_trip(account.brokers(source), 'orders'))
+            self.replicate(account, 'down', source, target, TopicNameConfiguration={'Type': 'IDENTICAL'})
+            until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='orders')['Topics'], 'the copy')
+            self.assertIn(b'"7654321"', base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName='orders')['Configs']))
+            copy = self.consumer(account.brokers(target), 'none')
+            until(lambda: with_retries(lambda: clients.watermarks(copy, 'orders'))[1] == 1, 'its record')
 
     def test_records_written_after_source_truncation_are_copied(self):
         with Folder() as folder, self.account(folder) as account:
@@ -197,7 +210,7 @@ class Replicator(unittest.TestCase):
                 account.kafka.update_topic(ClusterArn=source, TopicName='orders', Configs=base64.b64encode(b'retention.ms=7654321').decode())
                 for principal, operation in ('writer', 'write'), ('reader', 'read'):
                     ctl_output(account.data_dir('Source'), 'acl', 'allow', '--principal', principal, '--operation', operation, '--topic', 'orders')
-                until(lambda: b'=7654321' in base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName=copy)['Configs']), 'the setting')
+                until(lambda: b'"7654321"' in base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName=copy)['Configs']), 'the setting')
                 acls = until(lambda: 'User:reader' in (listed := ctl_output(account.data_dir('Target'), 'acl', 'list')) and listed, 'the ACL')
                 self.assertEqual((copy in acls, 'User:writer' in acls), (True, False))
 
