@@ -91,7 +91,7 @@ Commands function_commands() {
          "Event source mappings and Firehose transformations invoke it. It replaces a local function of the same name, and overrides one in the AWS emulator, so that "
          "a handler can run under a debugger. An invocation succeeds with exit code 0 or an HTTP status of 2xx.\n"
          "  ripariumctl function add orders --url http://127.0.0.1:9000/ --timeout 2h\n"
-         "  ripariumctl function add orders --command 'python3 handler.py' --account account"},
+         "  ripariumctl function add orders --command ./handler.py --account account"},
         {section::aws, "function list", "", "List the local functions", Target::no_cluster, function_list,
          {account_option, output_option},
          "A function from someone else's account folder is blocked until you approve it with `approval grant`.\n"
