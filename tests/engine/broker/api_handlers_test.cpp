@@ -1,5 +1,6 @@
 #include "kafka/broker/api_handlers.h"
 #include "kafka/controller/api_handlers.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/wire/api_table.h"
 #include "support/test_program.h"
 
@@ -57,4 +58,3 @@ private slots:
 
 RIPARIUM_TEST(ApiHandlersTest)
 #include "api_handlers_test.moc"
-#include "kafka/metadata/kafka_release.h"
