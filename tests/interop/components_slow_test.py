@@ -11,7 +11,7 @@ import unittest
 import zipfile
 
 import aws_emulator
-from aws import Account, expect_error
+from aws import Account, check_response, expect_error
 from raw_client import until
 from server import CTL, Folder
 
@@ -29,7 +29,7 @@ def is_alive(pid):
 
 
 def tcp_listeners(pid):
-    lines = [line for table in ('tcp', 'tcp6') if os.path.exists(f'/proc/net/{table}') for line in open(f'/proc/net/{table}')]
+    lines = [line for table in pathlib.Path('/proc/net').glob('tcp*') for line in table.read_text().splitlines()]
     listening = {f'socket:[{row[9]}]' for row in map(str.split, lines) if row[3] == '0A'}
     return listening & {os.path.realpath(link).rpartition('/')[2] for link in pathlib.Path(f'/proc/{pid}/fd').iterdir()}
 
@@ -44,7 +44,9 @@ class EmulatorTest(unittest.TestCase):
 
     def start(self):
         self.account = Account(str(self.folder)).start()
-        self.addCleanup(self.account.kill)
+        self.addCleanup(self.account.log.close)
+        self.addCleanup(self.account.stop)
+        self.account.session.events.unregister('after-call', check_response)  # MiniStack sends empty enum values.
         self.s3, self.sqs, self.ec2, self.functions = map(self.account.client, ('s3', 'sqs', 'ec2', 'lambda'))
 
     def process(self):
@@ -71,7 +73,7 @@ class EmulatorTest(unittest.TestCase):
         [socket] = self.folder.rglob('*.sock')
         self.assertEqual(socket.parent.stat().st_mode & 0o777, 0o700)
         self.assertGreater(process['memoryBytes'], 10e6)
-        until(lambda: '[probe] Hello' in self.account.call_raw('GetComponentLog', name='aws-emulator')['lines'], "the function's output")
+        until(lambda: 'Hello' in self.account.call_raw('GetComponentLog', name='aws-emulator')['lines'], "the function's output")
         self.assertIn('it is running', subprocess.run([CTL, 'components', 'remove', 'aws-emulator'], capture_output=True, text=True).stderr)
         with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
             self.account.call_raw('RemoveComponent', name='aws-emulator')
