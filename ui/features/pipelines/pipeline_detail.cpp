@@ -45,6 +45,7 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     batches_->empty().set(u"clock"_s, tr("No batches yet"),
                           tr("Produce records to the topic to see them here."), {});
     batches_->empty().setCompact();
+    batches_->table().fit(0, u"00:00:00.000"_s);
     properties_ = new TableCard(u"pipelineProperties"_s, tr("Properties"), {{tr("Property")}, {tr("Value")}},
                                 {160, -260}, this);
     tabs_->addTab(batches_, tr("Batches"));
