@@ -254,6 +254,28 @@ class Firehose(unittest.TestCase):
             self.firehose.delete_delivery_stream(DeliveryStreamName='direct')
             until(lambda: not any(pathlib.Path(folder, 'firehose').iterdir()), 'the spool is removed')
 
+    def test_a_source_needs_the_cluster_policy_and_its_role_to_be_redirected(self):
+        cluster = self.account.create('guarded', Provisioned=aws.provisioned(**aws.PLAIN))
+        (reader, allow), (writer, _) = self.role('reader'), self.role('redirector')
+        allow('kafka-cluster:Connect')
+        allow('kafka-cluster:DescribeTopic')
+        allow('kafka-cluster:ReadData')
+        self.account.kafka.put_cluster_policy(ClusterArn=cluster, Policy=json.dumps({'Version': '2012-10-17', 'Statement': [
+            {'Effect': 'Deny', 'Principal': {'AWS': reader}, 'Action': 'kafka-cluster:ReadData', 'Resource': cluster.replace(':cluster/', ':topic/') + '/*'}]}))
+        self.create('guarded', {'MSKClusterARN': cluster, 'TopicName': 't', 'AuthenticationConfiguration': {'RoleARN': reader, 'Connectivity': 'PRIVATE'}})
+        self.await_problem('guarded', 'MSK.AccessDenied')
+        iam = self.account.client('iam')
+        iam.create_user(UserName='weak')
+        may_pass = lambda *roles: iam.put_user_policy(UserName='weak', PolicyName='own', PolicyDocument=policy(
+            ('Allow', 'firehose:*', '*'), ('Allow', 'iam:PassRole', list(roles))))
+        weak = self.account.client('firehose', aws.keys_of(iam.create_access_key(UserName='weak')['AccessKey']))
+        change = {'DeliveryStreamName': 'guarded', 'CurrentDeliveryStreamVersionId': '1', 'DestinationId': 'destinationId-000000000001',
+                  'ExtendedS3DestinationUpdate': {'RoleARN': writer, 'BucketARN': 'arn:aws:s3:::mine'}}
+        may_pass(writer)
+        self.assertEqual(expect_error(weak.update_destination, **change)[1], 'AccessDeniedException')
+        may_pass(writer, reader)
+        weak.update_destination(**change)
+
     def test_the_command_line(self):
         def ctl(*words, code=0):
             done = subprocess.run([CTL, 'firehose', *words, '--account', self.account.folder], capture_output=True, text=True)

@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import queue
+import signal
 import subprocess
 import threading
 import time
@@ -171,6 +172,7 @@ class Plaintext(MappingTest):
         self.assertEqual(aws.expect_error(self.create)[:2], (409, 'ResourceConflictException'))
         for wrong in ({'FunctionName': 'missing'}, {'Topics': None}, {'StartingPosition': 'AT_TIMESTAMP'}, {'MaximumRecordAgeInSeconds': 5},
                       {'EventSourceArn': self.arn + 'x'}, {'FilterCriteria': {'Filters': [{'Pattern': '{"value": 1}'}]}},
+                      {'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::mine/x:other'}}},
                       {'DestinationConfig': {'OnFailure': {'Destination': f'kafka://{self.name}'}}}):
             self.assertEqual(aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong)
         self.assertEqual(self.client.delete_event_source_mapping(UUID=self.uuid)['State'], 'Deleting')
@@ -245,6 +247,17 @@ class Plaintext(MappingTest):
         until(lambda: self.get()['State'] == 'Disabled', 'it is disabled')
         self.assertEqual(self.committed(), 0)
 
+    def test_a_frozen_broker_does_not_delay_the_shutdown(self):
+        self.produce('a')
+        brokers = self.account.process
+        self.addCleanup(brokers.send_signal, signal.SIGCONT)
+        with Folder() as folder, aws.Account(folder) as self.account:
+            self.handler(lambda event: brokers.send_signal(signal.SIGSTOP) or (200, ''))
+            self.uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', self.brokers, '--from-beginning', '--window', '0s').strip()
+            until(lambda: self.status()['deliveredRecords'], 'the commit is sent')
+            self.account.process.terminate()
+            self.assertEqual(self.account.process.wait(9), 0)  # Less than the session timeout.
+
     def test_a_record_over_6_mb_blocks_until_there_is_a_destination(self):
         handler = self.handler()
         ctl_output(self.account.data_dir('shop'), 'topic', 'alter', self.name, '--config', 'max.message.bytes=8000000')
@@ -299,6 +312,17 @@ class Iam(MappingTest):
         allow(*(f'kafka-cluster:{action}' for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup', 'AlterGroup')))
         self.assertEqual(values_of(handler.next_event()), ['secret'])
         until(lambda: self.get()['LastProcessingResult'] == 'OK', 'the problem has ended')
+
+    def test_the_policy_of_a_secret_applies_to_the_role(self):
+        iam, secrets = self.account.client('iam'), self.account.client('secretsmanager')
+        role = iam.create_role(RoleName='wide', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
+        iam.put_role_policy(RoleName='wide', PolicyName='own', PolicyDocument=aws.policy(('Allow', '*', '*')))
+        secret = secrets.create_secret(Name='login', SecretString='{"username": "a", "password": "b"}')['ARN']
+        secrets.put_resource_policy(SecretId=secret, ResourcePolicy=json.dumps({'Version': '2012-10-17', 'Statement': [
+            {'Effect': 'Deny', 'Principal': {'AWS': role}, 'Action': 'secretsmanager:GetSecretValue', 'Resource': '*'}]}))
+        self.handler(lambda event: (200, ''), '--role', role)
+        self.uuid = self.ctl('mapping', 'create', self.name, self.name, '--bootstrap-server', '127.0.0.1:1', '--scram-secret', secret).strip()
+        self.await_problem('explicit deny in a resource-based policy')
 
 
 if __name__ == '__main__':

@@ -1,6 +1,8 @@
 #include "aws/pipelines/kafka_handle.h"
 
 #include <array>
+#include <future>
+#include <thread>
 
 namespace pipelines {
 
@@ -21,11 +23,29 @@ Offsets offsets_of(const rd_kafka_topic_partition_list_t& list) {
 }
 
 KafkaHandle::KafkaHandle(SourceConnection connection, Callbacks callbacks)
-    : connection_(std::move(connection)), callbacks_(std::move(callbacks)) {}
+    : state_(new State{std::move(connection), std::move(callbacks), nullptr}) {}
+
+KafkaHandle::~KafkaHandle() {
+    if (!get()) return;
+    state_->callbacks = {};
+    try {
+        std::promise<void> destroyed;
+        const std::future<void> done = destroyed.get_future();
+        std::thread thread([state = std::move(state_), promise = std::move(destroyed)]() mutable {
+            state.reset();
+            promise.set_value();
+        });
+        if (done.wait_for(std::chrono::seconds(2)) == std::future_status::ready)
+            thread.join();
+        else
+            thread.detach();
+    } catch (const std::exception&) { // No thread is left, so this one destroys the client.
+    }
+}
 
 base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std::string> properties) {
-    properties.insert(connection_.properties.begin(), connection_.properties.end());
-    properties.insert({{"bootstrap.servers", connection_.bootstrap_servers},
+    properties.insert(state_->connection.properties.begin(), state_->connection.properties.end());
+    properties.insert({{"bootstrap.servers", state_->connection.bootstrap_servers},
                        {"reconnect.backoff.max.ms", "1000"},
                        {"allow.auto.create.topics", "false"}});
     KafkaPtr<rd_kafka_conf_t> conf(rd_kafka_conf_new());
@@ -37,45 +57,48 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
             return base::Error(kafka::ErrorCode::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
     install_callbacks(conf.get(), type);
-    client_.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
-    if (!client_)
+    state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
+    if (!get())
         return base::Error(kafka::ErrorCode::invalid_config,
                            std::string("Cannot create the Kafka client: ") + reason.data());
     (void)conf.release(); // The client owns it now.
     // The token must also be renewed while the caller waits for a function.
-    if (connection_.iam_token) rd_kafka_error_destroy(rd_kafka_sasl_background_callbacks_enable(get()));
+    if (state_->connection.iam_token)
+        rd_kafka_error_destroy(rd_kafka_sasl_background_callbacks_enable(get()));
     return {};
 }
 
 void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type) {
     using List = rd_kafka_topic_partition_list_t;
-    static constexpr auto self = [](void* opaque) { return static_cast<const KafkaHandle*>(opaque); };
-    rd_kafka_conf_set_opaque(conf, this);
+    static constexpr auto self = [](void* opaque) { return static_cast<const State*>(opaque); };
+    rd_kafka_conf_set_opaque(conf, state_.get());
     rd_kafka_conf_set_log_cb(conf, [](const rd_kafka_t*, int, const char*, const char*) {});
     rd_kafka_conf_set_error_cb(conf, [](rd_kafka_t*, int error, const char* reason, void* opaque) {
-        if (const auto& on_error = self(opaque)->callbacks_.on_error)
+        if (const auto& on_error = self(opaque)->callbacks.on_error)
             on_error(static_cast<rd_kafka_resp_err_t>(error), reason);
     });
     if (type == RD_KAFKA_PRODUCER) {
         rd_kafka_conf_set_dr_msg_cb(conf, [](rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
-            self(opaque)->callbacks_.on_delivery(message->err);
+            if (const auto& on_delivery = self(opaque)->callbacks.on_delivery) on_delivery(message->err);
         });
     } else {
         rd_kafka_conf_set_rebalance_cb(
             conf, [](rd_kafka_t*, rd_kafka_resp_err_t event, List* list, void* opaque) {
-                self(opaque)->callbacks_.on_rebalance(event == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS,
-                                                      list ? offsets_of(*list) : Offsets());
+                if (const auto& on_rebalance = self(opaque)->callbacks.on_rebalance)
+                    on_rebalance(event == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS,
+                                 list ? offsets_of(*list) : Offsets());
             });
         rd_kafka_conf_set_offset_commit_cb(
             conf, [](rd_kafka_t*, rd_kafka_resp_err_t error, List* list, void* opaque) {
-                self(opaque)->callbacks_.on_commit(error, list && !error ? offsets_of(*list) : Offsets());
+                if (const auto& on_commit = self(opaque)->callbacks.on_commit)
+                    on_commit(error, list && !error ? offsets_of(*list) : Offsets());
             });
     }
-    if (!connection_.iam_token) return;
+    if (!state_->connection.iam_token) return;
     rd_kafka_conf_enable_sasl_queue(conf, 1);
     rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf, [](rd_kafka_t* client, const char*, void* opaque) {
         constexpr base::TimestampMs lifetime_ms = 15 * 60 * 1000;
-        const SourceConnection& connection = self(opaque)->connection_;
+        const SourceConnection& connection = self(opaque)->connection;
         std::array<char, 256> reason{};
         if (rd_kafka_oauthbearer_set_token(
                 client, connection.iam_token().c_str(), base::SystemClock().wall_ms() + lifetime_ms,

@@ -39,20 +39,26 @@ public:
     };
 
     KafkaHandle(SourceConnection connection, Callbacks callbacks);
+    /// Waits at most 2 seconds. If a broker does not respond, librdkafka needs minutes to end a client, so
+    /// the rest happens on a detached thread. No callback runs any more.
+    ~KafkaHandle();
     KafkaHandle(const KafkaHandle&) = delete;
     KafkaHandle& operator=(const KafkaHandle&) = delete;
 
     /// Creates the client. `properties` are added to the connection's.
     base::Result<> open(rd_kafka_type_t type, std::map<std::string, std::string> properties);
     /// Null until open() has succeeded.
-    rd_kafka_t* get() const { return client_.get(); }
+    rd_kafka_t* get() const { return state_->client.get(); }
 
 private:
     void install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type);
 
-    const SourceConnection connection_;
-    const Callbacks callbacks_;
-    KafkaPtr<rd_kafka_t> client_; // Declared last, because its threads use the other members.
+    struct State {
+        SourceConnection connection;
+        Callbacks callbacks;
+        KafkaPtr<rd_kafka_t> client; // Declared last, because its threads use the other members.
+    };
+    std::unique_ptr<State> state_;
 };
 
 } // namespace pipelines

@@ -208,6 +208,8 @@ private:
             found->second.returned = message->offset + 1;
             bytes += message->len + message->key_len;
             records.push_back(source_record(found->first, *message));
+            for (const auto& header : records.back().headers)
+                bytes += sizeof(header) + header.first.size() + header.second.size();
         }
     }
 
@@ -245,7 +247,8 @@ private:
 
     /// Returns where each partition starts. It is negative for the earliest offset.
     std::optional<Offsets> starting_offsets(Offsets committed) const {
-        if (options_.start_ms == 0) return committed;
+        // To a broker, a negative time such as -1 means the end of the partition.
+        if (options_.start_ms <= 0) return committed;
         Offsets uncommitted = committed;
         std::erase_if(uncommitted, [](const auto& entry) { return entry.second >= 0; });
         // The ends are read first, so that a record that arrives between the two requests is not skipped.

@@ -70,7 +70,7 @@ class KafkaSource {
 public:
     /// Does not wait for a connection. Fails only on an invalid property.
     static base::Result<std::unique_ptr<KafkaSource>> open(SourceOptions options);
-    /// Leaves the group without committing.
+    /// Repeats a pending commit and leaves the group. Takes a few seconds if the brokers do not respond.
     virtual ~KafkaSource() = default;
 
     /// Waits up to `timeout` for the first record, and then takes what has been fetched. It must be called

@@ -5,6 +5,7 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "aws/iam/cluster_access.h"
 #include "aws/pipelines/firehose/delivery_worker.h"
 #include "aws/pipelines/firehose/object_key.h"
 
@@ -31,16 +32,45 @@ pipelines::StreamIdentity stream_identity(const AwsGateway& gateway, const std::
             .spool_folder = spools_folder(gateway) / stream.id};
 }
 
+/// Empty for the root's permissions.
+std::string effective_role(const DeliveryStream& stream, const std::string& named_role) {
+    const std::string* role = find_in(stream.roles, named_role);
+    return role ? *role : named_role;
+}
+
+DeliveryProblem denial_problem(const std::string& named_role, std::string code, std::string_view action,
+                               std::string_view resource) {
+    return {std::move(code),
+            fmt::format("The role {} is not authorized to perform {} on {}.", named_role, action, resource),
+            fmt::format("Allow {} in the role's policy. Delivery resumes by itself.", action)};
+}
+
 DeliveryProblem stream_denial(AwsGateway& gateway, const DeliveryStream& stream,
                               const std::string& named_role, std::string code, std::string_view action,
                               const std::string& resource, std::string_view shown_resource = {}) {
-    const std::string* role = find_in(stream.roles, named_role);
-    if (role_denial(gateway, role ? *role : named_role, action, resource).empty()) return {};
-    if (shown_resource.empty()) shown_resource = resource;
-    return {
-        std::move(code),
-        fmt::format("The role {} is not authorized to perform {} on {}.", named_role, action, shown_resource),
-        fmt::format("Allow {} in the role's policy. Delivery resumes by itself.", action)};
+    if (role_denial(gateway, effective_role(stream, named_role), action, resource).empty()) return {};
+    return denial_problem(named_role, std::move(code), action,
+                          shown_resource.empty() ? resource : shown_resource);
+}
+
+/// Decides as a broker would, which includes the cluster policy.
+DeliveryProblem source_denial(AwsGateway& gateway, const DeliveryStream& stream, const std::string& cluster) {
+    using wire::AclOperation;
+    using wire::ResourceType;
+    const std::string named_role = text_at(stream.msk_source, "AuthenticationConfiguration.RoleARN"),
+                      role = effective_role(stream, named_role),
+                      topic = text_at(stream.msk_source, "TopicName");
+    if (role.empty()) return {};
+    const auto access = gateway.cluster_access(cluster);
+    const security::Caller caller{{std::string(iam::principal_type), role_session_arn(role, "pipeline")},
+                                  "127.0.0.1"};
+    for (const iam::ClusterAction* action : {iam::action_for(ResourceType::cluster, AclOperation::unknown),
+                                             iam::action_for(ResourceType::topic, AclOperation::describe),
+                                             iam::action_for(ResourceType::topic, AclOperation::read)})
+        if (!access->decide(caller, *action, topic, gateway.now()).allowed)
+            return denial_problem(named_role, "MSK.AccessDenied", action->name,
+                                  iam::resource_arn(cluster, action->resource, topic));
+    return {};
 }
 
 /// On AWS, Firehose keeps its position itself, so its role has no permission to commit offsets. The role's
@@ -52,16 +82,8 @@ void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines
                               "Delete this stream, and create one for another cluster."};
         return;
     }
-    const std::string topic =
-        iam::resource_arn(cluster, wire::ResourceType::topic, text_at(stream.msk_source, "TopicName"));
-    for (const auto& [action, resource] : {std::pair{"kafka-cluster:Connect", cluster},
-                                           {"kafka-cluster:DescribeTopic", topic},
-                                           {"kafka-cluster:ReadData", topic}}) {
-        config.cannot_read =
-            stream_denial(gateway, stream, text_at(stream.msk_source, "AuthenticationConfiguration.RoleARN"),
-                          "MSK.AccessDenied", action, resource);
-        if (config.cannot_read) return;
-    }
+    config.cannot_read = source_denial(gateway, stream, cluster);
+    if (config.cannot_read) return;
     auto connection = msk_connection(gateway, cluster, {});
     if (connection)
         config.connection = std::move(*connection);

@@ -3,6 +3,7 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/service.h"
+#include "aws/iam/cluster_access.h"
 
 #include <fmt/format.h>
 
@@ -52,12 +53,24 @@ std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::s
     if (role_arn.empty()) return {};
     const std::string session = role_session_arn(role_arn, "pipeline");
     const std::string region(iam::region_of(resource));
+    std::optional<iam::Policy> policy;
+    JsonObject tags;
+    if (const Secret* secret = find_in(gateway.store().secrets_manager.secrets, resource)) {
+        if (auto parsed = iam::Policy::parse(secret->policy, iam::Policy::Kind::resource))
+            policy = std::move(*parsed);
+    } else if (gateway.store().msk.clusters.contains(resource)) {
+        const auto cluster = gateway.cluster_access(resource);
+        policy = cluster->policy;
+        tags = cluster->tags;
+    }
     const iam::Decision decision = gateway.identity_store().decide({.caller = session,
                                                                     .action = action,
                                                                     .resource = resource,
                                                                     .now = gateway.now(),
                                                                     .region = region,
-                                                                    .secure_transport = true});
+                                                                    .tags = &tags,
+                                                                    .secure_transport = true},
+                                                                   policy ? &*policy : nullptr);
     return decision.allowed ? std::string() : denial_message(session, action, resource, decision);
 }
 

@@ -16,7 +16,8 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
 /// Returns the ARN of the role's session, which is the caller that policies are evaluated for.
 std::string role_session_arn(const std::string& role_arn, std::string_view session_name);
 
-/// Returns why the role may not perform `action` on `resource`, or an empty string if it may.
+/// Returns why the role may not perform `action` on `resource`, or an empty string if it may. The policy of a
+/// secret or a cluster applies too.
 std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::string_view action,
                         const std::string& resource);
 

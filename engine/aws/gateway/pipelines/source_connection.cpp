@@ -90,6 +90,9 @@ base::Result<> add_source_secret(AwsGateway& gateway, const std::string& role_ar
     if (!secret || secret->deleted)
         return source_login_error(
             fmt::format("The secret {} does not exist. Create or restore it.", secret_arn));
+    if (const KmsKey* key = gateway.store().kms.find(secret->kms_key); key && key->disabled)
+        return source_login_error(
+            fmt::format("The KMS key of the secret {} is disabled. Enable the key.", secret_arn));
     const JsonObject content = base::parse_object(secret->current.value).value_or(JsonObject());
     auto& properties = connection.properties;
     std::vector<std::pair<const char*, const char*>>

@@ -218,6 +218,15 @@ JsonObject update_destination(Call& call) {
                                     stream.name, stream.version));
     if (call.text("DestinationId") != firehose_destination_id)
         throw_invalid_argument(fmt::format("The stream's only destination is {}.", firehose_destination_id));
+    // Anyone but the root must be allowed to use the source's role, because a change can redirect what it
+    // reads.
+    if (!stream.msk_source.empty() && call.caller != iam::root_arn) {
+        const std::string role = text_at(stream.msk_source, "AuthenticationConfiguration.RoleARN");
+        if (role.empty())
+            throw_invalid_argument(
+                "The stream's source has no role, so only the account root can change the stream.");
+        add_stream_role(call, stream, role);
+    }
     apply_destination(call, stream, "Update");
     ++stream.version;
     stream.updated = call.now;

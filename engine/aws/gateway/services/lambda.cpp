@@ -84,11 +84,20 @@ void check_source_access(const MappingSettings& settings) {
     }
 }
 
+/// The role is authorized for the whole ARN, so it must not contain a second name: a policy for the bucket
+/// "mine" also matches "arn:aws:s3:::mine/x:other".
+bool is_destination_arn(const std::string& arn) {
+    if (!arn.starts_with("arn:aws:sqs:") && !arn.starts_with("arn:aws:sns:") &&
+        !arn.starts_with("arn:aws:s3:::"))
+        return false;
+    const std::string name = arn.substr(arn.rfind(':') + 1);
+    return std::ranges::count(arn, ':') == 5 && !name.empty() && name[0] != '.' && arn.find('/') == arn.npos;
+}
+
 void check_error_handling(const Call& call, const MappingSettings& settings) {
     const std::string& destination = settings.destination;
     const bool to_kafka = destination.starts_with("kafka://");
-    if (!destination.empty() && !to_kafka && !destination.starts_with("arn:aws:sqs:") &&
-        !destination.starts_with("arn:aws:sns:") && !destination.starts_with("arn:aws:s3:::"))
+    if (!destination.empty() && !to_kafka && !is_destination_arn(destination))
         throw_invalid_mapping(
             "The on-failure destination must be an SQS queue, an SNS topic, an S3 bucket or kafka://TOPIC.");
     for (const std::string& topic : settings.topics)
@@ -204,6 +213,16 @@ void check_event_source(const Call& call) {
         texts_at(call.in, "SelfManagedEventSource.Endpoints.KAFKA_BOOTSTRAP_SERVERS").empty())
         throw_invalid_mapping(
             "Specify either EventSourceArn, or SelfManagedEventSource with KAFKA_BOOTSTRAP_SERVERS.");
+    // The poller connects from this machine, where listeners without authentication trust every client.
+    const bool is_local =
+        call.from.starts_with("127.") || call.from.starts_with("::ffff:127.") || call.from == "::1";
+    if (source.empty() && call.caller != iam::root_arn && !is_local)
+        throw ApiError{
+            403,
+            "AccessDeniedException",
+            "From another machine, only the account root can create a mapping for self-managed Kafka, "
+            "because its poller can reach this machine's local listeners. Use an EventSourceArn instead.",
+            {}};
     if (!source.empty() && !call.store().msk.clusters.contains(source))
         throw_invalid_mapping(
             fmt::format("The event source {} is not an MSK cluster of this account.", source));
@@ -237,6 +256,10 @@ JsonObject create_mapping(Call& call) {
         mapping.settings.starting_position == "LATEST" ? call.now : call.number("StartingPositionTimestamp");
     return with_function_role(call, mapping.function_arn, [mapping](Call& again, const std::string& role) {
         check_unique(again, mapping);
+        constexpr std::size_t max_mappings = 100; // Each has a Kafka client with its threads.
+        if (again.store().lambda.mappings.size() >= max_mappings)
+            throw_invalid_mapping(fmt::format(
+                "An account can have at most {} mappings for Kafka. Delete one first.", max_mappings));
         EventSourceMapping& stored = again.store().lambda.mappings[uuid_of(mapping.arn)] = mapping;
         stored.role_arn = role;
         return describe_mapping(again, stored, "Creating");

@@ -99,6 +99,7 @@ private:
                 step();
             } catch (const std::exception& error) {
                 problems_.write = {"InternalError", error.what(), "Delivery is retried by itself."};
+                rewind();
                 back_off();
                 pause();
             }
@@ -106,6 +107,15 @@ private:
         }
         source_.reset();
         stopped_ = true;
+    }
+
+    /// Reads again from the last commit. An exception can lose records, which the next commit would skip.
+    void rewind() {
+        source_.reset();
+        spool_.rewind();
+        buffer_ = {};
+        flush_.reset();
+        upload_.reset();
     }
 
     void step() {

@@ -2,6 +2,7 @@
 
 #include "aws/pipelines/firehose/object_key.h"
 #include "base/enum_names.h"
+#include "base/text.h"
 
 #include <algorithm>
 #include <charconv>
@@ -57,8 +58,9 @@ base::Result<TransformationSettings> read_transformation(const base::JsonObject&
     };
     TransformationSettings transformation;
     transformation.function_arn = processor_parameter(processor, "LambdaArn").value_or("");
-    if (!transformation.function_arn.starts_with("arn:") ||
-        transformation.function_arn.find(":function:") == std::string::npos)
+    // With further fields, a policy could match another function than the one that is invoked.
+    const std::vector<std::string> fields = base::split(transformation.function_arn, ':');
+    if ((fields.size() != 7 && fields.size() != 8) || fields[0] != "arn" || fields[5] != "function")
         return invalid_destination("A Lambda processor needs a function's ARN in its parameter LambdaArn.");
     transformation.role_arn = processor_parameter(processor, "RoleArn").value_or(settings.data.role_arn);
     transformation.retries = static_cast<int>(number("NumberOfRetries", 3, 0, 300));

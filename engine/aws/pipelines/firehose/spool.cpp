@@ -149,6 +149,11 @@ base::Result<std::vector<FirehoseRecord>> Spool::read() {
     return std::vector<FirehoseRecord>();
 }
 
+void Spool::rewind() {
+    const std::lock_guard lock(mutex_);
+    cursor_ = {};
+}
+
 void Spool::commit(std::int64_t next_offset) {
     const std::lock_guard lock(mutex_);
     delivered_ = next_offset;

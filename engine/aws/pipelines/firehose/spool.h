@@ -27,6 +27,8 @@ public:
     base::Result<> append(const std::vector<std::string>& records, base::TimestampMs now);
     /// Returns the next records, up to one segment of them. After a restart, it starts at the last commit.
     base::Result<std::vector<FirehoseRecord>> read();
+    /// Makes read() start at the last commit again.
+    void rewind();
     /// Releases the records before `next_offset`. A failure to write only causes duplicates after a restart.
     void commit(std::int64_t next_offset);
     /// The number of records that are not committed.

@@ -116,6 +116,9 @@ private slots:
             {R"("CustomTimeZone": "../../../etc/localtime")", "time zone"},
             {R"("DataFormatConversionConfiguration": {})", "format conversion"},
             {R"("S3BackupMode": "Enabled")", "S3BackupConfiguration"},
+            {R"("ProcessingConfiguration": {"Enabled": true, "Processors": [{"Type": "Lambda", "Parameters": [
+                {"ParameterName": "LambdaArn", "ParameterValue": "arn:aws:lambda:r:0:x:other:function:f"}]}]})",
+             "LambdaArn"},
             {lambda_processor("BufferSizeInMBs", "4"), "BufferSizeInMBs"},
             {lambda_processor("NumberOfRetries", "nan"), "NumberOfRetries"}};
         for (const auto& [members, cause] : cases) {
@@ -214,6 +217,8 @@ private slots:
             pipelines::Spool spool(folder.disk, folder.path);
             QCOMPARE(drain_spool(spool), "0=a 1= 2=c ");
             spool.commit(2);
+            spool.rewind();
+            QCOMPARE(drain_spool(spool), "2=c ");
         }
         pipelines::Spool spool(folder.disk, folder.path);
         QCOMPARE(drain_spool(spool), "2=c ");
