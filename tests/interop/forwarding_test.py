@@ -195,12 +195,18 @@ class Forwarding(unittest.TestCase):
         link = self.account.client('s3', MADE_UP_KEYS, signature_version='s3v4').generate_presigned_url('get_object', {'Bucket': 'data', 'Key': 'k'})
         invoke = self.account.client('lambda', MADE_UP_KEYS).generate_presigned_url('invoke', {'FunctionName': 'f'})
         for response in (send(link, Sec_Fetch_Site='cross-site'), send(link, Origin='http://example.com'), send(link, Host='example.com'),
-                         send(invoke, 'POST'), send(self.account.endpoint + '/_ministack/reset', 'POST'),
+                         send(link, Host='0.0.0.0:4566'), send(invoke, 'POST'), send(self.account.endpoint + '/_ministack/reset', 'POST'),
                          self.send_signed('kafka', 'GET', '/v1/clusters', Origin='null')):
             self.assertEqual(response[0], 403, response[1])
         for target in '/_ministack/reset', '/%5Fministack/reset', '/data/../_ministack/reset', '//_ministack/reset':
             self.assertIn(self.send_signed('s3', 'POST', target, keys=MADE_UP_KEYS)[0], (400, 403), target)
         self.assertEqual(self.emulator.requests, [])
+
+    def test_repeated_fields_are_refused_before_they_are_expanded(self):
+        self.assertEqual(self.send_signed('ec2', 'POST', '/', b'a&' * 20_000)[0], 413)
+        headers = self.sign('s3', 'GET', '/data/k')
+        headers['Authorization'] = headers['Authorization'].replace('host;', 'host;host;')
+        self.assertIn('must not repeat', send(self.account.endpoint + '/data/k', **headers)[1])
 
     def test_policies_apply_to_forwarded_requests(self):
         keys = self.user('reader', ('Allow', 's3:GetObject', 'arn:aws:s3:::data/public/*'), ('Allow', 'sqs:SendMessage', 'arn:aws:sqs:*:*:jobs'))

@@ -9,6 +9,7 @@
 
 #include <charconv>
 #include <fmt/format.h>
+#include <set>
 
 namespace gateway {
 namespace {
@@ -93,13 +94,25 @@ iam::SignedRequest to_signed_request(const HttpRequest& request, const Signature
                             signature.scope};
     if (signature.expires_at)
         std::erase_if(part.query, [](const auto& one) { return one.first == "X-Amz-Signature"; });
+    std::set<std::string> seen;
     for (const std::string& name : base::split(signature.signed_headers, ';')) {
+        // Repeating the name of a large header would make a canonical request of many megabytes.
+        if (!seen.insert(name).second)
+            forbid("IncompleteSignatureException", "SignedHeaders must not repeat a header.");
         std::vector<std::string_view> values;
         for (const auto& header : request.headers)
             if (header.first == name) values.push_back(header.second);
         part.headers.emplace_back(name, fmt::format("{}", fmt::join(values, ",")));
     }
     return part;
+}
+
+/// Over HTTP, browsers send Sec-Fetch-Site only to these hosts, and not to 0.0.0.0, which also reaches this
+/// machine. Source: W3C Secure Contexts, "potentially trustworthy origin".
+bool gets_fetch_metadata(std::string_view header) {
+    const std::string host = base::lower_case(header.substr(0, header.find(':')));
+    return header.starts_with("[::1]") || host.starts_with("127.") || host == "localhost" ||
+           host.ends_with(".localhost");
 }
 
 /// A browser runs as the account's owner, so a web page could act as the root with any key.
@@ -109,6 +122,10 @@ void reject_web_pages(const HttpRequest& request, const Signature& signature) {
     if (!http::header_value(request.headers, "origin").empty() ||
         (!signature.secret && !site.empty() && site != "none"))
         forbid("ForbiddenException", "This endpoint does not accept requests from web pages.");
+    if (!signature.secret && signature.expires_at &&
+        !gets_fetch_metadata(http::header_value(request.headers, "host")))
+        forbid("ForbiddenException",
+               "A presigned URL with an unknown access key must have the host localhost or 127.0.0.1.");
 }
 
 const char* signature_error_type(const HttpRequest& request) {

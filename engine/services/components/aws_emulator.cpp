@@ -1,5 +1,6 @@
 #include "services/components/aws_emulator.h"
 
+#include "base/crc32c.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/components/cache_layout.h"
 #include "services/components/descriptor.h"
@@ -42,9 +43,13 @@ bool accepts_connections(const fs::path& path) {
 /// Lambda functions inherit this. It has none of the user's AWS settings, and HOME hides ~/.aws.
 std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions& options,
                                                         const CacheLayout& layout, const fs::path& state) {
+    // Not in the account's folder: functions with layers leave symbolic links here after a power failure, and
+    // an account with an unapproved link does not open.
+    const fs::path temporary =
+        layout.root / fmt::format("tmp-{:08x}", base::crc32c(base::as_bytes(state.native())));
     std::map<std::string, std::string> variables{
-        {"HOME", state / "run/tmp"},
-        {"TMPDIR", state / "run/tmp"},
+        {"HOME", temporary},
+        {"TMPDIR", temporary},
         {"PYTHONPATH", layout.packages},
         {"PYTHONUNBUFFERED", "1"},
         {"PYTHONUTF8", "1"},

@@ -78,7 +78,8 @@ private slots:
     void s3_requests_map_to_their_actions() {
         QCOMPARE(actions_of("s3", {"GET", "/"}), "s3:ListAllMyBuckets *");
         QCOMPARE(actions_of("s3", {"GET", "/abc?list-type=2&prefix=x"}), "s3:ListBucket arn:aws:s3:::abc");
-        QCOMPARE(actions_of("s3", {"DELETE", "/abc?cors"}), "s3:* arn:aws:s3:::abc");
+        QCOMPARE(actions_of("s3", {"DELETE", "/abc?cors"}),
+                 "s3:* arn:aws:s3:::abc s3:DeleteBucket arn:aws:s3:::abc");
         QCOMPARE(actions_of("s3", {"POST", "/abc?delete"}), "s3:DeleteObject arn:aws:s3:::abc/*");
         QCOMPARE(actions_of("s3", {"HEAD", "/abc/a%3Db?versionId=1"}),
                  "s3:GetObjectVersion arn:aws:s3:::abc/a=b");
@@ -87,10 +88,13 @@ private slots:
             "s3:PutObject arn:aws:s3:::abc/k s3:GetObject arn:aws:s3:::src/s");
     }
     void other_requests_name_their_resource() {
-        QCOMPARE(actions_of("lambda", {"POST", "/2015-03-31/functions/1%3Afunction%3Af/invocations"}),
-                 "lambda:InvokeFunction arn:aws:lambda:r:000000000000:function:f");
-        QCOMPARE(actions_of("sns", {"POST", "/", {}, {}, "Action=PublishBatch&TopicArn=arn:t"}),
-                 "sns:Publish arn:t");
+        QCOMPARE(
+            actions_of("lambda", {"POST", "/2015-03-31/functions/000000000000%3Afunction%3Af/invocations"}),
+            "lambda:InvokeFunction arn:aws:lambda:r:000000000000:function:f");
+        QCOMPARE(
+            actions_of("sns",
+                       {"POST", "/", {}, {}, "Action=PublishBatch&TopicArn=arn:aws:sns:r:000000000000:t"}),
+            "sns:Publish arn:aws:sns:r:000000000000:t");
         QCOMPARE(actions_of("dynamodb", {"POST",
                                          "/",
                                          {{"x-amz-target", "DynamoDB_20120810.BatchGetItem"}},
@@ -111,6 +115,35 @@ private slots:
         QCOMPARE(actions_of("s3", {"GET", "/abc/public/%2E%2E/private"}), "InvalidRequest");
         QCOMPARE(actions_of("s3", {"GET", "/abc/private#.txt"}), "InvalidRequest");
         QCOMPARE(actions_of("s3", {"GET", "@example.com/"}), "InvalidRequest");
+    }
+    void an_unusual_spelling_does_not_evade_a_policy() {
+        const auto json = [](const char* service, const char* target, const char* body) {
+            return actions_of(service, {"POST", "/", {{"x-amz-target", target}}, {}, body});
+        };
+        QVERIFY(actions_of("s3", {"DELETE", "/abc/k?x"}).contains("s3:DeleteObject arn:aws:s3:::abc/k"));
+        QVERIFY(actions_of("s3", {"PUT", "/abc?x&policy"}).contains("s3:PutBucketPolicy"));
+        QVERIFY(actions_of("s3", {"PUT", "/abc/k", {{"x-amz-copy-source", "//src/s"}}}).endsWith(":::src/s"));
+        QVERIFY(
+            actions_of("lambda", {"PUT", "/2015-03-31/functions/f/code/x"}).contains("UpdateFunctionCode"));
+        for (const char* name : {"secret:function:mine", "secret%252Fcode", "secret//"})
+            QCOMPARE(actions_of("lambda", {"GET", fmt::format("/2015-03-31/functions/{}", name)}),
+                     "InvalidRequest");
+        for (const char* body : {"{\"QueueUrl\": \"http://h/0/secret?/mine\"}",
+                                 "{\"QueueUrl\": \"0/secret/\"}", "{\"QueueUrl\": \"secret\", \"x\": NaN}"})
+            QCOMPARE(json("sqs", "AmazonSQS.PurgeQueue", body), "InvalidRequest");
+        QCOMPARE(json("events", "DynamoDB_20120810.Scan", "{}"), "InvalidRequest");
+        QCOMPARE(json("dynamodb", "DynamoDB_20120810.ExecuteStatement", "{\"TableName\": \"mine\"}"),
+                 "dynamodb:ExecuteStatement *");
+        QCOMPARE(
+            json("dynamodb", "DynamoDB_20120810.TransactWriteItems",
+                 "{\"TableName\": \"mine\", \"TransactItems\": [{\"Put\": {\"TableName\": \"secret\"}}]}"),
+            "dynamodb:PutItem arn:aws:dynamodb:r:000000000000:table/secret");
+    }
+    void a_kinesis_request_in_cbor_names_its_stream() {
+        const http::Headers headers{{"x-amz-target", "Kinesis_20131202.PutRecord"},
+                                    {"content-type", "application/x-amz-cbor-1.1"}};
+        QCOMPARE(actions_of("kinesis", {"POST", "/", headers, {}, "\xa1\x6aStreamName\x61s"}),
+                 "kinesis:PutRecord arn:aws:kinesis:r:000000000000:stream/s");
     }
     void only_known_actions_count_as_running_no_code() {
         for (const char* action :

@@ -1,11 +1,14 @@
 #include "aws/gateway/upstream/forwarded_actions.h"
 
+#include "aws/gateway/cloudwatch/cbor.h"
 #include "aws/gateway/protocols.h"
 #include "aws/iam/policy.h"
 #include "base/text.h"
 
 #include <algorithm>
+#include <boost/json/parse.hpp>
 #include <fmt/format.h>
+#include <set>
 
 namespace gateway {
 namespace {
@@ -23,6 +26,21 @@ bool is_listed(std::string_view list, std::string_view word) {
 
 bool has_parameter(const iam::Pairs& pairs, std::string_view name) {
     return std::ranges::count(pairs, name, &iam::Pairs::value_type::first) > 0;
+}
+
+/// An emulator's parser may accept what this one does not, so an unreadable body must not be forwarded.
+JsonObject forwarded_input(const http::Request& request) {
+    if (request.body.empty()) return {};
+    if (http::header_value(request.headers, "content-type").find("cbor") != std::string_view::npos) {
+        if (auto input = parse_cbor(request.body)) return std::move(*input);
+        reject_ambiguous("its body is not a CBOR map");
+    }
+    boost::json::parse_options options;
+    options.max_depth = 80; // Each of the 32 levels of a DynamoDB item takes two.
+    boost::json::error_code error;
+    Json input = boost::json::parse(request.body, error, {}, options);
+    if (error || !input.is_object()) reject_ambiguous("its body is not a JSON object");
+    return std::move(input.get_object());
 }
 
 // ---- S3
@@ -57,22 +75,23 @@ constexpr S3Route s3_object_routes[] = {
     {"tagging", "GetObjectTagging", "PutObjectTagging", "DeleteObjectTagging", nullptr},
 };
 
-/// Returns the query's parameters that select an operation, joined with "&".
-std::string s3_subresource(const iam::Pairs& query) {
+/// Returns the query's parameters that select an operation.
+std::vector<std::string> s3_subresources(const iam::Pairs& query) {
     constexpr std::string_view options =
         "x-id list-type prefix delimiter marker max-keys encoding-type continuation-token start-after "
         "fetch-owner key-marker "
         "version-id-marker upload-id-marker max-uploads partNumber max-parts part-number-marker versionId";
-    std::string names;
+    std::vector<std::string> names;
     for (const auto& [name, value] : query)
         if (!is_listed(options, name) && !name.starts_with("response-") &&
             !base::lower_case(name).starts_with("x-amz-"))
-            names += (names.empty() ? "" : "&") + name;
+            names.push_back(name);
     return names;
 }
 
-std::string s3_action(std::span<const S3Route> routes, const std::string& method, const iam::Pairs& query) {
-    const auto route = std::ranges::find(routes, s3_subresource(query), &S3Route::subresource);
+std::string s3_action(std::span<const S3Route> routes, std::string_view subresource,
+                      const std::string& method, const iam::Pairs& query) {
+    const auto route = std::ranges::find(routes, subresource, &S3Route::subresource);
     const char* const name = route == routes.end()                 ? nullptr
                              : method == "GET" || method == "HEAD" ? route->get
                              : method == "PUT"                     ? route->put
@@ -86,6 +105,27 @@ std::string s3_action(std::span<const S3Route> routes, const std::string& method
     return "s3:" + action;
 }
 
+/// Emulators ignore parameters that they do not know. An unrecognized request therefore also needs the action
+/// of each operation that it could be taken for, or else "DELETE /bucket/key?x" would evade a Deny.
+ForwardedActions s3_route_actions(std::span<const S3Route> routes, const std::string& method,
+                                  const iam::Pairs& query, const std::string& arn) {
+    std::vector<std::string> subresources = s3_subresources(query);
+    std::set<std::string> names{
+        subresources.size() > 1
+            ? "s3:*"
+            : s3_action(routes, subresources.empty() ? "" : subresources[0], method, query)};
+    if (names.contains("s3:*")) {
+        subresources.emplace_back();
+        for (const std::string& subresource : subresources)
+            names.insert(s3_action(routes, subresource, method, query));
+    }
+    ForwardedActions actions;
+    const bool is_bucket = arn.find('/') == std::string::npos;
+    for (const std::string& name : names)
+        actions.push_back({name, is_bucket && name.starts_with("s3:DeleteObject") ? arn + "/*" : arn});
+    return actions;
+}
+
 ForwardedActions s3_actions(const http::Request& request) {
     const iam::Pairs query = query_of(request);
     const std::string path = iam::percent_decoded(request.path().substr(1)),
@@ -96,18 +136,17 @@ ForwardedActions s3_actions(const http::Request& request) {
         throw_api_error("InvalidBucketName", "The specified bucket is not valid.");
     if (bucket == "v20180820") return {{"s3:*", "*"}}; // The S3 Control API.
     const std::string arn = "arn:aws:s3:::";
-    if (path.size() <= bucket.size() + 1) {
-        const std::string action = s3_action(s3_bucket_routes, request.method, query);
-        return {{action, arn + bucket + (action.starts_with("s3:DeleteObject") ? "/*" : "")}};
-    }
-    ForwardedActions actions{{s3_action(s3_object_routes, request.method, query), arn + path}};
+    if (path.size() <= bucket.size() + 1)
+        return s3_route_actions(s3_bucket_routes, request.method, query, arn + bucket);
+    ForwardedActions actions = s3_route_actions(s3_object_routes, request.method, query, arn + path);
     for (const iam::Pairs* pairs : {&request.headers, &query})
         for (const auto& [name, value] : *pairs) {
             if (base::lower_case(name) != "x-amz-copy-source") continue;
             const std::string source = iam::percent_decoded(value.substr(0, value.find('?')));
             if (('/' + source + '/').find("/../") != std::string::npos)
                 reject_ambiguous("its copy source contains \"..\"");
-            actions.push_back({"s3:GetObject", arn + source.substr(source.starts_with('/') ? 1 : 0)});
+            actions.push_back({value.find('?') == value.npos ? "s3:GetObject" : "s3:GetObjectVersion",
+                               arn + source.substr(std::min(source.find_first_not_of('/'), source.size()))});
         }
     return actions;
 }
@@ -122,6 +161,7 @@ constexpr std::pair<std::string_view, std::string_view> lambda_routes[] = {
     {"DELETE functions/*", "DeleteFunction"},
     {"POST functions/*/invocations", "InvokeFunction"},
     {"POST functions/*/response-streaming-invocations", "InvokeFunction"},
+    {"POST functions/*/invoke-async", "InvokeFunction"},
     {"PUT functions/*/code", "UpdateFunctionCode"},
     {"GET functions/*/configuration", "GetFunctionConfiguration"},
     {"PUT functions/*/configuration", "UpdateFunctionConfiguration"},
@@ -142,25 +182,46 @@ constexpr std::pair<std::string_view, std::string_view> lambda_routes[] = {
     {"DELETE event-source-mappings/*", "DeleteEventSourceMapping"},
 };
 
-ForwardedActions lambda_actions(const http::Request& request, const std::string& arn_prefix) {
-    std::vector<std::string> parts = base::split(iam::percent_decoded(request.path().substr(1)), '/');
-    if (!parts.empty() && parts.back().empty()) parts.pop_back();
-    if (parts.size() < 2 || parts[0].size() != 10 ||
-        parts[0].find_first_not_of("0123456789-") != std::string::npos)
-        reject_ambiguous("its path is not one of Lambda's");
-    std::string name = parts.size() > 2 ? std::exchange(parts[2], "*") : std::string();
-    const std::string line =
-        fmt::format("{} {}", request.method, fmt::join(parts.begin() + 1, parts.end(), "/"));
+std::string lambda_action(const std::string& method, std::span<const std::string> parts) {
+    const std::string line = fmt::format("{} {}", method, fmt::join(parts, "/"));
     const auto* route =
         std::ranges::find_if(lambda_routes, [&](const auto& one) { return one.first == line; });
-    const std::string action =
-        fmt::format("lambda:{}", route == std::end(lambda_routes) ? "*" : route->second);
-    if (action == "lambda:CreateFunction")
-        name = text_at(base::parse_object(request.body).value_or(JsonObject()), "FunctionName");
-    if (name.empty() || (parts[1] != "functions" && parts[1] != "tags")) return {{action, "*"}};
-    if (const std::size_t at = name.find("function:"); at != name.npos && name.find(':') < at)
-        name.erase(0, at + 9);
-    return {{action, arn_prefix + "function:" + name}};
+    return fmt::format("lambda:{}", route == std::end(lambda_routes) ? "*" : route->second);
+}
+
+/// Accepts NAME[:QUALIFIER], alone or as the end of a full or partial ARN.
+std::string forwarded_function_arn(std::string name, const std::string& arn_prefix) {
+    for (const std::string& prefix : {arn_prefix + "function:", fmt::format("{}:function:", iam::account_id)})
+        if (name.starts_with(prefix)) {
+            name.erase(0, prefix.size());
+            break;
+        }
+    if (std::ranges::count(name, ':') > 1)
+        reject_ambiguous("it does not name a function of this account and Region");
+    return arn_prefix + "function:" + name;
+}
+
+ForwardedActions lambda_actions(const http::Request& request, const std::string& arn_prefix) {
+    const std::string path = iam::percent_decoded(request.path().substr(1));
+    std::vector<std::string> parts = base::split(path, '/');
+    if (!parts.empty() && parts.back().empty()) parts.pop_back();
+    // MiniStack decodes the path twice.
+    if (parts.size() < 2 || parts[0].size() != 10 ||
+        parts[0].find_first_not_of("0123456789-") != std::string::npos || path.find('%') != path.npos ||
+        path.find("//") != path.npos)
+        reject_ambiguous("its path is not one of Lambda's");
+    std::string name = parts.size() > 2 ? std::exchange(parts[2], "*") : std::string();
+    const std::string action = lambda_action(request.method, std::span(parts).subspan(1));
+    if (action == "lambda:CreateFunction") name = text_at(forwarded_input(request), "FunctionName");
+    const bool names_function =
+        !name.empty() &&
+        (parts[1] == "functions" || (parts[1] == "tags" && name.find(":function:") != name.npos));
+    ForwardedActions actions{{action, names_function ? forwarded_function_arn(name, arn_prefix) : "*"}};
+    // An emulator can ignore the end of a path that it does not know.
+    if (parts.size() > 4)
+        actions.push_back(
+            {lambda_action(request.method, std::span(parts).subspan(1, 3)), actions[0].resource});
+    return actions;
 }
 
 // ---- The JSON and Query protocols
@@ -169,6 +230,7 @@ ForwardedActions lambda_actions(const http::Request& request, const std::string&
 struct ResourceMember {
     std::string_view service, member, type;
 };
+constexpr std::size_t max_named_resources = 100; ///< DynamoDB's limit for a batch or a transaction.
 constexpr ResourceMember resource_members[] = {
     {"sqs", "QueueUrl", ""},
     {"sqs", "QueueName", ""},
@@ -184,6 +246,21 @@ constexpr ResourceMember resource_members[] = {
     {"dynamodb", "ResourceArn", ""},
 };
 
+/// Rejects a name that an emulator could resolve to another resource than the returned one.
+std::string named_resource_arn(const ResourceMember& row, std::string name, const std::string& arn_prefix) {
+    if (row.member == "QueueUrl") {
+        if (name.find_first_of("?#;") != name.npos) reject_ambiguous("its queue URL has more than a path");
+        name.erase(0, name.rfind('/') + 1);
+    } else if (name.starts_with(arn_prefix)) {
+        return name;
+    }
+    if (name.empty() || name.find_first_not_of(
+                            "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-") != name.npos)
+        reject_ambiguous(
+            fmt::format("its {} does not name a resource of this account and Region", row.member));
+    return fmt::format("{}{}{}", arn_prefix, row.type, name);
+}
+
 std::vector<std::string> named_resources(const JsonObject& input, const std::string& service,
                                          const std::string& arn_prefix) {
     std::vector<std::string> arns;
@@ -191,26 +268,56 @@ std::vector<std::string> named_resources(const JsonObject& input, const std::str
         if (row.service != service) continue;
         std::vector<std::string> names = texts_at(input, row.member);
         for (const auto& item : object_at(input, row.member)) names.emplace_back(item.key());
-        for (const std::string& name : names)
-            arns.push_back(name.starts_with("arn:") ? name
-                                                    : fmt::format("{}{}{}", arn_prefix, row.type,
-                                                                  name.substr(name.rfind('/') + 1)));
+        if (names.size() > max_named_resources) reject_ambiguous("it names too many resources");
+        for (const std::string& name : names) arns.push_back(named_resource_arn(row, name, arn_prefix));
     }
     if (arns.empty()) arns.emplace_back("*");
     return arns;
+}
+
+/// AWS authorizes each item of a DynamoDB transaction as the operation on a single item.
+ForwardedActions transaction_actions(const JsonObject& input, const std::string& arn_prefix) {
+    ForwardedActions actions;
+    for (const Json& item : array_at(input, "TransactItems")) {
+        if (!item.is_object()) reject_ambiguous("its TransactItems are malformed");
+        for (const auto& step : item.get_object()) {
+            const std::string kind(step.key());
+            if (!step.value().is_object() || !is_listed("Get Put Update Delete ConditionCheck", kind))
+                reject_ambiguous("its TransactItems are malformed");
+            if (actions.size() >= max_named_resources) reject_ambiguous("it names too many resources");
+            for (std::string& arn : named_resources(step.value().get_object(), "dynamodb", arn_prefix))
+                actions.push_back({"dynamodb:" + kind + "Item", std::move(arn)});
+        }
+    }
+    if (actions.empty()) reject_ambiguous("it has no TransactItems");
+    return actions;
+}
+
+/// Whether an operation names its resource in a way that is not read here, such as in a PartiQL statement.
+/// Emulators ignore extra members, so a TableName or TopicArn in such a request proves nothing.
+bool has_unread_resource(const std::string& operation) {
+    constexpr std::string_view words[] = {"Execute",    "Restore",  "Backup",
+                                          "Export",     "Import",   "MessageMoveTask",
+                                          "Platform",   "Endpoint", "SubscriptionAttributes",
+                                          "Unsubscribe"};
+    if (is_listed("CreateBackup DescribeContinuousBackups UpdateContinuousBackups", operation)) return false;
+    return is_listed("ListQueues ListTopics ListSubscriptions ListStreams ListTables", operation) ||
+           std::ranges::any_of(words,
+                               [&](std::string_view word) { return operation.find(word) != operation.npos; });
 }
 
 /// Returns the operation and fills in `input`. Emulators route by X-Amz-Target before the signature's
 /// service.
 std::string json_operation(const http::Request& request, const std::string& service,
                            const std::string& target, JsonObject& input) {
-    const std::string_view prefix = service == "sqs"        ? "AmazonSQS."
-                                    : service == "kinesis"  ? "Kinesis_20131202."
-                                    : service == "dynamodb" ? "DynamoDB"
-                                                            : "";
-    if (!target.starts_with(prefix) || service == "ec2" || service == "sns")
+    constexpr std::pair<std::string_view, std::string_view> prefixes[] = {
+        {"sqs", "AmazonSQS."}, {"kinesis", "Kinesis_20131202."}, {"dynamodb", "DynamoDB"}};
+    const auto is_mismatch = [&](const auto& one) {
+        return (service == one.first) != target.starts_with(one.second);
+    };
+    if (std::ranges::any_of(prefixes, is_mismatch) || service == "ec2" || service == "sns")
         reject_ambiguous("its X-Amz-Target is another service's");
-    input = base::parse_object(request.body).value_or(JsonObject());
+    input = forwarded_input(request);
     return target.substr(target.rfind('.') + 1);
 }
 
@@ -236,6 +343,9 @@ ForwardedActions rpc_actions(const http::Request& request, const std::string& se
     if ((service == "sqs" || service == "sns") && operation.ends_with("Batch"))
         operation.resize(operation.size() - 5);
     if (operation.empty()) operation = "*";
+    if (service == "dynamodb" && operation.starts_with("Transact"))
+        return transaction_actions(input, arn_prefix);
+    if (has_unread_resource(operation)) return {{service + ':' + operation, "*"}};
     ForwardedActions actions;
     for (std::string& arn : named_resources(input, service, arn_prefix))
         actions.push_back({service + ':' + operation, std::move(arn)});

@@ -89,6 +89,19 @@ void enable_acls_of_new_bucket(http::Request& request) {
         request.headers.emplace_back(ownership, "ObjectWriter");
 }
 
+/// A form is parsed on the gateway's thread before the caller is authorized, and each parameter takes a
+/// hundred times the memory of its separator.
+void check_form_size(const http::Request& request, std::string_view service) {
+    constexpr std::ptrdiff_t max_parameters = 10'000;
+    const bool is_form = service == "ec2" || (service != "lambda" && request.path() == "/" &&
+                                              http::header_value(request.headers, "x-amz-target").empty());
+    if (is_form && std::ranges::count(request.body, '&') >= max_parameters)
+        throw ApiError{413,
+                       "RequestEntityTooLargeException",
+                       fmt::format("Request must have at most {} parameters.", max_parameters),
+                       {}};
+}
+
 /// Returns nothing for a chunked body.
 std::optional<std::uint64_t> announced_length(const http::Request& request) {
     if (!http::header_value(request.headers, "transfer-encoding").empty()) return std::nullopt;
@@ -116,6 +129,8 @@ public:
             (this->*step)();
         } catch (const ApiError& error) {
             fail(error);
+        } catch (const std::exception& failure) {
+            fail({500, "InternalFailure", failure.what(), {}});
         }
     }
 
@@ -167,6 +182,7 @@ private:
         request_.stream = nullptr;
         payload_hash_ = iam::hex_of(body_hash_.finish());
         verify_signature(request_, signature_, payload_hash_);
+        check_form_size(request_, service_);
         if (call_.service && is_served_natively(call_.gateway, *call_.service, request_))
             return forwarder_.serve_natively_(std::move(request_), std::move(respond_));
         forward();
@@ -227,7 +243,9 @@ private:
             if (!stays_at_gateway(header.first)) out.headers.push_back(header);
         out.headers.emplace_back(forwarded_marker, "1");
         out.body = std::move(request_.body);
-        out.timeout = std::chrono::hours(1);
+        // A hanging emulator holds a connection until then, even if the caller has left. A function may run
+        // for 15 minutes, and the server waits for 16.
+        out.timeout = std::chrono::seconds(service_ == "s3" ? 3600 : service_ == "lambda" ? 930 : 180);
         pipelines::address_request(address, service_, call_.region, payload_hash_, out);
         http::StreamedBody body{nullptr, length_};
         if (request_.stream && length_ != 0U)

@@ -150,7 +150,11 @@ class StateSaver:
             await asyncio.sleep(max(DATA_SAVE_SECONDS, 20 * seconds))  # Saving a large state blocks all requests.
             started = time.monotonic()
             services, self.unsaved = self.unsaved, set()
+            errors = []
+            write_errors.set(errors)
             self.save(services)
+            if errors:  # The disk may have room again by the next time.
+                self.unsaved |= services
             seconds = time.monotonic() - started
 
 
