@@ -12,6 +12,7 @@
 #include "ui/features/msk/account_page.h"
 #include "ui/features/msk/configurations_tab.h"
 #include "ui/features/msk/msk_cluster_dialog.h"
+#include "ui/features/pipelines/pipeline_requests.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standard_panes.h"
 
@@ -21,6 +22,7 @@
 #include <QPlainTextEdit>
 #include <QScopedValueRollback>
 #include <QSettings>
+#include <QSpinBox>
 #include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
@@ -247,12 +249,40 @@ private slots:
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         const QAbstractItemModel* list = seen<ui::TableCard>(u"pipelines"_s)->table().model();
         QVERIFY(soon([&] { return list->index(0, 5).data().toString() == "1"_L1; }));
+        for (const QString& pattern : {u"{\"value\": [1]}"_s, QString()}) {
+            QVERIFY(press(u"editPipeline"_s) && soon([&] { return seen<QSpinBox>(u"batchSize"_s); }));
+            seen<QSpinBox>(u"batchSize"_s)->stepUp();
+            seen<QPlainTextEdit>(u"filters"_s)->setPlainText(pattern);
+            QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
+            QVERIFY(soon([&] { return !seen<QDialog>(); }));
+            const QJsonValue mapping =
+                call(u"lambda:ListEventSourceMappings"_s).value("EventSourceMappings"_L1)[0];
+            QCOMPARE(mapping["BatchSize"_L1].toInt(), pattern.isEmpty() ? 102 : 101);
+            QCOMPARE(mapping["FilterCriteria"_L1]["Filters"_L1][0]["Pattern"_L1].toString(), pattern);
+        }
         QVERIFY(press(u"togglePipeline"_s));
         QVERIFY(soon([&] { return list->index(0, 3).data().toString() == "Disabled"_L1; }));
         QVERIFY(press(u"deletePipeline"_s));
         for (QPushButton* it : seen<QDialog>()->findChildren<QPushButton*>())
             if (!it->isDefault()) it->click();
         QVERIFY(soon([&] { return list->rowCount() == 0; }));
+    }
+
+    void a_firehose_stream_is_edited() {
+        const QJsonObject stream{{u"DeliveryStreamName"_s, u"clicks"_s}};
+        QJsonObject creation = stream;
+        creation["ExtendedS3DestinationConfiguration"_L1] =
+            QJsonObject{{u"BucketARN"_s, u"arn:aws:s3:::archive"_s}};
+        call(u"firehose:CreateDeliveryStream"_s, creation);
+        window_->currentCluster()->go(u"pipelines"_s);
+        QVERIFY(press(u"editPipeline"_s) && soon([&] { return seen<QLineEdit>(u"prefix"_s); }));
+        seen<QLineEdit>(u"prefix"_s)->setText(u"raw/"_s);
+        QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
+        QVERIFY(soon([&] { return !seen<QDialog>(); }));
+        const ui::StreamForm edited = ui::parseStreamForm(call(u"firehose:DescribeDeliveryStream"_s, stream));
+        QCOMPARE(edited.prefix, u"raw/"_s);
+        QCOMPARE(edited.bufferSeconds, 300);
+        call(u"firehose:DeleteDeliveryStream"_s, stream);
     }
 
     void a_replicator_is_created_watched_edited_and_deleted() {

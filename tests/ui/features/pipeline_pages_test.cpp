@@ -134,6 +134,59 @@ private slots:
         QCOMPARE(requests[1].input["ExtendedS3DestinationConfiguration"_L1].toObject(),
                  requestJson(expected));
     }
+    void editing_a_mapping_sends_only_the_changes() {
+        const QJsonObject description = requestJson(
+            "{'UUID': 'u', 'EventSourceMappingArn': 'arn:aws:lambda:eu-west-1:7:x', 'BatchSize': 7,"
+            "'FilterCriteria': {'Filters': [{'Pattern': '{\\n}'}]}, 'ProvisionedPollerConfig': "
+            "{'MinimumPollers': 4},"
+            "'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::failed'}}}");
+        ui::MappingForm form = ui::parseMappingForm(description);
+        QCOMPARE(settingsError(form), QString());
+        QVERIFY(updateRequests(form, description).isEmpty());
+        form.filters = form.failureDestination = QString();
+        form.retries = 2;
+        QCOMPARE(updateRequests(form, description).value(0).input,
+                 requestJson("{'UUID': 'u', 'region': 'eu-west-1', 'MaximumRetryAttempts': 2,"
+                             "'FilterCriteria': {'Filters': []}, 'DestinationConfig': {}}"));
+    }
+    void editing_a_stream_keeps_the_parameters_that_the_form_lacks() {
+        PipelineWindow f;
+        f.account->responses[u"UpdateDestination"_s] = QJsonObject();
+        f.account->responses[u"DescribeDeliveryStream"_s] = requestJson(
+            "{'DeliveryStreamDescription': {'DeliveryStreamARN': 'arn:aws:firehose:eu-west-1:7:s', "
+            "'VersionId': '3',"
+            "'Destinations': [{'ExtendedS3DestinationDescription': {'BucketARN': 'arn:aws:s3:::b',"
+            "'CompressionFormat': 'GZIP', 'ProcessingConfiguration': {'Enabled': true, 'Processors': ["
+            "{'Type': 'Lambda', 'Parameters': [{'ParameterName': 'RoleArn', 'ParameterValue': 'r'},"
+            "{'ParameterName': 'LambdaArn', 'ParameterValue': "
+            "'arn:aws:lambda:eu-west-1:7:function:billing'}]}"
+            "]}}}]}}");
+        f.go(u"pipelines"_s, {u"arn:stream"_s});
+        f.find<QPushButton>("editPipeline")->click();
+        f.press("editPipeline");
+        QCOMPARE(f.window().findChildren<QComboBox*>(u"bucket"_s).size(), 1);
+        QCOMPARE(f.dialog()->findChild<QLineEdit*>(u"functionLocation"_s)->text(),
+                 u"http://localhost:8080/"_s);
+        f.dialog()->findChild<QAbstractButton*>(u"newlines"_s)->setChecked(true);
+        f.confirm();
+        QCOMPARE(f.calls("PutLocalFunction"), 0);
+        QCOMPARE(f.sent("UpdateDestination", "CurrentDeliveryStreamVersionId"), QJsonValue(u"3"_s));
+        QCOMPARE(f.sent("UpdateDestination", "ExtendedS3DestinationUpdate").toObject(),
+                 requestJson(
+                     "{'ProcessingConfiguration': {'Enabled': true, 'Processors': ["
+                     "{'Type': 'Lambda', 'Parameters': [{'ParameterName': 'RoleArn', 'ParameterValue': 'r'},"
+                     "{'ParameterName': 'LambdaArn', 'ParameterValue': "
+                     "'arn:aws:lambda:eu-west-1:7:function:billing'}]},"
+                     "{'Type': 'AppendDelimiterToRecord'}]}}"));
+    }
+    void pipelines_are_polled_often_only_while_their_page_is_shown() {
+        PipelineWindow f;
+        const auto* timer = ui::PipelineMonitor::of(f.cluster).findChild<QTimer*>();
+        f.go(u"account"_s);
+        QCOMPARE(timer->interval(), 5000);
+        f.go(u"pipelines"_s);
+        QCOMPARE(timer->interval(), 1000);
+    }
     void a_stream_names_its_folder_and_its_next_flush() {
         const ui::Pipeline stream{
             .target = u"s3://b/a/day=!{timestamp:yyyy/MM}/"_s, .bufferedBytes = 10, .nextFlushMs = 5000};

@@ -33,6 +33,7 @@ public:
         clock->start(1000);
         const auto lookUpAgain = [this] {
             arn_.clear();
+            adoptionSent_ = false;
             poll();
         };
         connect(&cluster.navigator(), &Navigator::moved, this, lookUpAgain, Qt::QueuedConnection);
@@ -43,6 +44,8 @@ private:
         AccountLink& account = cluster_.account();
         if (!page_->isVisible() || !account.isOpen()) return;
         if (!arn_.isEmpty()) return describe();
+        // AdoptCluster is a write, so a refusal is tried again only when the page is next opened.
+        if (std::exchange(adoptionSent_, true)) return;
         account.adopt(cluster_.document(), cluster_.dataDir(), this, [this](const QJsonObject& known) {
             arn_ = textAt(known, u"clusterArn"_s);
             describe();
@@ -107,6 +110,7 @@ private:
     Banner* banner_ = new Banner(this);
     QLabel* caption_ = new QLabel(this);
     QString arn_, state_;
+    bool adoptionSent_ = false;
 };
 
 } // namespace

@@ -34,7 +34,7 @@ private:
     void replay();
     void showStatus(const QString& text, style::Tone tone);
     /// Indents JSON, and shortens what would make the view slow.
-    static void showPayload(QPlainTextEdit& view, const QString& text);
+    void showPayload(QPlainTextEdit& view, const QString& text);
 
     AccountLink& account_;
     QJsonObject batchKey_; ///< The input of GetBatch and ReplayBatch.
@@ -122,7 +122,10 @@ void BatchDialog::showStatus(const QString& text, style::Tone tone) {
 
 void BatchDialog::showPayload(QPlainTextEdit& view, const QString& text) {
     constexpr qsizetype max_characters = 200'000;
-    const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8());
+    // A function chooses the nesting of its output, and indentation can make that a thousand times longer.
+    constexpr qsizetype max_indented_output = 16'000;
+    const bool indents = &view == eventView_ || text.size() <= max_indented_output;
+    const QJsonDocument json = indents ? QJsonDocument::fromJson(text.toUtf8()) : QJsonDocument();
     const QString shown = json.isNull() ? text : QString::fromUtf8(json.toJson());
     view.setPlainText(shown.size() > max_characters
                           ? shown.left(max_characters) + u'\n' + tr("The rest is not shown.")

@@ -80,10 +80,19 @@ FunctionForm FunctionFields::form() const {
             known == localFunctions_.end() ? QString() : known->roleArn};
 }
 
+bool FunctionFields::showsStoredFunction() const {
+    return std::ranges::count(localFunctions_, form()) > 0;
+}
+
 void FunctionFields::editLocal(const QString& name) {
     name_->setEditText(name);
     name_->setEnabled(false);
     kind_->removeItem(kind_->findData(int(FunctionForm::Kind::emulator)));
+}
+
+void FunctionFields::choose(const QString& name) {
+    name_->setEditText(chosenName_ = name);
+    kind_->choose(int(FunctionForm::Kind::emulator));
 }
 
 void FunctionFields::showKind() {
@@ -108,6 +117,7 @@ void FunctionFields::showKind() {
 void FunctionFields::loadLocalFunctions() {
     cluster_.account().call(u"riparium:ListLocalFunctions"_s, {}, this, [this](const QJsonObject& response) {
         localFunctions_ = parseLocalFunctions(response);
+        if (!chosenName_.isEmpty()) showLocalFunction(chosenName_);
         if (!form().isLocal()) return;
         showKind();
         if (location_->text().isEmpty()) showLocalFunction(form().name);

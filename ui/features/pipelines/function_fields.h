@@ -22,8 +22,12 @@ public:
     FunctionFields(ClusterContext& cluster, QFormLayout& rows, const QString& title, bool optional);
 
     FunctionForm form() const;
+    /// Whether the rows show a local function exactly as it is stored.
+    bool showsStoredFunction() const;
     /// Restricts the rows to the local function of this name, and shows its settings once they are loaded.
     void editLocal(const QString& name);
+    /// Chooses an existing function: the emulator's, unless a local function turns out to have this name.
+    void choose(const QString& name);
 
 private:
     FunctionForm::Kind kind() const { return static_cast<FunctionForm::Kind>(kind_->number()); }
@@ -35,6 +39,7 @@ private:
     ClusterContext& cluster_;
     QFormLayout& rows_;
     std::vector<FunctionForm> localFunctions_;
+    QString chosenName_;
     Choice* kind_;
     QComboBox* name_;
     QLineEdit* location_;

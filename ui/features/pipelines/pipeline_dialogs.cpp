@@ -38,11 +38,13 @@ protected:
     virtual QString mistake() const = 0;
     virtual QList<AwsRequest> requests() const = 0;
 
+    bool isEditing() const { return !description_.isEmpty(); }
     void openForm() {
-        openWithAsyncAction(tr("Create"), "primary"_L1, [this](const auto& conclude) {
-            if (const QString found = mistake(); !found.isEmpty()) return conclude(found);
-            callInOrder(context_.account(), requests(), this, conclude);
-        });
+        openWithAsyncAction(isEditing() ? tr("Save") : tr("Create"), "primary"_L1,
+                            [this](const auto& conclude) {
+                                if (const QString found = mistake(); !found.isEmpty()) return conclude(found);
+                                callInOrder(context_.account(), requests(), this, conclude);
+                            });
     }
     void addTab(const QString& title) {
         auto* tab = new QWidget(tabs_);
@@ -91,6 +93,7 @@ protected:
     ClusterContext& context_;
     QTabWidget* tabs_;
     QFormLayout* rows_ = nullptr;
+    QJsonObject description_; ///< Of the pipeline that is edited. Empty for a new one.
 };
 
 class MappingDialog : public PipelineDialog {
@@ -106,10 +109,21 @@ public:
         topic_ = addTopic();
         addStartingPosition();
         function_ = new FunctionFields(cluster, *rows_, tr("Target"), false);
-        addBatchingTab();
-        addErrorsTab();
+        addBatchingTab({});
+        addErrorsTab({});
         addConsumerTab();
         topic_->setFocus();
+        openForm();
+    }
+    MappingDialog(ClusterContext& cluster, const QString& function, const QJsonObject& description,
+                  QWidget* parent)
+        : PipelineDialog(cluster, tr("Edit the mapping to %1").arg(function),
+                         tr("The mapping continues from its committed offsets."), parent) {
+        description_ = description;
+        const MappingForm current = parseMappingForm(description);
+        addBatchingTab(current);
+        addErrorsTab(current);
+        batchSize_->setFocus();
         openForm();
     }
 
@@ -125,22 +139,26 @@ private:
         connect(position_, &Choice::changed, this, showTime);
         showTime();
     }
-    void addBatchingTab() {
-        const MappingForm defaults;
+    void addBatchingTab(const MappingForm& initial) {
         addTab(tr("Batching and filters"));
-        batchSize_ = addNumber(tr("Batch size"), "batchSize", {1, 10'000}, defaults.batchSize);
-        window_ = addNumber(tr("Batch window"), "batchWindow", {-1, 300}, defaults.windowSeconds);
+        batchSize_ = addNumber(tr("Batch size"), "batchSize", {1, 10'000}, initial.batchSize);
+        // As on AWS, a window that has been set cannot return to the default.
+        const bool hasDefault = initial.windowSeconds < 0;
+        window_ =
+            addNumber(tr("Batch window"), "batchWindow", {hasDefault ? -1 : 0, 300}, initial.windowSeconds);
         window_->setSuffix(u" s"_s);
-        window_->setSpecialValueText(tr("Default (500 ms)"));
+        if (hasDefault) window_->setSpecialValueText(tr("Default (500 ms)"));
         filters_ = addField(tr("Filters"), "filters", makeCodeEdit(tr("Filters"), this));
         filters_->setPlaceholderText(uR"({"value": {"status": ["paid"]}})"_s);
+        filters_->setPlainText(initial.filters);
         filters_->setFixedHeight(fontMetrics().height() * 6);
         addNote(tr("Write one EventBridge pattern per line. A record that matches none is skipped."));
     }
-    void addErrorsTab() {
+    void addErrorsTab(const MappingForm& initial) {
         addTab(tr("Error handling"));
-        retries_ = addNumber(tr("Retry attempts"), "retries", {-1, 10'000}, -1);
-        maxAge_ = addNumber(tr("Maximum record age"), "maxAge", {no_max_age, 604'800}, no_max_age);
+        retries_ = addNumber(tr("Retry attempts"), "retries", {-1, 10'000}, initial.retries);
+        maxAge_ = addNumber(tr("Maximum record age"), "maxAge", {no_max_age, 604'800},
+                            std::max(initial.maxAgeSeconds, no_max_age));
         maxAge_->setSuffix(u" s"_s);
         retries_->setSpecialValueText(tr("Default"));
         maxAge_->setSpecialValueText(tr("No limit"));
@@ -148,6 +166,9 @@ private:
         partial_ = addCheck(tr("Report batch item failures"), "partialResponses");
         destination_ = addText(tr("On-failure destination"), "failureDestination",
                                tr("kafka://TOPIC, s3://BUCKET, or an SQS or SNS ARN"));
+        bisect_->setChecked(initial.bisect);
+        partial_->setChecked(initial.partialResponses);
+        destination_->setText(initial.failureDestination);
         addNote(
             tr("Without a destination, a failed batch is retried until it succeeds. With one, the default is "
                "10 retries. Provisioned mode is turned on for the options that need it on AWS."));
@@ -170,37 +191,44 @@ private:
     }
     bool startsAtTime() const { return position_->text() == "AT_TIMESTAMP"; }
     MappingForm values() const {
-        return {.topic = topic_->currentText().trimmed(),
-                .function = function_->form(),
-                .startingPosition = position_->currentData().toString(),
-                .startingTimeMs = time_->timeMs().value_or(0),
-                .group = group_->text().trimmed(),
-                .secretType = secretType_->currentData().toString(),
-                .secretArn = secret_->text().trimmed(),
-                .batchSize = batchSize_->value(),
-                .windowSeconds = window_->value(),
-                .filters = filters_->toPlainText(),
-                .retries = retries_->value(),
-                .maxAgeSeconds = maxAge_->value() == no_max_age ? -1 : maxAge_->value(),
-                .bisect = bisect_->isChecked(),
-                .partialResponses = partial_->isChecked(),
-                .failureDestination = destination_->text().trimmed()};
+        MappingForm entered{.batchSize = batchSize_->value(),
+                            .windowSeconds = window_->value(),
+                            .filters = filters_->toPlainText(),
+                            .retries = retries_->value(),
+                            .maxAgeSeconds = maxAge_->value() == no_max_age ? -1 : maxAge_->value(),
+                            .bisect = bisect_->isChecked(),
+                            .partialResponses = partial_->isChecked(),
+                            .failureDestination = destination_->text().trimmed()};
+        if (isEditing()) return entered;
+        entered.topic = topic_->currentText().trimmed();
+        entered.function = function_->form();
+        entered.startingPosition = position_->currentData().toString();
+        entered.startingTimeMs = time_->timeMs().value_or(0);
+        entered.group = group_->text().trimmed();
+        entered.secretType = secretType_->currentData().toString();
+        entered.secretArn = secret_->text().trimmed();
+        return entered;
     }
     QString mistake() const override {
+        if (isEditing()) return settingsError(values());
         return startsAtTime() && !time_->timeMs() ? TimeEdit::help() : formError(values());
     }
-    QList<AwsRequest> requests() const override { return createRequests(values(), clusterArn_); }
+    QList<AwsRequest> requests() const override {
+        return isEditing() ? updateRequests(values(), description_) : createRequests(values(), clusterArn_);
+    }
 
     static constexpr int no_max_age = 59; ///< One below AWS's minimum.
     QString clusterArn_;
-    QComboBox* topic_;
-    FunctionFields* function_;
-    Choice *position_, *secretType_;
-    TimeEdit* time_;
     QSpinBox *batchSize_, *window_, *retries_, *maxAge_;
     QPlainTextEdit* filters_;
     QCheckBox *bisect_, *partial_;
-    QLineEdit *destination_, *group_, *secret_;
+    QLineEdit* destination_;
+    // These are null while editing.
+    QComboBox* topic_ = nullptr;
+    FunctionFields* function_ = nullptr;
+    Choice *position_ = nullptr, *secretType_ = nullptr;
+    TimeEdit* time_ = nullptr;
+    QLineEdit *group_ = nullptr, *secret_ = nullptr;
 };
 
 class StreamDialog : public PipelineDialog {
@@ -215,31 +243,48 @@ public:
         topic_ = addTopic();
         position_ = addChoice(tr("Starting position"), "startingPosition",
                               {{tr("Stream creation time"), false}, {tr("Earliest"), true}});
+        addDestination({.createBucket = true});
+        name_->setFocus();
+        openForm();
+    }
+    StreamDialog(ClusterContext& cluster, const QString& name, const QJsonObject& description,
+                 QWidget* parent)
+        : PipelineDialog(cluster, tr("Edit the stream %1").arg(name),
+                         tr("Objects that are already in S3 do not change."), parent) {
+        description_ = description;
+        addTab(tr("General"));
+        addDestination(parseStreamForm(description));
+        bucket_->setFocus();
+        openForm();
+    }
+
+private:
+    /// Completes the first tab, and adds the others.
+    void addDestination(const StreamForm& initial) {
         rows_->addRow(tr("Bucket"), bucket_ = makeEditableChoice("bucket", tr("Bucket"), this));
         createBucket_ = addCheck(tr("Create the bucket if it does not exist"), "createBucket");
-        createBucket_->setChecked(true);
+        createBucket_->setChecked(initial.createBucket);
         prefix_ = addText(tr("Prefix"), "prefix", u"orders/!{timestamp:yyyy-MM-dd}/"_s);
         errorPrefix_ = addText(tr("Error prefix"), "errorPrefix", u"errors/!{firehose:error-output-type}/"_s);
         addNote(tr("Without a timestamp expression, yyyy/MM/dd/HH/ is appended to the prefix."));
-        addBufferingTab();
+        bucket_->setEditText(initial.bucket);
+        prefix_->setText(initial.prefix);
+        errorPrefix_->setText(initial.errorPrefix);
+        addBufferingTab(initial);
         addTab(tr("Transformation"));
-        function_ = new FunctionFields(cluster, *rows_, tr("Function"), true);
-        name_->setFocus();
-        openForm();
-        cluster.account().call(u"riparium:ListBuckets"_s, {}, this, [this](const QJsonObject& response) {
+        function_ = new FunctionFields(context_, *rows_, tr("Function"), true);
+        if (!initial.transformation.name.isEmpty()) function_->choose(initial.transformation.name);
+        context_.account().call(u"riparium:ListBuckets"_s, {}, this, [this](const QJsonObject& response) {
             QStringList names;
             for (const QJsonValue it : response["buckets"_L1].toArray()) names << it["name"_L1].toString();
             setSuggestions(*bucket_, names);
         });
     }
-
-private:
-    void addBufferingTab() {
-        const StreamForm defaults;
+    void addBufferingTab(const StreamForm& initial) {
         addTab(tr("Buffering and compression"));
-        bufferSize_ = addNumber(tr("Buffer size"), "bufferSize", {1, 128}, defaults.bufferMib);
+        bufferSize_ = addNumber(tr("Buffer size"), "bufferSize", {1, 128}, initial.bufferMib);
         bufferSize_->setSuffix(u" MiB"_s);
-        interval_ = addNumber(tr("Buffer interval"), "bufferInterval", {0, 900}, defaults.bufferSeconds);
+        interval_ = addNumber(tr("Buffer interval"), "bufferInterval", {0, 900}, initial.bufferSeconds);
         interval_->setSuffix(u" s"_s);
         addNote(tr("An object is written as soon as either limit is reached."));
         compression_ = addChoice(tr("Compression"), "compression",
@@ -249,30 +294,43 @@ private:
                                   {u"Snappy"_s, u"Snappy"_s},
                                   {u"Hadoop Snappy"_s, u"HADOOP_SNAPPY"_s}});
         newlines_ = addCheck(tr("Add a newline after each record"), "newlines");
-        newlines_->setChecked(defaults.newlines);
+        newlines_->setChecked(initial.newlines);
+        compression_->choose(initial.compression);
     }
     StreamForm values() const {
         const QString bucket = bucket_->currentText().trimmed();
-        return {.name = name_->text().trimmed(),
-                .topic = topic_->currentText().trimmed(),
-                .fromEarliest = position_->currentData().toBool(),
-                .bucket = bucket,
-                .createBucket = createBucket_->isChecked() && bucket_->findText(bucket) < 0,
-                .prefix = prefix_->text(),
-                .errorPrefix = errorPrefix_->text(),
-                .bufferMib = bufferSize_->value(),
-                .bufferSeconds = interval_->value(),
-                .compression = compression_->currentData().toString(),
-                .newlines = newlines_->isChecked(),
-                .transformation = function_->form()};
+        StreamForm entered{.bucket = bucket,
+                           .createBucket = createBucket_->isChecked() && bucket_->findText(bucket) < 0,
+                           .prefix = prefix_->text(),
+                           .errorPrefix = errorPrefix_->text(),
+                           .bufferMib = bufferSize_->value(),
+                           .bufferSeconds = interval_->value(),
+                           .compression = compression_->currentData().toString(),
+                           .newlines = newlines_->isChecked(),
+                           .transformation = function_->form()};
+        // Storing a function again would approve its command, which is on a tab that the user may not have
+        // seen.
+        if (isEditing() && function_->showsStoredFunction())
+            entered.transformation.kind = FunctionForm::Kind::emulator;
+        if (isEditing()) return entered;
+        entered.name = name_->text().trimmed();
+        entered.topic = topic_->currentText().trimmed();
+        entered.fromEarliest = position_->currentData().toBool();
+        return entered;
     }
-    QString mistake() const override { return formError(values()); }
-    QList<AwsRequest> requests() const override { return createRequests(values(), clusterArn_); }
+    QString mistake() const override { return isEditing() ? settingsError(values()) : formError(values()); }
+    QList<AwsRequest> requests() const override {
+        return isEditing() ? updateRequests(values(), description_) : createRequests(values(), clusterArn_);
+    }
 
     QString clusterArn_;
-    QLineEdit *name_, *prefix_, *errorPrefix_;
-    QComboBox *topic_, *bucket_;
-    Choice *position_, *compression_;
+    // These three are null while editing.
+    QLineEdit* name_ = nullptr;
+    QComboBox* topic_ = nullptr;
+    Choice* position_ = nullptr;
+    QLineEdit *prefix_, *errorPrefix_;
+    QComboBox* bucket_;
+    Choice* compression_;
     QCheckBox *createBucket_, *newlines_;
     QSpinBox *bufferSize_, *interval_;
     FunctionFields* function_;
@@ -286,6 +344,12 @@ QDialog* openMappingDialog(ClusterContext& cluster, const QString& clusterArn, Q
 
 QDialog* openStreamDialog(ClusterContext& cluster, const QString& clusterArn, QWidget* window) {
     return new StreamDialog(cluster, clusterArn, window);
+}
+
+QDialog* openEditDialog(ClusterContext& cluster, const Pipeline& pipeline, const QJsonObject& description,
+                        QWidget* window) {
+    if (pipeline.isMapping()) return new MappingDialog(cluster, pipeline.name(), description, window);
+    return new StreamDialog(cluster, pipeline.name(), description, window);
 }
 
 QDialog* openLocalFunctionDialog(ClusterContext& cluster, const QString& clusterArn, const QString& name,

@@ -34,7 +34,7 @@ PipelineMonitor::PipelineMonitor(ClusterContext& cluster) : QObject(&cluster), c
     connect(&cluster.account(), &AccountLink::opened, this, &PipelineMonitor::refresh);
     if (cluster.account().isOpen())
         refresh();
-    else if (QSettings().value(pipeline_clusters_setting).toStringList().contains(cluster.dataDir()))
+    else if (remembersPipelines())
         timer_.start(0);
 }
 
@@ -85,7 +85,7 @@ void PipelineMonitor::onDescribed(const QJsonObject& response) {
     for (const QJsonValue json : response["pipelines"_L1].toArray())
         if (Pipeline it = parsePipeline(json); it.source == clusterArn_ || !it.readsMskCluster())
             pipelines_.push_back(std::move(it));
-    timer_.start(pipelines_.empty() ? idle_pipeline_poll : 1s);
+    timer_.start(page_ && page_->isVisible() && !pipelines_.empty() ? 1s : idle_pipeline_poll);
     if (!wasLoaded || wasEmpty != pipelines_.empty()) rememberPipelines(!pipelines_.empty());
     if (!wasLoaded || !wasEmpty || !pipelines_.empty()) emit changed();
 }
@@ -96,8 +96,14 @@ void PipelineMonitor::onFailed(int sequence, const QString& failure) {
     pipelines_.clear();
     failure_ = failure;
     // A cluster that the account did not accept is tried again only when the user opens the page.
-    if (!clusterArn_.isEmpty()) timer_.start(idle_pipeline_poll);
+    // An account that could not be opened may still be locked by the previous window, which is exiting.
+    if (!clusterArn_.isEmpty() || (!cluster_.account().isOpen() && remembersPipelines()))
+        timer_.start(idle_pipeline_poll);
     emit changed();
+}
+
+bool PipelineMonitor::remembersPipelines() const {
+    return QSettings().value(pipeline_clusters_setting).toStringList().contains(cluster_.dataDir());
 }
 
 void PipelineMonitor::rememberPipelines(bool exist) const {

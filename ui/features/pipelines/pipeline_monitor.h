@@ -1,5 +1,5 @@
 // Polls a cluster's pipelines for the Pipelines page, the sidebar, the Problems tab and the status bar. It
-// makes no call while the account is closed, and polls rarely while there are no pipelines.
+// makes no call while the account is closed, and polls rarely unless the page shows some pipelines.
 //
 // Pipelines run only while the account is open. So the monitor remembers in QSettings that the cluster has
 // some, and opens the account when that cluster is next opened. UI thread.
@@ -8,7 +8,9 @@
 #include "ui/core/panes/cluster_context.h"
 #include "ui/features/pipelines/pipeline.h"
 
+#include <QPointer>
 #include <QTimer>
+#include <QWidget>
 
 namespace ui {
 
@@ -33,6 +35,8 @@ public:
 
     /// Polls now, which opens the account. Responses to earlier polls are ignored.
     void refresh();
+    /// Polls are frequent only while `page` is visible, because each carries all batches and logs.
+    void setPage(QWidget* page) { page_ = page; }
 
 signals:
     void changed();
@@ -42,6 +46,7 @@ private:
     void describePipelines(int sequence);
     void onDescribed(const QJsonObject& response);
     void onFailed(int sequence, const QString& failure);
+    bool remembersPipelines() const;
     void rememberPipelines(bool exist) const;
 
     ClusterContext& cluster_;
@@ -49,7 +54,8 @@ private:
     QString clusterArn_, failure_;
     int pollSequence_ = 0;
     bool loaded_ = false; ///< The last poll succeeded.
-    QTimer timer_;
+    QPointer<QWidget> page_;
+    QTimer timer_{this};
 };
 
 } // namespace ui

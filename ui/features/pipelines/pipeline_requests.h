@@ -25,6 +25,7 @@ struct FunctionForm {
     int timeoutSeconds = 60;
     QString roleArn; ///< A local function's execution role. Empty for the root's permissions.
 
+    bool operator==(const FunctionForm&) const = default;
     bool isLocal() const { return kind == Kind::command || kind == Kind::url; }
 };
 
@@ -64,6 +65,9 @@ struct StreamForm {
 QString formError(const FunctionForm& form);
 QString formError(const MappingForm& form);
 QString formError(const StreamForm& form);
+/// The same for only the fields that can be edited.
+QString settingsError(const MappingForm& form);
+QString settingsError(const StreamForm& form);
 
 /// REQUIRES: the form has no error.
 QList<AwsRequest> createRequests(const MappingForm& form, const QString& clusterArn);
@@ -72,5 +76,16 @@ QList<AwsRequest> createRequests(const StreamForm& form, const QString& clusterA
 AwsRequest putFunctionRequest(const FunctionForm& form, const QString& clusterArn);
 AwsRequest enableRequest(const Pipeline& mapping, bool enabled);
 AwsRequest deleteRequest(const Pipeline& pipeline);
+
+/// GetEventSourceMapping or DescribeDeliveryStream. The functions below take its response as `description`.
+AwsRequest describeRequest(const Pipeline& pipeline);
+/// The settings that can be edited: batching, filters and error handling.
+MappingForm parseMappingForm(const QJsonObject& description);
+/// The transformation's kind is `emulator` for any function, because the description has only its ARN.
+StreamForm parseStreamForm(const QJsonObject& description);
+/// These send only what differs from `description`, so that settings which the form lacks are kept.
+/// REQUIRES: the form has no error.
+QList<AwsRequest> updateRequests(const MappingForm& form, const QJsonObject& description);
+QList<AwsRequest> updateRequests(const StreamForm& form, const QJsonObject& description);
 
 } // namespace ui

@@ -76,13 +76,14 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
         if (const Pipeline* it = monitor_.pipeline(list_->key()))
             change(enableRequest(*it, it->isDisabled()));
     });
+    edit_ = makeButton(tr("Edit…"), "editPipeline", this, [this] { edit(); });
     createStream_ = makeButton(tr("Create stream…"), "createStream", this, [this] { createStream(); });
     createMapping_ = makeButton(tr("Create mapping…"), "createMapping", this, [this] {
         watchCreation(openMappingDialog(cluster_, monitor_.clusterArn(), window()));
     });
     style::setKind(createMapping_, "primary"_L1);
     QVBoxLayout* column =
-        beginPage(this, tr("Pipelines"), {}, {delete_, toggle_, createStream_, createMapping_});
+        beginPage(this, tr("Pipelines"), {}, {delete_, toggle_, edit_, createStream_, createMapping_});
     column->addWidget(banner_ = new Banner(this));
     auto* splitter = new QSplitter(Qt::Vertical, this);
     splitter->setChildrenCollapsible(false);
@@ -98,10 +99,12 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     detail_ = new PipelineDetail(cluster, splitter);
     splitter->setSizes({2000, 3000});
     column->addWidget(splitter, 1);
+    monitor_.setPage(this);
     connect(&monitor_, &PipelineMonitor::changed, this, [this] {
         if (isVisible()) showList();
     });
     connect(list_, &TableCard::selectionChanged, this, &PipelinesPage::showSelected);
+    connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, createMapping_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::secondTriggered, createStream_, &QPushButton::click);
 }
@@ -146,6 +149,7 @@ void PipelinesPage::showSelected() {
     const Pipeline* it = monitor_.pipeline(list_->key());
     const QString none = it ? QString() : tr("Select a pipeline first.");
     enableUnless(delete_, none);
+    enableUnless(edit_, none);
     enableUnless(toggle_,
                  it && !it->isMapping() ? tr("As on AWS, a Firehose stream cannot be disabled.") : none);
     toggle_->setText(it && it->isDisabled() ? tr("Enable") : tr("Disable"));
@@ -171,6 +175,21 @@ void PipelinesPage::watchCreation(QDialog* dialog) {
         selectsNew_ = true;
         monitor_.refresh();
     });
+}
+
+void PipelinesPage::edit() {
+    const Pipeline* it = monitor_.pipeline(list_->key());
+    if (!it) return;
+    const auto described = [this, pipeline = *it,
+                            sequence = ++editSequence_](const QJsonObject& description) {
+        if (sequence != editSequence_ || !isVisible()) return;
+        banner_->hide();
+        connect(openEditDialog(cluster_, pipeline, description, window()), &QDialog::accepted, &monitor_,
+                &PipelineMonitor::refresh);
+    };
+    const AwsRequest request = describeRequest(*it);
+    cluster_.account().call(request.operation, request.input, this, described,
+                            [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
 }
 
 void PipelinesPage::confirmDelete() {

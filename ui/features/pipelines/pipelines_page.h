@@ -29,6 +29,8 @@ private:
     void createStream();
     /// Selects the new pipeline once the dialog has created it.
     void watchCreation(QDialog* dialog);
+    /// Loads the selected pipeline's settings, and opens the form.
+    void edit();
     void confirmDelete();
     void change(const AwsRequest& request);
 
@@ -37,10 +39,11 @@ private:
     QStringList listedArns_;
     QString wantedArn_;       ///< Selected as soon as it is listed.
     bool selectsNew_ = false; ///< The next new pipeline is selected.
+    int editSequence_ = 0;    ///< Only the latest click on Edit opens a form.
     Banner* banner_;
     TableCard* list_;
     PipelineDetail* detail_;
-    QPushButton *createMapping_, *createStream_, *toggle_, *delete_;
+    QPushButton *createMapping_, *createStream_, *edit_, *toggle_, *delete_;
 };
 
 } // namespace ui

@@ -114,7 +114,9 @@ void S3Page::reload() {
                "or moto instead, enter its URL on the Components page."),
             tr("Install the AWS emulator…"));
     };
-    describeUpstream(cluster_.account(), this, described, [this](const QString& why) { showFailure(why); });
+    describeUpstream(cluster_.account(), this, described, [this, sequence](const QString& why) {
+        if (sequence == listSequence_) showFailure(why);
+    });
 }
 
 void S3Page::list() {
@@ -185,8 +187,9 @@ void S3Page::showObject(const QString& key) {
     previewNote_->clear();
     previewText_->clear();
     previewText_->setPlaceholderText(tr("Loading…"));
-    const auto show = [this, key](const QString& placeholder, const QJsonObject& response = {}) {
-        if (key != objectKey_) return;
+    const auto show = [this, bucket = bucket_, key](const QString& placeholder,
+                                                    const QJsonObject& response = {}) {
+        if (bucket != bucket_ || key != objectKey_) return;
         const QString text = response["text"_L1].toString();
         const bool isBinary = text.contains(QChar(u'\0'));
         previewText_->setPlaceholderText(isBinary
