@@ -3,7 +3,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "base/text.h"
-#include "kafka/security/signing_request.h"
+#include "kafka/security/csr/signing_request.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/security/secrets.h"
 

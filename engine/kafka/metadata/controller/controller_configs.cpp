@@ -149,6 +149,25 @@ Decision<Response> alter_each(const Request& request, Alter alter) {
     return decision;
 }
 
+/// Checks the configs of one node, or the cluster's defaults if the resource has no name.
+base::Result<> check_broker_resource(const ClusterImage& image, const StaticConfig& static_config,
+                                     const ConfigResource& resource, const ClusterImage::Configs& wanted) {
+    BrokerId node = base::no_broker;
+    if (!resource.name.empty()) {
+        const auto id = parse_integer(resource.name);
+        if (!id || *id > INT32_MAX)
+            return invalid_request("Unable to parse broker name as a base 10 number.");
+        if (*id < 0) return invalid_request("Invalid negative broker ID.");
+        node = BrokerId(static_cast<std::int32_t>(*id));
+        if (image.broker(node) == nullptr && !image.controllers().contains(node))
+            return base::Error{ErrorCode::broker_id_not_registered,
+                               fmt::format("No node with id {} found.", *id)};
+    }
+    if (const auto ok = check_min_isr(image, resource, wanted); !ok) return ok;
+    const ConfigLayers before = config_layers(image, node, static_config);
+    return validate_dynamic_broker_configs(wanted, before, !resource.name.empty());
+}
+
 } // namespace
 
 // Earlier versions accepted lists with an empty element, but Apache Kafka does not start with one.
@@ -192,20 +211,7 @@ base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
         if (resource.name.empty()) return invalid_request("Subscription name can't be empty");
         return validate_client_metrics_configs(wanted);
     }
-    BrokerId node = base::no_broker;
-    if (!resource.name.empty()) {
-        const auto id = parse_integer(resource.name);
-        if (!id || *id > INT32_MAX)
-            return invalid_request("Unable to parse broker name as a base 10 number.");
-        if (*id < 0) return invalid_request("Invalid negative broker ID.");
-        node = BrokerId(static_cast<std::int32_t>(*id));
-        if (image_.broker(node) == nullptr && !image_.controllers().contains(node))
-            return base::Error{ErrorCode::broker_id_not_registered,
-                               fmt::format("No node with id {} found.", *id)};
-    }
-    if (const auto ok = check_min_isr(image_, resource, wanted); !ok) return ok;
-    const ConfigLayers before = config_layers(image_, node, settings_.static_config);
-    return validate_dynamic_broker_configs(wanted, before, !resource.name.empty());
+    return check_broker_resource(image_, settings_.static_config, resource, wanted);
 }
 
 base::Result<ControllerCore::Records> ControllerCore::set_configs(const ConfigResource& resource,

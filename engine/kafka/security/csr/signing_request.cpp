@@ -1,4 +1,4 @@
-#include "kafka/security/signing_request.h"
+#include "kafka/security/csr/signing_request.h"
 
 #include "kafka/security/openssl.h"
 
