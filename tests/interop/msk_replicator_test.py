@@ -4,6 +4,7 @@ import base64
 import contextlib
 import json
 import pathlib
+import threading
 import time
 import unittest
 
@@ -24,6 +25,13 @@ def with_retries(action):
     return until(attempt, 'a coordinator')[0]
 
 
+def close_or_abandon(consumer):
+    """librdkafka's close() has no timeout and can block forever (its issues 3740 and 4519). No test here depends on it."""
+    closing = threading.Thread(target=consumer.close, daemon=True)
+    closing.start()
+    closing.join(10)
+
+
 class Replicator(unittest.TestCase):
     def write(self, brokers, *values):
         """Produces in a transaction. Its marker is not replicated, so the source and target offsets differ."""
@@ -36,7 +44,7 @@ class Replicator(unittest.TestCase):
 
     def consumer(self, brokers, group):
         consumer = confluent_kafka.Consumer({'bootstrap.servers': brokers, 'group.id': group, 'enable.auto.commit': False, 'log_level': 0})
-        self.clients.callback(consumer.close)
+        self.clients.callback(close_or_abandon, consumer)
         return consumer
 
     @contextlib.contextmanager

@@ -57,9 +57,13 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
 }
 
 /// Returns the policy of a secret or a KMS key. It never applies to the root, which could not repair it.
-std::optional<iam::Policy> secret_or_key_policy(const Call& call, const std::string& resource) {
-    const Secret* secret = find_in(call.store().secrets_manager.secrets, resource);
-    const KmsKey* key = find_in(call.store().kms.keys, resource);
+/// It covers only its own service's actions: CreateCluster adds a key for any ARN, even that of an IAM user.
+std::optional<iam::Policy> secret_or_key_policy(const Call& call, std::string_view action,
+                                                const std::string& resource) {
+    const Secret* secret = action.starts_with("secretsmanager:")
+                               ? find_in(call.store().secrets_manager.secrets, resource)
+                               : nullptr;
+    const KmsKey* key = action.starts_with("kms:") ? find_in(call.store().kms.keys, resource) : nullptr;
     if (call.caller == iam::root_arn || (!secret && !key)) return std::nullopt;
     auto policy = iam::Policy::parse(secret ? secret->policy : key->policy, iam::Policy::Kind::resource);
     return policy ? std::optional(std::move(*policy)) : std::nullopt;
@@ -73,7 +77,7 @@ void require_action(const Call& call, const std::string& action, const std::stri
                              ? call.gateway.cluster_access(resource)
                              : nullptr;
     const std::optional<iam::Policy> policy =
-        cluster ? cluster->policy : secret_or_key_policy(call, resource);
+        cluster ? cluster->policy : secret_or_key_policy(call, action, resource);
     const JsonObject tags = call.tags_of(call.text("clusterArn", resource));
     const iam::Decision decision =
         call.gateway.identity_store().decide({.caller = call.caller,

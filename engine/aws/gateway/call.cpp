@@ -6,6 +6,7 @@
 #include "aws/iam/sigv4.h"
 #include "aws/iam/times.h"
 #include "base/base64.h"
+#include "base/text.h"
 #include "io/net/tls/secure_random.h"
 #include "kafka/wire/json.h"
 
@@ -61,8 +62,31 @@ bool Call::is_strict() const {
 
 JsonObject Call::tags_of(const std::string& arn) const {
     if (const Cluster* cluster = find_in(store().msk.clusters, arn)) return to_json(cluster->info.tags);
-    const ReplicatorEntry* replicator = find_in(store().msk.replicators, arn);
-    return replicator ? to_json(replicator->tags) : JsonObject();
+    if (const auto* replicator = find_in(store().msk.replicators, arn)) return to_json(replicator->tags);
+    // The ARN selects the store, because CreateCluster adds a key or a CA for any ARN that it is given.
+    const std::vector<std::string> parts = base::split(arn, ':');
+    if (parts.size() < 6) return {};
+    const auto tags_in = [](const auto& entries, const std::string& id) {
+        const auto found = entries.find(id);
+        return found == entries.end() ? JsonObject() : JsonObject(to_json(found->second.tags));
+    };
+    const std::string& owner = parts[2];
+    if (owner == "kms") return tags_in(store().kms.keys, arn);
+    if (owner == "acm-pca") return tags_in(store().acm_pca.authorities, arn);
+    if (owner == "logs" && parts.size() > 6) return tags_in(store().logs.groups, parts[6]);
+    const std::string type = parts[5].substr(0, parts[5].find('/')), name = arn.substr(arn.rfind('/') + 1);
+    if (owner == "cloudwatch")
+        return type == "dashboard" ? tags_in(store().cloudwatch.dashboards, name)
+                                   : tags_in(store().cloudwatch.alarms, arn);
+    if (owner == "iam") {
+        if (type == "policy") return tags_in(store().iam.policy_details, name);
+        if (type == "instance-profile") return tags_in(store().iam.instance_profiles, name);
+        return tags_in(type == "role" ? store().iam.roles : store().iam.users, name);
+    }
+    JsonObject tags;
+    if (const Secret* secret = find_in(store().secrets_manager.secrets, arn); secret && secret->tags)
+        for (const SecretTag& tag : *secret->tags) tags[tag.key.value_or("")] = tag.value.value_or("");
+    return tags;
 }
 
 void Call::add_note(std::string message) const {

@@ -1,9 +1,11 @@
 // KMS. A key stands for the master key of the clusters that are encrypted with it.
+#include "aws/gateway/authorization.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "aws/iam/policy.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace gateway {
@@ -78,9 +80,20 @@ std::string checked_key_policy(const Call& call) {
     return call.text("Policy");
 }
 
+/// A deleted key stays in the store while a secret names it. Otherwise the secret would be readable again.
+void forget_deleted_keys(const Call& call) {
+    KmsStore& store = call.store().kms;
+    std::erase_if(store.keys, [&](const auto& entry) {
+        return is_deleted_key(call, entry.second) &&
+               std::ranges::none_of(call.store().secrets_manager.secrets, [&](const auto& secret) {
+                   return store.find(secret.second.kms_key) == &entry.second;
+               });
+    });
+}
+
 JsonObject create_key(Call& call) {
     KmsStore& store = call.store().kms;
-    std::erase_if(store.keys, [&](const auto& entry) { return is_deleted_key(call, entry.second); });
+    forget_deleted_keys(call);
     KmsKey& key = store.add(call.arn("kms", "key/" + random_uuid()), call.text("Description"), call.now);
     key.multi_region = flag_at(call.in, "MultiRegion");
     if (call.in.contains("Policy")) key.policy = checked_key_policy(call);
@@ -177,6 +190,8 @@ std::string changeable_alias(const Call& call) {
 JsonObject create_alias(Call& call) {
     KmsKey& key = changeable_key(call, "TargetKeyId");
     const std::string alias = changeable_alias(call);
+    if (KmsKey* holder = call.store().kms.find(alias); holder && is_deleted_key(call, *holder))
+        holder->aliases.erase(alias);
     if (call.store().kms.find(alias))
         throw_api_error("AlreadyExistsException",
                         fmt::format("An alias with the name {} already exists", alias));
@@ -191,6 +206,8 @@ JsonObject delete_alias(Call& call) {
 
 JsonObject update_alias(Call& call) {
     KmsKey& key = changeable_key(call, "TargetKeyId");
+    // As on AWS, the caller needs the permission for the key that loses the alias too.
+    require_api_action(call, "kms:UpdateAlias", kms_key_of(call, "AliasName").arn);
     delete_alias(call);
     key.aliases.insert(call.text("AliasName"));
     return {};

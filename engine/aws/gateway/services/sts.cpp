@@ -23,9 +23,10 @@ JsonObject assume_role(Call& call) {
                       session = call.text("RoleSessionName");
     check_iam_name(session);
     const IamIdentity* known = find_in(call.store().iam.roles, name);
+    const JsonObject tags = call.tags_of(role);
     if (!known || !(call.by_owner || call.gateway.identity_store().may_assume(
                                          {call.caller, "sts:AssumeRole", role, call.from, call.now,
-                                          call.region, call.text("ExternalId")})))
+                                          call.region, call.text("ExternalId"), &tags})))
         throw ApiError{403,
                        "AccessDenied",
                        fmt::format("User: {} is not authorized to perform: sts:AssumeRole on resource: {}",

@@ -60,6 +60,7 @@ void KmsKey::fields(base::JsonFields& f) {
 }
 
 KmsKey* KmsStore::find(const std::string& id) {
+    if (id.empty()) return nullptr; // It means "no key", but a key's ARN may end with a slash.
     const std::size_t alias = id.find("alias/");
     for (auto& [arn, key] : keys)
         if (arn == id || key.id == id || (alias != id.npos && key.aliases.contains(id.substr(alias))))
@@ -68,7 +69,9 @@ KmsKey* KmsStore::find(const std::string& id) {
 }
 
 KmsKey& KmsStore::add(const std::string& arn, std::string description, base::TimestampMs now) {
-    return keys[arn] = {arn, arn.substr(arn.rfind('/') + 1), std::move(description), now};
+    // An existing key keeps its state and its policy.
+    return keys.try_emplace(arn, KmsKey{arn, arn.substr(arn.rfind('/') + 1), std::move(description), now})
+        .first->second;
 }
 
 void KmsStore::fields(base::JsonFields& f) {
