@@ -59,6 +59,42 @@ class LifeCycles(unittest.TestCase):
         self.assertEqual(expect_error(self.iam.delete_policy_version, PolicyArn=own, VersionId='v2')[1], 'DeleteConflict')
         self.assertEqual(expect_error(self.iam.get_policy, PolicyArn=own.replace('/team', ''))[1], 'NoSuchEntity')
 
+    def test_a_key_with_the_arn_of_a_user_grants_nothing_in_iam(self):
+        arn, keys = self.user('mallory')
+        encryption = {'EncryptionAtRest': {'DataVolumeKMSKeyId': arn}}
+        cluster = self.account.kafka.create_cluster_v2(ClusterName='decoy', Provisioned=aws.provisioned(EncryptionInfo=encryption))
+        self.addCleanup(lambda: self.account.kafka.delete_cluster(ClusterArn=self.account.active(cluster['ClusterArn'])['ClusterArn']))
+        self.kms.put_key_policy(KeyId=arn, Policy=resource_policy('Allow', arn, '*'))
+        attach = self.account.client('iam', keys).attach_user_policy
+        self.assertEqual(expect_error(attach, UserName='mallory', PolicyArn=AWS_POLICY + 'AdministratorAccess')[0], 403)
+
+    def test_a_deny_by_resource_tag_applies_to_every_service(self):
+        arn, keys = self.user('untrusted')
+        self.iam.put_user_policy(UserName='untrusted', PolicyName='tags', PolicyDocument=json.dumps({'Statement': [
+            {'Effect': 'Allow', 'Action': '*', 'Resource': '*'},
+            {'Effect': 'Deny', 'Action': '*', 'Resource': '*', 'Condition': {'StringEquals': {'aws:ResourceTag/stage': 'prod'}}}]}))
+        iam, sts, kms, secrets, logs = (self.account.client(name, keys) for name in ('iam', 'sts', 'kms', 'secretsmanager', 'logs'))
+        for stage in 'dev', 'prod':
+            name, tags = f'staged-{stage}', [{'Key': 'stage', 'Value': stage}]
+            role = self.iam.create_role(RoleName=name, Tags=tags, AssumeRolePolicyDocument=resource_policy('Allow', arn, 'sts:AssumeRole'))
+            key = self.kms.create_key(Tags=[{'TagKey': 'stage', 'TagValue': stage}])['KeyMetadata']['Arn']
+            self.secrets.create_secret(Name=name, SecretString='value', Tags=tags)
+            self.logs.create_log_group(logGroupName=name, tags={'stage': stage})
+            for call, parameters in ((iam.get_role, {'RoleName': name}), (sts.assume_role, {'RoleArn': role['Role']['Arn'], 'RoleSessionName': 'one'}),
+                                     (kms.describe_key, {'KeyId': key}), (secrets.get_secret_value, {'SecretId': name}),
+                                     (logs.describe_log_streams, {'logGroupName': name})):
+                if stage == 'dev':
+                    call(**parameters)
+                else:
+                    self.assertEqual(expect_error(call, **parameters)[0], 403)
+
+    def test_moving_an_alias_needs_the_permission_for_both_keys(self):
+        _, keys = self.user('mover')
+        own, other = (self.kms.create_key()['KeyMetadata']['Arn'] for _ in range(2))
+        self.kms.create_alias(AliasName='alias/contested', TargetKeyId=other)
+        self.iam.put_user_policy(UserName='mover', PolicyName='own', PolicyDocument=policy(('Allow', 'kms:*', own)))
+        self.assertEqual(expect_error(self.account.client('kms', keys).update_alias, AliasName='alias/contested', TargetKeyId=own)[0], 403)
+
     def test_a_policy_can_name_a_path(self):
         arn, keys = self.user('walker', Path='/people/')
         trust = resource_policy('Allow', arn, 'sts:AssumeRole', Condition={'ArnLike': {'aws:PrincipalArn': '*:user/people/*'}})
