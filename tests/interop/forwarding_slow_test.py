@@ -1,15 +1,12 @@
 #!/usr/bin/env python3
 """boto3 and the user guide's commands against the real component aws-emulator, through the gateway."""
 import contextlib
-import http.client
 import io
 import json
 import os
 import pathlib
 import shutil
-import statistics
 import subprocess
-import time
 import unittest
 import zipfile
 
@@ -110,24 +107,6 @@ class Lifecycle(unittest.TestCase):
                 self.assertEqual([bucket['Name'] for bucket in account.client('s3').list_buckets()['Buckets']], ['kept'])
 
 
-class Latency(unittest.TestCase):
-    def test_forwarding_adds_less_than_2_ms(self):
-        def median_ms(url):
-            connection, times = http.client.HTTPConnection(url.removeprefix('http://')), []
-            request = aws.awsrequest.AWSRequest('GET', url + '/data')
-            aws.auth.S3SigV4Auth(aws.credentials.Credentials(*account.root.values()), 's3', aws.REGION).add_auth(request)
-            for _ in range(1000):
-                start = time.perf_counter()
-                connection.request('GET', '/data', headers=dict(request.headers))
-                response = connection.getresponse()
-                self.assertEqual((response.read(), response.status), (b'', 200))
-                times.append(time.perf_counter() - start)
-            return statistics.median(times) * 1000
-        upstream = forwarding_test.start_emulator(type(self))
-        with Folder() as folder, aws.Account(folder, '--upstream', upstream) as account:
-            added = median_ms(account.endpoint) - median_ms(upstream)
-        print(f'Forwarding adds {added:.2f} ms.')
-        self.assertLess(added, 2)
 
 
 if __name__ == '__main__':

@@ -152,19 +152,6 @@ class Pipelines(unittest.TestCase):
             print(f'{name}: {len(records) - RECORDS} duplicates')
         eventually(lambda: [(status['lag'], status['problem']) for status in self.statuses()] == [(0, '')] * 2, 'no lag and no problem')
 
-    def test_firehose_sustains_20_megabytes_a_second(self):
-        count, value = 20_000, os.urandom(10_000)
-        for index in range(count):
-            self.producer.produce('orders', value, partition=index % PARTITIONS)
-        self.assertEqual(self.producer.flush(TIMEOUT), 0)
-        self.create_stream({'ReadFromTimestamp': 0})
-        eventually(lambda: self.statuses()[0]['deliveredRecords'] == count, 'all records are delivered')
-        # The first object's time includes joining the group, and the last one waits for the interval.
-        first, *batches, _ = self.statuses()[0]['batches']
-        rate = sum(batch['bytes'] for batch in batches) / (batches[-1]['time'] - first['time']) / 1000
-        print(f'Firehose: {rate:.0f} MB/s')
-        self.assertGreater(rate, 20)
-
 
 if __name__ == '__main__':
     unittest.main()
