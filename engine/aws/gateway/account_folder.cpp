@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
 
 namespace gateway {
 
@@ -96,8 +97,10 @@ base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& acco
     for (const api::Approval& link : *links) found.push_back(store.status_of(link));
     if (std::error_code error; exists(emulator_folder(account), error))
         found.push_back(store.status_of(emulator_approval(account)));
+    std::set<std::pair<std::string, std::string>> listed; // Functions with the same target share an approval.
     for (const auto& [name, function] : stored->lambda.local_functions)
-        found.push_back(store.status_of(local_function_approval(account, function)));
+        if (listed.emplace(function.command, function.url).second)
+            found.push_back(store.status_of(local_function_approval(account, function)));
     for (const auto& [arn, member] : stored->msk.clusters) {
         if (member.adopted) {
             found.push_back(store.status_of(adoption_approval(account, member)));

@@ -121,6 +121,7 @@ base::Result<> AwsGateway::set_listening(bool listening) {
     if (listening) return server_ ? base::Result<>() : listen();
     server_.reset();
     endpoint_.clear();
+    upstream_->set_gateway_url({}); // Another user could take the port, and receive the emulator's requests.
     return {};
 }
 

@@ -99,7 +99,7 @@ std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventS
 
 } // namespace
 
-MappingReconciler::MappingReconciler(AwsGateway& gateway) : gateway_(gateway) {}
+MappingReconciler::MappingReconciler(AwsGateway& gateway) : gateway_(gateway), started_(gateway.now()) {}
 
 MappingReconciler::~MappingReconciler() {
     for (const auto& [uuid, running] : running_)
@@ -197,9 +197,16 @@ pipelines::FunctionTarget MappingReconciler::function_target(const std::string& 
         target.blocked = fmt::format(
             "The local function {} is not approved. Review it with 'ripariumctl approval list {}'.", name,
             folder.string());
-    if (!target.command.empty() && !gateway_.endpoint().empty())
-        target.environment = {{"AWS_ENDPOINT_URL", gateway_.endpoint()},
-                              {"AWS_SHARED_CREDENTIALS_FILE", (folder / "credentials").string()}};
+    if (target.command.empty() || gateway_.endpoint().empty()) return target;
+    // A changed target restarts its pipeline, so the session is renewed only once a week.
+    constexpr base::TimestampMs week = 7 * 86'400'000LL;
+    const base::TimestampMs expiry = started_ + ((gateway_.now() - started_) / week + 2) * week;
+    if (own->role_arn.empty())
+        target.environment["AWS_SHARED_CREDENTIALS_FILE"] = folder / "credentials";
+    else
+        target.environment = session_environment(gateway_, role_session_arn(own->role_arn, name),
+                                                 "ASIALOCALFUNCTION000", expiry);
+    target.environment["AWS_ENDPOINT_URL"] = gateway_.endpoint();
     return target;
 }
 

@@ -51,6 +51,7 @@ private:
     std::string role_of(const EventSourceMapping& mapping) const;
 
     AwsGateway& gateway_;
+    const base::TimestampMs started_;
     std::map<std::string, Running> running_; ///< By UUID. A deleted mapping stays until it has stopped.
     std::map<std::string, FunctionLookup> functions_; ///< By ARN.
 };

@@ -48,6 +48,15 @@ std::string role_session_arn(const std::string& role_arn, std::string_view sessi
                        role_arn.substr(role_arn.rfind('/') + 1), session_name);
 }
 
+std::map<std::string, std::string> session_environment(AwsGateway& gateway, const std::string& session_arn,
+                                                       std::string access_key, base::TimestampMs expiry) {
+    const iam::Credentials session =
+        gateway.identity_store().issue_session_credentials(session_arn, std::move(access_key), expiry);
+    return {{"AWS_ACCESS_KEY_ID", session.access_key},
+            {"AWS_SECRET_ACCESS_KEY", session.secret},
+            {"AWS_SESSION_TOKEN", session.token}};
+}
+
 std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::string_view action,
                         const std::string& resource) {
     if (role_arn.empty()) return {};

@@ -16,6 +16,10 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
 /// Returns the ARN of the role's session, which is the caller that policies are evaluated for.
 std::string role_session_arn(const std::string& role_arn, std::string_view session_name);
 
+/// Returns the environment variables with which an AWS SDK acts as `session_arn` until `expiry`.
+std::map<std::string, std::string> session_environment(AwsGateway& gateway, const std::string& session_arn,
+                                                       std::string access_key, base::TimestampMs expiry);
+
 /// Returns why the role may not perform `action` on `resource`, or an empty string if it may. The policy of a
 /// secret or a cluster applies too.
 std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::string_view action,

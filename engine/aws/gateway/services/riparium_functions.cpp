@@ -1,5 +1,5 @@
-// Riparium's own operations for Lambda: local functions, and the inspection and replay of a mapping's
-// batches.
+// Riparium's own operations for Lambda: local functions, the credentials of functions, and the inspection and
+// replay of a mapping's batches.
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
@@ -9,6 +9,7 @@
 #include "aws/iam/cluster_access.h"
 #include "base/utf8.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace gateway {
@@ -66,6 +67,31 @@ JsonObject list_local_functions(Call& call) {
     return {{"functions", all}};
 }
 
+/// The emulator's launcher calls this for its workers. It must not wait for the emulator.
+JsonObject get_function_credentials(Call& call) {
+    constexpr std::int64_t session_seconds = 12 * 3600;
+    if (call.caller != iam::root_arn || call.has_session_token)
+        throw ApiError{403,
+                       "AccessDeniedException",
+                       "Only the root's access key can get a function's credentials. Use sts:AssumeRole.",
+                       {}};
+    const std::string name = call.text("functionName"), named = call.text("roleArn");
+    std::string role = iam::role_arn(named.substr(named.rfind('/') + 1));
+    // This runs for every invocation, so a missing role is noted and logged only once.
+    const bool is_noted = std::ranges::any_of(call.store().journal.notes, [&](const JournalNote& note) {
+        return note.operation == call.operation->name && note.text.find(role + ' ') != std::string::npos;
+    });
+    if (is_noted && !call.is_strict() && !call.gateway.identity_store().contains(role))
+        role.clear();
+    else
+        role = check_service_role(call, role, "lambda.amazonaws.com", call.arn("lambda", "function:" + name));
+    const std::string session = role_session_arn(role, name);
+    return {{"arn", session},
+            {"expiresInSeconds", session_seconds},
+            {"environment", to_json(session_environment(call.gateway, session, "ASIA" + random_id(16),
+                                                        call.now + session_seconds * 1000))}};
+}
+
 std::shared_ptr<const pipelines::BatchContent> kept_batch(const Call& call) {
     if (!call.store().lambda.mappings.contains(call.text("id")))
         throw_api_error("ResourceNotFoundException", fmt::format("There is no mapping {}.", call.text("id")));
@@ -119,6 +145,8 @@ std::vector<Operation> function_operations() {
              delete_local_function},
             {"ListLocalFunctions", aws_json, reads, needs("riparium:ListLocalFunctions", any_resource),
              list_local_functions},
+            {"GetFunctionCredentials", aws_json, reads,
+             needs("riparium:GetFunctionCredentials", any_resource), get_function_credentials},
             {"GetBatch", aws_json, reads, needs("riparium:GetBatch", any_resource), get_batch},
             {"ReplayBatch", aws_json, reads, needs("riparium:ReplayBatch", any_resource), replay_batch}};
 }

@@ -8,7 +8,9 @@
 namespace gateway {
 namespace {
 
-constexpr std::int64_t store_version = 1;
+/// A program drops the members that it does not know when it saves, so raise this whenever one is added.
+/// Version 2 added mappings, Firehose streams, local functions and more attributes of the other services.
+constexpr std::int64_t store_version = 2;
 
 /// Migrates replicators from an older version, which did not record their creator: each gets the role named
 /// in its request. If the account has no users or roles, the root created it, and it keeps root permissions.
@@ -94,9 +96,9 @@ void AccountStore::fields(base::JsonFields& f) {
 }
 
 base::Result<AccountStore> read_store(base::JsonObject document) {
-    if (base::number_at(document, "version") != store_version)
+    if (const auto version = base::number_at(document, "version"); version < 1 || version > store_version)
         return base::Error(kafka::ErrorCode::invalid_request,
-                           fmt::format("version must be {}.", store_version));
+                           fmt::format("version must be from 1 to {}.", store_version));
     const base::Json json(std::move(document));
     AccountStore store;
     if (const auto read = base::read_json(json, store, {}); !read) return read.error();

@@ -21,7 +21,7 @@ namespace gateway {
 namespace {
 
 /// Marks a forwarded request, so that an upstream URL that leads back to a gateway gives an error and no
-/// loop.
+/// loop. Its value is the host that the client called, from which the component makes queue URLs.
 constexpr const char* forwarded_marker = "x-riparium-forwarded";
 
 /// The headers that belong to the caller's connection or signature.
@@ -241,7 +241,8 @@ private:
         out.url = request_.target;
         for (const auto& header : request_.headers)
             if (!stays_at_gateway(header.first)) out.headers.push_back(header);
-        out.headers.emplace_back(forwarded_marker, "1");
+        const std::string_view host = http::header_value(request_.headers, "host");
+        out.headers.emplace_back(forwarded_marker, host.empty() ? "localhost" : host);
         out.body = std::move(request_.body);
         // A hanging emulator holds a connection until then, even if the caller has left. A function may run
         // for 15 minutes, and the server waits for 16.

@@ -62,7 +62,7 @@ public:
     bool set_gateway_url(const std::string& url) {
         const std::lock_guard lock(mutex_);
         gateway_url_ = url;
-        return run_.supervisor && !url.empty() && run_.gateway_url != url;
+        return run_.supervisor && run_.gateway_url != url;
     }
 
     /// Returns nothing if the component must be started or waited for. Does not block.
@@ -139,6 +139,8 @@ private:
         lock.unlock();
         auto launch = components::prepare_aws_emulator({cache, emulator_folder(account_), run.gateway_url});
         if (!launch) return launch.error();
+        // The launcher signs riparium:GetFunctionCredentials with the root's key.
+        launch->program.command.environment["RIPARIUM_CREDENTIALS_FILE"] = account_ / "credentials";
         const auto ended = std::make_shared<std::promise<void>>();
         run.address = {"http://localhost", launch->socket.string()};
         run.stopping = std::stop_source();

@@ -1,13 +1,17 @@
 """Runs MiniStack on a Unix socket, and saves its state after changes instead of only at shutdown.
 
 Usage: launcher.py USE_LOCK SOCKET_NAME, in the folder of the socket. It uses internals of the pinned MiniStack version,
-which tests/interop/components_slow_test.py exercises.
+which tests/interop/components_slow_test.py exercises. With AWS_ENDPOINT_URL and RIPARIUM_CREDENTIALS_FILE, which holds the
+root's key, functions get their credentials from the gateway and send their logs to it.
 """
 import asyncio
+import collections
+import configparser
 import contextvars
 import errno
 import fcntl
 import glob
+import http.client
 import json
 import logging
 import os
@@ -17,12 +21,16 @@ import signal
 import socket
 import socketserver
 import sys
+import threading
 import time
+import urllib.parse
+import uuid
 
 READ_ACTION = re.compile('Get|List|Describe|Query|Scan|BatchGet|TransactGet')
 DATA_ACTION = re.compile('SendMessage|ReceiveMessage|DeleteMessage|ChangeMessage|Publish|PutRecord|PutEvents|PutLogEvents|'
                          '(Put|Update|Delete)Item|Batch|Transact|Execute')
 DATA_SAVE_SECONDS = 2
+RENEW_SECONDS = 3600  # A worker is replaced this long before its credentials expire. A function runs for at most 15 minutes.
 
 write_errors = contextvars.ContextVar('write_errors', default=None)
 
@@ -90,11 +98,141 @@ def note_write_error(record):
     return record.levelno >= logging.WARNING or record.name != 'persistence'
 
 
+class GatewayError(Exception):
+    def __init__(self, code, message):
+        super().__init__(message)
+        self.code = code
+
+
+class Gateway:
+    """Calls Riparium's AWS endpoint. The calls block, so they are for the threads that run functions."""
+
+    def __init__(self, url, credentials_file):
+        self.url = url
+        parser = configparser.ConfigParser(interpolation=None)
+        parser.read(credentials_file)
+        self.root = {name.upper(): value for name, value in parser['default'].items()}
+
+    def call(self, keys, service, region, target, **parameters):
+        from botocore import auth, awsrequest, credentials
+        body = json.dumps(parameters).encode()
+        request = awsrequest.AWSRequest('POST', self.url, {'X-Amz-Target': target, 'Content-Type': 'application/x-amz-json-1.1'}, body)
+        signer = credentials.Credentials(keys['AWS_ACCESS_KEY_ID'], keys['AWS_SECRET_ACCESS_KEY'], keys.get('AWS_SESSION_TOKEN'))
+        auth.SigV4Auth(signer, service, region).add_auth(request)
+        connection = http.client.HTTPConnection(urllib.parse.urlsplit(self.url).netloc, timeout=20)
+        try:
+            connection.request('POST', '/', body, dict(request.headers))
+            response = connection.getresponse()
+            result = json.loads(response.read() or '{}')
+        finally:
+            connection.close()
+        if response.status != 200:
+            raise GatewayError(result.get('__type', ''), result.get('message') or result.get('Message'))
+        return result
+
+    def session(self, config):
+        """Returns the `arn`, `expiresInSeconds` and `environment` of a new session of a function's execution role."""
+        return self.call(self.root, 'riparium', region_of(config), 'Riparium.GetFunctionCredentials',
+                         functionName=config['FunctionName'], roleArn=config.get('Role') or '')
+
+
+def region_of(config):
+    return config['FunctionArn'].split(':')[3]
+
+
+def use_execution_roles(gateway, lambda_service):
+    """Starts each worker with the credentials of its function's role."""
+    from ministack.core import lambda_runtime
+    lambda_runtime.execution_credentials = lambda_service.execution_credentials = lambda config: gateway.session(config)['environment']
+
+    def renew_sessions(worker_class):
+        spawn, invoke = worker_class._spawn, worker_class.invoke
+
+        def spawn_with_session(worker, *arguments, **options):
+            session = gateway.session(worker.config)
+            worker.session = session['arn'], time.time() + session['expiresInSeconds'] - RENEW_SECONDS
+            return spawn(worker, *arguments, **options)
+
+        def invoke_with_session(worker, *arguments, **options):
+            # A worker's environment cannot change, and its role may have been created or deleted since it started.
+            arn, renew_at = getattr(worker, 'session', (None, None))
+            if arn and (time.time() > renew_at or arn != gateway.session(worker.config)['arn']):
+                worker.kill()
+            return invoke(worker, *arguments, **options)
+
+        worker_class._spawn, worker_class.invoke = spawn_with_session, invoke_with_session
+
+    renew_sessions(lambda_runtime.Worker)
+    renew_sessions(lambda_runtime.ProvidedWorker)
+
+
+class FunctionLogs:
+    """Sends the output of functions to the gateway's CloudWatch Logs, with the permissions of their roles."""
+
+    def __init__(self, gateway):
+        self.gateway, self.stream_id = gateway, uuid.uuid4().hex
+        self.invocations = collections.deque(maxlen=1000)  # The oldest are dropped if the gateway cannot keep up.
+        threading.Thread(target=self.send_periodically, daemon=True).start()
+
+    def add(self, function, request_id, output, _failed, duration_ms, **_):
+        config = function.get('config') or function
+        lines = [f'START RequestId: {request_id} Version: {config.get("Version", "$LATEST")}', *(output or '')[-256_000:].splitlines(),
+                 f'END RequestId: {request_id}', f'REPORT RequestId: {request_id}\tDuration: {duration_ms} ms']
+        self.invocations.append((config, int(time.time() * 1000), lines))
+
+    def send_periodically(self):
+        while True:
+            time.sleep(1)
+            by_function = {}
+            for _ in range(len(self.invocations)):
+                config, now, lines = self.invocations.popleft()
+                _, events = by_function.setdefault((config['FunctionArn'], config.get('Version')), (config, []))
+                events += [{'timestamp': now, 'message': line.encode(errors='replace')[:8000].decode(errors='ignore')} for line in lines if line]
+            for config, events in by_function.values():
+                try:
+                    self.send(config, sorted(events, key=lambda event: event['timestamp']))
+                except (GatewayError, OSError, ValueError, http.client.HTTPException) as error:
+                    print(f'The log of {config["FunctionName"]} was not sent to CloudWatch Logs: {error}', flush=True)
+
+    def send(self, config, events):
+        keys = self.gateway.session(config)['environment']
+        group = (config.get('LoggingConfig') or {}).get('LogGroup') or f'/aws/lambda/{config["FunctionName"]}'
+        stream = time.strftime('%Y/%m/%d/', time.gmtime()) + f'[{config.get("Version", "$LATEST")}]{self.stream_id}'
+
+        def call(operation, **parameters):
+            """Returns False if the group or the stream does not exist."""
+            try:
+                self.gateway.call(keys, 'logs', region_of(config), f'Logs_20140328.{operation}', logGroupName=group, **parameters)
+            except GatewayError as error:
+                if not error.code.endswith('ResourceNotFoundException'):
+                    raise
+                return False
+            return True
+
+        for first in range(0, len(events), 100):  # A request holds 1 MiB.
+            batch = {'logStreamName': stream, 'logEvents': events[first:first + 100]}
+            if call('PutLogEvents', **batch):
+                continue
+            if not call('CreateLogStream', logStreamName=stream):
+                call('CreateLogGroup')
+                call('CreateLogStream', logStreamName=stream)
+            call('PutLogEvents', **batch)
+
+
+def connect_functions(lambda_service, gateway):
+    # MiniStack's own Logs and CloudWatch would grow with each invocation, and no client can read them.
+    lambda_service._emit_lambda_logs = lambda_service._emit_lambda_metrics = lambda *_, **__: None
+    if gateway:
+        use_execution_roles(gateway, lambda_service)
+        lambda_service._emit_lambda_logs = FunctionLogs(gateway).add
+
+
 class StateSaver:
     """Saves configuration before the response is sent, and messages, records and items within seconds."""
 
-    def __init__(self, app):
-        self.app = app
+    def __init__(self, app, gateway):
+        self.app, self.gateway = app, gateway
+        self.has_functions = False
         self.unsaved = set()
         self.services = {module: service for service, module in app._state_map.items()}
         self.load_module, app._get_module = app._get_module, self.get_module
@@ -107,13 +245,15 @@ class StateSaver:
         module = self.load_module(name)
         if name in self.services and hasattr(module, 'handle_request'):
             module.handle_request = self.saving(self.services.pop(name), module.handle_request)
-        if name == 'lambda_svc':
-            # MiniStack's own Logs and CloudWatch would grow with each invocation, and no client can read them.
-            module._emit_lambda_logs = module._emit_lambda_metrics = lambda *_, **__: None
+        if name == 'lambda_svc' and not self.has_functions:
+            self.has_functions = True
+            connect_functions(module, self.gateway)
         return module
 
     def saving(self, service, handler):
         async def handle_request(method, path, headers, body, query_params, *more, **options):
+            if service == 'sqs' and 'x-riparium-forwarded' in headers:  # Queue URLs are made from the host that the client called.
+                headers = {**headers, 'host': headers['x-riparium-forwarded']}
             errors = []
             token = write_errors.set(errors)
             try:
@@ -132,7 +272,7 @@ class StateSaver:
         self.load_state()
         self.restored = True
         # A function is saved while it is Pending, and the timer that activates it did not survive.
-        lambda_service = sys.modules.get('ministack.services.lambda_svc')
+        lambda_service = 'ministack.services.lambda_svc' in sys.modules and self.get_module('lambda_svc')
         for function in lambda_service._functions._data.values() if lambda_service else ():
             for config in [function['config'], *(version['config'] for version in function.get('versions', {}).values())]:
                 if config.get('State') == 'Pending':
@@ -169,7 +309,8 @@ async def serve(socket_name):
     import hypercorn.config
     from ministack import app
 
-    saver = StateSaver(app)
+    url, credentials_file = os.environ.get('AWS_ENDPOINT_URL'), os.environ.pop('RIPARIUM_CREDENTIALS_FILE', None)
+    saver = StateSaver(app, Gateway(url, credentials_file) if url and credentials_file else None)
 
     def save_and_exit():
         # An orderly shutdown would first wait for running functions, and might be killed before it saves.
