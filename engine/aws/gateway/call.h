@@ -80,7 +80,8 @@ public:
     void require_valid(const base::Result<>& result) const;
 
     AccountStore& store() const;
-    /// Returns the tags of a cluster or replicator for policy conditions. Other resources have none.
+    /// Returns the tags of a resource for policy conditions. Lambda, Firehose and scaling resources have
+    /// none.
     JsonObject tags_of(const std::string& arn) const;
     /// Encodes a time for the call's protocol.
     Json time(base::TimestampMs ms) const;
