@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The real component aws-emulator behind the gateway: its isolation, and its state after it or Riparium is killed."""
+"""The real component aws-emulator behind the gateway: its isolation, its functions' roles, and its state after it or Riparium is killed."""
 import io
 import json
 import os
@@ -11,7 +11,7 @@ import unittest
 import zipfile
 
 import aws_emulator
-from aws import Account, check_response, expect_error
+from aws import Account, check_response, expect_error, policy
 from raw_client import until
 from server import CTL, Folder
 
@@ -21,6 +21,17 @@ def handler(event, context):
     print('Hello')
     sleeper = subprocess.Popen(['sleep', '600'], start_new_session=True)
     return {'pids': [os.getpid(), sleeper.pid], 'environment': dict(os.environ), 'boto3': boto3.__file__}
+'''
+CALLER = '''
+import os, boto3
+def handler(event, context):
+    print('Hello')
+    result = {'pid': os.getpid(), 'caller': boto3.client('sts').get_caller_identity()['Arn']}
+    try:
+        boto3.client('s3').put_object(Bucket='lake', Key='a', Body=b'')
+    except Exception as error:
+        result['error'] = str(error)
+    return result
 '''
 
 
@@ -43,7 +54,7 @@ class EmulatorTest(unittest.TestCase):
         self.start()
 
     def start(self):
-        self.account = Account(str(self.folder)).start()
+        self.account = Account(str(self.folder), '--enforce-iam').start()
         self.addCleanup(self.account.log.close)
         self.addCleanup(self.account.stop)
         self.account.session.events.unregister('after-call', check_response)  # MiniStack sends empty enum values.
@@ -52,10 +63,10 @@ class EmulatorTest(unittest.TestCase):
     def process(self):
         return self.account.call_raw('ListComponents')['components'][0]['process']
 
-    def create_function(self):
+    def create_function(self, source=HANDLER):
         code = io.BytesIO()
         with zipfile.ZipFile(code, 'w') as archive:
-            archive.writestr('index.py', HANDLER)
+            archive.writestr('index.py', source)
         self.functions.create_function(FunctionName='probe', Runtime='python3.12', Handler='index.handler', Timeout=60,
                                        Role='arn:aws:iam::000000000000:role/probe', Code={'ZipFile': code.getvalue()})
 
@@ -77,6 +88,47 @@ class EmulatorTest(unittest.TestCase):
         self.assertIn('it is running', subprocess.run([CTL, 'components', 'remove', 'aws-emulator'], capture_output=True, text=True).stderr)
         with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
             self.account.call_raw('RemoveComponent', name='aws-emulator')
+
+    def create_role(self, name, service='lambda'):
+        trust = {'Statement': {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': f'{service}.amazonaws.com'}}}
+        return self.account.client('iam').create_role(RoleName=name, AssumeRolePolicyDocument=json.dumps(trust))['Role']['Arn']
+
+    def test_a_function_acts_as_its_role(self):
+        iam = self.account.client('iam')
+        self.s3.create_bucket(Bucket='lake')
+        self.create_function(CALLER)
+        result = self.invoke()
+        self.assertEqual((result['caller'], result.get('error')), ('arn:aws:iam::000000000000:root', None))
+        self.create_role('probe')
+        iam.attach_role_policy(RoleName='probe', PolicyArn='arn:aws:iam::aws:policy/AmazonS3FullAccess')
+        result = self.invoke()
+        self.assertEqual((result['caller'], result.get('error')), ('arn:aws:sts::000000000000:assumed-role/probe/probe', None))
+        iam.put_role_policy(RoleName='probe', PolicyName='own', PolicyDocument=policy(('Deny', ['s3:*'], '*')))
+        denied = self.invoke()
+        self.assertIn('explicit deny', denied['error'])
+        self.assertEqual(denied['pid'], result['pid'])
+        self.functions.update_function_configuration(FunctionName='probe', Role=self.create_role('other'))
+        self.assertIn('assumed-role/other/', self.invoke()['caller'])
+        self.functions.update_function_configuration(FunctionName='probe', Role=self.create_role('untrusting', 'ec2'))
+        self.assertIn('cannot assume the role', self.invoke()['errorMessage'])
+
+    def test_a_function_logs_to_cloudwatch_if_its_role_may(self):
+        logs = self.account.client('logs')
+        self.create_role('probe')
+        self.create_function()
+        self.invoke()
+        until(lambda: 'logs:PutLogEvents' in str(self.account.call_raw('GetComponentLog', name='aws-emulator')), 'the denial')
+        self.assertEqual(logs.describe_log_groups()['logGroups'], [])
+        self.account.client('iam').attach_role_policy(RoleName='probe', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole')
+        self.invoke()
+        until(lambda: logs.describe_log_groups()['logGroups'], 'the log group')
+        events = until(lambda: logs.filter_log_events(logGroupName='/aws/lambda/probe')['events'], 'the events')
+        self.assertEqual([event['message'].split()[0] for event in events], ['START', 'Hello', 'END', 'REPORT'])
+
+    def test_queue_urls_lead_to_the_endpoint(self):
+        url = self.sqs.create_queue(QueueName='jobs')['QueueUrl']
+        self.assertEqual(url, f'{self.account.endpoint}/000000000000/jobs')
+        self.assertEqual(self.sqs.list_queues()['QueueUrls'], [url])
 
     def test_configuration_and_objects_survive_a_killed_emulator(self):
         self.s3.create_bucket(Bucket='kept')

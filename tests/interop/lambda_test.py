@@ -203,6 +203,23 @@ class Plaintext(MappingTest):
         self.assertEqual((event['eventSource'], values_of(event)), ('SelfManagedKafka', ['{"n": 9}']))
         self.assertRegex(self.ctl('mapping', 'describe', self.name), r'(?s)1 delivered.*handled')
 
+    def test_a_command_has_the_credentials_of_its_role(self):
+        iam, seen = self.account.client('iam'), pathlib.Path(self.enterContext(Folder()), 'environment')
+        role = iam.create_role(RoleName='command', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
+        iam.put_role_policy(RoleName='command', PolicyName='own', PolicyDocument=aws.policy(('Allow', ['kafka:*', 'riparium:*'], '*')))
+        self.ctl('function', 'add', self.name, '--command', f'env | grep ^AWS_ > {seen}', '--role', role)
+        self.ctl('function', 'add', 'twin', '--command', f'env | grep ^AWS_ > {seen}')
+        self.assertEqual(subprocess.check_output([CTL, 'approval', 'list', self.account.folder, '-o', 'json'], text=True).count(str(seen)), 1)
+        self.produce('a')
+        self.create()
+        self.await_commit(1)
+        variables = dict(line.split('=', 1) for line in seen.read_text().splitlines())
+        self.assertNotIn('AWS_SHARED_CREDENTIALS_FILE', variables)
+        keys = {name: variables[name] for name in ('AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN')}
+        self.assertEqual(self.account.client('sts', keys).get_caller_identity()['Arn'], f'arn:aws:sts::000000000000:assumed-role/command/{self.name}')
+        with self.assertRaisesRegex(AssertionError, "Only the root's access key"):
+            self.account.call_raw('GetFunctionCredentials', keys=keys, functionName='any', roleArn='missing')
+
     def test_a_crash_is_bisected_and_its_record_waits_for_the_destination(self):
         handler = self.handler(lambda event: None if 'poison' in values_of(event) else (200, ''))
         self.produce('a', 'poison', 'b', 'c', key='k')
