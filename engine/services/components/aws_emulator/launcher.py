@@ -144,6 +144,16 @@ def use_execution_roles(gateway, lambda_service):
     """Starts each worker with the credentials of its function's role."""
     from ministack.core import lambda_runtime
     lambda_runtime.execution_credentials = lambda_service.execution_credentials = lambda config: gateway.session(config)['environment']
+    acquire_worker = lambda_service.acquire_worker
+
+    def acquire_with_current_role(name, config, *arguments, **options):
+        # MiniStack keeps its workers when a function's role is updated.
+        worker, reason = acquire_worker(name, config, *arguments, **options)
+        if worker:
+            worker.config = {**worker.config, 'Role': config.get('Role')}
+        return worker, reason
+
+    lambda_service.acquire_worker = acquire_with_current_role
 
     def renew_sessions(worker_class):
         spawn, invoke = worker_class._spawn, worker_class.invoke
