@@ -81,7 +81,7 @@ while len(at_end) < len(partitions):
 consumer.close()
 )";
 
-constexpr auto node = R"(const { Kafka } = require('kafkajs')
+constexpr auto node_snippet = R"(const { Kafka } = require('kafkajs')
 
 const kafka = new Kafka({ clientId: 'example', brokers: [@Q] })
 
@@ -150,7 +150,7 @@ std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& to
          fillPlaceholders(kafka_python, bootstrap, topic, u'"')},
         {u"confluent-kafka"_s, u"pip install confluent-kafka"_s,
          fillPlaceholders(confluent, bootstrap, topic, u'"')},
-        {u"Node"_s, u"npm install kafkajs"_s, fillPlaceholders(node, bootstrap, topic, u'\'')},
+        {u"Node"_s, u"npm install kafkajs"_s, fillPlaceholders(node_snippet, bootstrap, topic, u'\'')},
         {u"Go"_s, u"go get github.com/twmb/franz-go"_s,
          QString::fromStdString(api::client_config(api::ClientLanguage::go, {bootstrap.toStdString()}).text)},
         {u"librdkafka C++"_s, ConnectSnippets::tr("apt install librdkafka-dev"),
