@@ -1959,6 +1959,77 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::BatchDialog</name>
+    <message>
+        <source>Batch %1 of %2</source>
+        <translation>Batch %1 của %2</translation>
+    </message>
+    <message>
+        <source>Replay invokes the function with the same event. It commits no offsets.</source>
+        <translation>Phát lại sẽ gọi hàm với cùng sự kiện. Không offset nào được commit.</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Giá trị</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Sự kiện</translation>
+    </message>
+    <message>
+        <source>Response</source>
+        <translation>Phản hồi</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Nhật ký</translation>
+    </message>
+    <message>
+        <source>Save event…</source>
+        <translation>Lưu sự kiện…</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>Phát lại</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>Invoking the function…</source>
+        <translation>Đang gọi hàm…</translation>
+    </message>
+    <message>
+        <source>The replay failed: %1</source>
+        <translation>Phát lại thất bại: %1</translation>
+    </message>
+    <message>
+        <source>The replay succeeded.</source>
+        <translation>Phát lại thành công.</translation>
+    </message>
+    <message>
+        <source>The rest is not shown.</source>
+        <translation>Phần còn lại không được hiển thị.</translation>
+    </message>
+</context>
+<context>
     <name>ui::BottomPanel</name>
     <message>
         <source>Bottom panel</source>
@@ -3226,6 +3297,167 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Only the brokers differ</source>
         <translation>Chỉ các broker khác nhau</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ComponentLogView</name>
+    <message>
+        <source>Log of the component</source>
+        <translation>Nhật ký của thành phần</translation>
+    </message>
+    <message>
+        <source>No output yet. A component starts when it is first used.</source>
+        <translation>Chưa có đầu ra. Thành phần khởi động khi được dùng lần đầu.</translation>
+    </message>
+    <message>
+        <source>No matching lines</source>
+        <translation>Không có dòng nào khớp</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ComponentMonitor</name>
+    <message>
+        <source>%1 %2, %3 core</source>
+        <translation>%1 %2, %3 lõi</translation>
+    </message>
+    <message>
+        <source>Installing, %1</source>
+        <translation>Đang cài đặt, %1</translation>
+    </message>
+    <message>
+        <source>Not installed</source>
+        <translation>Chưa cài đặt</translation>
+    </message>
+    <message>
+        <source>Installation failed</source>
+        <translation>Cài đặt thất bại</translation>
+    </message>
+    <message>
+        <source>Installed</source>
+        <translation>Đã cài đặt</translation>
+    </message>
+    <message>
+        <source>Starting</source>
+        <translation>Đang khởi động</translation>
+    </message>
+    <message>
+        <source>Waiting to restart</source>
+        <translation>Chờ khởi động lại</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Đang chạy</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ComponentsPage</name>
+    <message>
+        <source>Components</source>
+        <translation>Thành phần</translation>
+    </message>
+    <message>
+        <source>Choose the AWS emulator…</source>
+        <translation>Chọn trình giả lập AWS…</translation>
+    </message>
+    <message>
+        <source>Show log</source>
+        <translation>Xem nhật ký</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Bỏ…</translation>
+    </message>
+    <message>
+        <source>Install…</source>
+        <translation>Cài đặt…</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>Thành phần</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>Chương trình</translation>
+    </message>
+    <message>
+        <source>Licence</source>
+        <translation>Giấy phép</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Bộ nhớ</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Khởi động lại</translation>
+    </message>
+    <message>
+        <source>AWS emulator</source>
+        <translation>Trình giả lập AWS</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Thay đổi…</translation>
+    </message>
+    <message>
+        <source>Components are not available</source>
+        <translation>Không dùng được các thành phần</translation>
+    </message>
+    <message>
+        <source>Select a component first.</source>
+        <translation>Hãy chọn một thành phần trước.</translation>
+    </message>
+    <message>
+        <source>The component is not installed.</source>
+        <translation>Thành phần này chưa được cài đặt.</translation>
+    </message>
+    <message>
+        <source>The component is already installed.</source>
+        <translation>Thành phần này đã được cài đặt.</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>Bỏ %1?</translation>
+    </message>
+    <message>
+        <source>Whatever uses the component stops working until you install it again. Its data is kept.</source>
+        <translation>Những gì dùng thành phần này sẽ ngừng hoạt động cho đến khi bạn cài lại. Dữ liệu của nó được giữ nguyên.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>Removing %1…</source>
+        <translation>Đang gỡ %1…</translation>
+    </message>
+    <message>
+        <source>Calls to S3, EC2, Lambda functions, Kinesis, SQS, SNS and DynamoDB are forwarded to %1.</source>
+        <translation>Các lệnh gọi S3, EC2, hàm Lambda, Kinesis, SQS, SNS và DynamoDB được chuyển tiếp đến %1.</translation>
+    </message>
+    <message>
+        <source>Choose the AWS emulator</source>
+        <translation>Chọn trình giả lập AWS</translation>
+    </message>
+    <message>
+        <source>Enter the URL of your own LocalStack, Floci or moto. Leave it empty to use the component aws-emulator. Buckets and functions are not copied.</source>
+        <translation>Nhập URL của LocalStack, Floci hoặc moto của bạn. Để trống để dùng thành phần aws-emulator. Bucket và hàm không được sao chép.</translation>
+    </message>
+    <message>
+        <source>Upstream URL</source>
+        <translation>URL upstream</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
     </message>
 </context>
 <context>
@@ -5031,28 +5263,96 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đang tải…</translation>
     </message>
     <message>
-        <source>Enter the missing rates from the AWS price list.</source>
-        <translation>Hãy nhập các đơn giá còn thiếu theo bảng giá AWS.</translation>
-    </message>
-    <message>
-        <source>Provisioned is cheaper at any load that its brokers and volumes can handle.</source>
-        <translation>Provisioned rẻ hơn ở mọi mức tải mà broker và ổ đĩa của nó chịu được.</translation>
-    </message>
-    <message>
-        <source>Provisioned is cheaper above %1 written.</source>
-        <translation>Provisioned rẻ hơn khi ghi trên %1.</translation>
-    </message>
-    <message>
-        <source>Average while running in the last hour: %1 written, %2 read, %3 replicated (free). Rates as of %4. %5</source>
-        <translation>Trung bình khi chạy trong giờ qua: ghi %1, đọc %2, sao chép %3 (miễn phí). Đơn giá tính đến %4. %5</translation>
-    </message>
-    <message>
         <source>No data in the last hour.</source>
         <translation>Không có dữ liệu trong giờ qua.</translation>
     </message>
     <message>
-        <source>US dollars per unit, from the AWS price list for your region. Leave empty to unset.</source>
-        <translation>Đô la Mỹ mỗi đơn vị, theo bảng giá AWS cho vùng của bạn. Để trống để bỏ.</translation>
+        <source>Kinesis on-demand</source>
+        <translation>Kinesis theo nhu cầu</translation>
+    </message>
+    <message>
+        <source>Kinesis provisioned</source>
+        <translation>Kinesis cấp trước</translation>
+    </message>
+    <message>
+        <source>Kinesis: stream-hours</source>
+        <translation>Kinesis: giờ stream</translation>
+    </message>
+    <message>
+        <source>Kinesis: GB written</source>
+        <translation>Kinesis: GB đã ghi</translation>
+    </message>
+    <message>
+        <source>Kinesis: GB read</source>
+        <translation>Kinesis: GB đã đọc</translation>
+    </message>
+    <message>
+        <source>Kinesis: GB in extended retention</source>
+        <translation>Kinesis: GB lưu giữ mở rộng</translation>
+    </message>
+    <message>
+        <source>Kinesis: shard-hours</source>
+        <translation>Kinesis: giờ shard</translation>
+    </message>
+    <message>
+        <source>Kinesis: million PUT payload units</source>
+        <translation>Kinesis: triệu đơn vị PUT payload</translation>
+    </message>
+    <message>
+        <source>Kinesis: extended retention shard-hours</source>
+        <translation>Kinesis: giờ shard lưu giữ mở rộng</translation>
+    </message>
+    <message>
+        <source>Kinesis: GB in long-term retention</source>
+        <translation>Kinesis: GB lưu giữ dài hạn</translation>
+    </message>
+    <message>
+        <source>Edited on %1</source>
+        <translation>Đã sửa ngày %1</translation>
+    </message>
+    <message>
+        <source>AWS price list of %1</source>
+        <translation>Bảng giá AWS ngày %1</translation>
+    </message>
+    <message>
+        <source>Secondary source, read %1</source>
+        <translation>Nguồn thứ cấp, tra cứu %1</translation>
+    </message>
+    <message>
+        <source>Option</source>
+        <translation>Phương án</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Nguồn</translation>
+    </message>
+    <message>
+        <source>Monthly cost on AWS</source>
+        <translation>Chi phí hằng tháng trên AWS</translation>
+    </message>
+    <message>
+        <source>One stream per topic</source>
+        <translation>Mỗi topic một stream</translation>
+    </message>
+    <message>
+        <source>This cluster&apos;s type</source>
+        <translation>Loại của cluster này</translation>
+    </message>
+    <message>
+        <source>Provisioned is cheaper than Serverless at any load that its brokers and volumes can handle.</source>
+        <translation>Cấp trước rẻ hơn Serverless ở mọi mức tải mà broker và ổ đĩa của nó chịu được.</translation>
+    </message>
+    <message>
+        <source>Provisioned is cheaper than Serverless above %1 written.</source>
+        <translation>Cấp trước rẻ hơn Serverless khi ghi trên %1.</translation>
+    </message>
+    <message>
+        <source>Average while running in the last hour: %1 written, %2 read, %3 replicated (free). List prices for %4 as of %5; the Rates tab has the source of each. %6</source>
+        <translation>Trung bình khi chạy trong giờ qua: ghi %1, đọc %2, sao chép %3 (miễn phí). Giá niêm yết cho %4 tính đến %5; thẻ Đơn giá ghi nguồn của từng mức giá. %6</translation>
+    </message>
+    <message>
+        <source>US dollars per unit, from the AWS price list for your region. Leave empty to restore the list price.</source>
+        <translation>Đô la Mỹ mỗi đơn vị, theo bảng giá AWS cho region của bạn. Để trống để khôi phục giá niêm yết.</translation>
     </message>
 </context>
 <context>
@@ -6498,6 +6798,69 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::FunctionFields</name>
+    <message>
+        <source>Local command</source>
+        <translation>Lệnh cục bộ</translation>
+    </message>
+    <message>
+        <source>Local URL</source>
+        <translation>URL cục bộ</translation>
+    </message>
+    <message>
+        <source>Function in the AWS emulator</source>
+        <translation>Hàm trong trình giả lập AWS</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Không có</translation>
+    </message>
+    <message>
+        <source>Function name</source>
+        <translation>Tên hàm</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Lệnh</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Thời hạn</translation>
+    </message>
+    <message>
+        <source>Allow enough time for breakpoints if the handler runs under a debugger.</source>
+        <translation>Hãy chừa đủ thời gian cho các điểm dừng nếu handler chạy trong trình gỡ lỗi.</translation>
+    </message>
+    <message>
+        <source>Install the AWS emulator…</source>
+        <translation>Cài đặt trình giả lập AWS…</translation>
+    </message>
+    <message>
+        <source>The AWS emulator runs Lambda functions.</source>
+        <translation>Trình giả lập AWS chạy các hàm Lambda.</translation>
+    </message>
+    <message>
+        <source>Each event is sent as a POST. The response&apos;s body is the function&apos;s result.</source>
+        <translation>Mỗi sự kiện được gửi bằng POST. Nội dung phản hồi là kết quả của hàm.</translation>
+    </message>
+    <message>
+        <source>The command reads one event from standard input and prints its result.</source>
+        <translation>Lệnh đọc một sự kiện từ đầu vào chuẩn và in ra kết quả.</translation>
+    </message>
+    <message>
+        <source>Create functions with the AWS CLI, an SDK or Terraform.</source>
+        <translation>Tạo hàm bằng AWS CLI, SDK hoặc Terraform.</translation>
+    </message>
+    <message>
+        <source>The AWS emulator is not installed.</source>
+        <translation>Trình giả lập AWS chưa được cài đặt.</translation>
+    </message>
+    <message>
+        <source>Loading the functions…</source>
+        <translation>Đang tải các hàm…</translation>
+    </message>
+</context>
+<context>
     <name>ui::GroupPage</name>
     <message>
         <source>Reset offsets…</source>
@@ -7302,6 +7665,45 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Policies apply to these identities. Unknown access keys from your own operating-system user act as the root, unless you turn that off under AWS account.</source>
         <translation>Các policy áp dụng cho những danh tính này. Access key lạ từ chính người dùng hệ điều hành của bạn được coi là root, trừ khi bạn tắt điều đó trong Tài khoản AWS.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::InstallDialog</name>
+    <message>
+        <source>Install %1?</source>
+        <translation>Cài đặt %1?</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>Chương trình</translation>
+    </message>
+    <message>
+        <source>Licence</source>
+        <translation>Giấy phép</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Riparium downloads this version into your cache folder and verifies its checksums. It needs no root, and you can remove it on the Components page.</source>
+        <translation>Riparium tải phiên bản này vào thư mục cache của bạn và kiểm tra checksum. Không cần quyền root, và bạn có thể gỡ nó ở trang Thành phần.</translation>
+    </message>
+    <message>
+        <source>Installation progress</source>
+        <translation>Tiến độ cài đặt</translation>
+    </message>
+    <message>
+        <source>Download and install</source>
+        <translation>Tải về và cài đặt</translation>
+    </message>
+    <message>
+        <source>%1 to download, %2 on disk</source>
+        <translation>tải về %1, chiếm %2 trên đĩa</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Thử lại</translation>
     </message>
 </context>
 <context>
@@ -8722,6 +9124,149 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     </message>
 </context>
 <context>
+    <name>ui::MappingDialog</name>
+    <message>
+        <source>Create an event source mapping</source>
+        <translation>Tạo event source mapping</translation>
+    </message>
+    <message>
+        <source>A mapping reads a topic as a consumer group and invokes a Lambda function with each batch of records.</source>
+        <translation>Mapping đọc một topic như một consumer group và gọi hàm Lambda với từng batch bản ghi.</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>Chung</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Đích</translation>
+    </message>
+    <message>
+        <source>Edit the mapping to %1</source>
+        <translation>Sửa mapping tới %1</translation>
+    </message>
+    <message>
+        <source>The mapping continues from its committed offsets.</source>
+        <translation>Mapping tiếp tục từ các offset đã commit.</translation>
+    </message>
+    <message>
+        <source>Starting position</source>
+        <translation>Vị trí bắt đầu</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <translation>Mới nhất</translation>
+    </message>
+    <message>
+        <source>Earliest (TRIM_HORIZON)</source>
+        <translation>Sớm nhất (TRIM_HORIZON)</translation>
+    </message>
+    <message>
+        <source>At timestamp</source>
+        <translation>Tại dấu thời gian</translation>
+    </message>
+    <message>
+        <source>Timestamp</source>
+        <translation>Dấu thời gian</translation>
+    </message>
+    <message>
+        <source>Batching and filters</source>
+        <translation>Batch và bộ lọc</translation>
+    </message>
+    <message>
+        <source>Batch size</source>
+        <translation>Kích thước batch</translation>
+    </message>
+    <message>
+        <source>Batch window</source>
+        <translation>Thời gian gom batch</translation>
+    </message>
+    <message>
+        <source>Default (500 ms)</source>
+        <translation>Mặc định (500 ms)</translation>
+    </message>
+    <message>
+        <source>Filters</source>
+        <translation>Bộ lọc</translation>
+    </message>
+    <message>
+        <source>Write one EventBridge pattern per line. A record that matches none is skipped.</source>
+        <translation>Viết mỗi dòng một mẫu EventBridge. Bản ghi không khớp mẫu nào sẽ bị bỏ qua.</translation>
+    </message>
+    <message>
+        <source>Error handling</source>
+        <translation>Xử lý lỗi</translation>
+    </message>
+    <message>
+        <source>Retry attempts</source>
+        <translation>Số lần thử lại</translation>
+    </message>
+    <message>
+        <source>Maximum record age</source>
+        <translation>Tuổi tối đa của bản ghi</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Mặc định</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>Không giới hạn</translation>
+    </message>
+    <message>
+        <source>Split the batch on error</source>
+        <translation>Chia đôi batch khi có lỗi</translation>
+    </message>
+    <message>
+        <source>Report batch item failures</source>
+        <translation>Báo lỗi từng bản ghi trong batch</translation>
+    </message>
+    <message>
+        <source>On-failure destination</source>
+        <translation>Đích khi thất bại</translation>
+    </message>
+    <message>
+        <source>kafka://TOPIC, s3://BUCKET, or an SQS or SNS ARN</source>
+        <translation>kafka://TOPIC, s3://BUCKET, hoặc ARN của SQS hay SNS</translation>
+    </message>
+    <message>
+        <source>Without a destination, a failed batch is retried until it succeeds. With one, the default is 10 retries. Provisioned mode is turned on for the options that need it on AWS.</source>
+        <translation>Nếu không có đích, batch lỗi được thử lại cho đến khi thành công. Nếu có, mặc định là 10 lần thử lại. Chế độ provisioned được bật cho các tùy chọn cần đến nó trên AWS.</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>The mapping&apos;s UUID</source>
+        <translation>UUID của mapping</translation>
+    </message>
+    <message>
+        <source>The group&apos;s committed offsets take precedence over the starting position.</source>
+        <translation>Offset đã commit của group được ưu tiên hơn vị trí bắt đầu.</translation>
+    </message>
+    <message>
+        <source>Authentication</source>
+        <translation>Xác thực</translation>
+    </message>
+    <message>
+        <source>IAM or none</source>
+        <translation>IAM hoặc không có</translation>
+    </message>
+    <message>
+        <source>Secret ARN</source>
+        <translation>ARN của secret</translation>
+    </message>
+    <message>
+        <source>Only SASL/SCRAM and mTLS use a secret.</source>
+        <translation>Chỉ SASL/SCRAM và mTLS dùng secret.</translation>
+    </message>
+</context>
+<context>
     <name>ui::Menus</name>
     <message>
         <source>&amp;Cluster</source>
@@ -9097,10 +9642,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>On AWS, without traffic: %1 a month</source>
         <translation>Trên AWS, chưa tính lưu lượng: %1 mỗi tháng</translation>
     </message>
-    <message>
-        <source>On AWS: rate not set. Enter rates on a cluster&apos;s Cost page.</source>
-        <translation>Trên AWS: chưa có đơn giá. Hãy nhập ở trang Chi phí của một cụm.</translation>
-    </message>
 </context>
 <context>
     <name>ui::MskListDialog</name>
@@ -9449,6 +9990,29 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Create an MSK Replicator…</source>
         <translation>Tạo MSK Replicator…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::MskStatus</name>
+    <message>
+        <source>Amazon MSK Provisioned, Apache Kafka %1</source>
+        <translation>Amazon MSK Provisioned, Apache Kafka %1</translation>
+    </message>
+    <message>
+        <source>CREATING: the MSK API gives out bootstrap brokers once the cluster is ACTIVE.</source>
+        <translation>CREATING: API MSK sẽ cung cấp các bootstrap broker khi cụm ở trạng thái ACTIVE.</translation>
+    </message>
+    <message>
+        <source>%1: a cluster operation is in progress. Brokers may restart one at a time.</source>
+        <translation>%1: một thao tác trên cụm đang diễn ra. Các broker có thể khởi động lại lần lượt.</translation>
+    </message>
+    <message>
+        <source>DELETING: the cluster and its data are being removed.</source>
+        <translation>DELETING: cụm và dữ liệu của nó đang được xóa.</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Khởi động lại</translation>
     </message>
 </context>
 <context>
@@ -10519,6 +11083,336 @@ và không thể giảm số lượng. Số partition mới:</translation>
     </message>
 </context>
 <context>
+    <name>ui::PipelineDetail</name>
+    <message>
+        <source>Batches</source>
+        <translation>Batch</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Thời gian</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Thời lượng</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Lần thử</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Kết quả</translation>
+    </message>
+    <message>
+        <source>No batches yet</source>
+        <translation>Chưa có batch nào</translation>
+    </message>
+    <message>
+        <source>Produce records to the topic to see them here.</source>
+        <translation>Hãy ghi bản ghi vào topic để thấy chúng ở đây.</translation>
+    </message>
+    <message>
+        <source>Properties</source>
+        <translation>Thuộc tính</translation>
+    </message>
+    <message>
+        <source>Property</source>
+        <translation>Thuộc tính</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Giá trị</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Nhật ký</translation>
+    </message>
+    <message>
+        <source>Edit function…</source>
+        <translation>Sửa hàm…</translation>
+    </message>
+    <message>
+        <source>Inspect and replay…</source>
+        <translation>Xem và phát lại…</translation>
+    </message>
+    <message>
+        <source>Show object</source>
+        <translation>Xem đối tượng</translation>
+    </message>
+    <message>
+        <source>Browse bucket</source>
+        <translation>Duyệt bucket</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Đã chuyển</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Nguồn</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Đích</translation>
+    </message>
+    <message>
+        <source>Select a batch first.</source>
+        <translation>Hãy chọn một batch trước.</translation>
+    </message>
+    <message>
+        <source>The event of this batch is no longer kept.</source>
+        <translation>Sự kiện của batch này không còn được giữ.</translation>
+    </message>
+    <message>
+        <source>This batch wrote no object.</source>
+        <translation>Batch này không ghi đối tượng nào.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PipelineDialog</name>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Tạo</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Edit the function %1</source>
+        <translation>Sửa hàm %1</translation>
+    </message>
+    <message>
+        <source>The change applies to every pipeline that invokes it.</source>
+        <translation>Thay đổi áp dụng cho mọi pipeline gọi hàm này.</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Đích</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PipelineMonitor</name>
+    <message>
+        <source>Pipelines run in the local AWS account, which has only local clusters. Use Migration to clone this cluster to a local one.</source>
+        <translation>Pipeline chạy trong tài khoản AWS cục bộ, nơi chỉ có các cụm cục bộ. Hãy dùng Di chuyển để nhân bản cụm này thành cụm cục bộ.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PipelineRequests</name>
+    <message>
+        <source>Enter the function&apos;s name.</source>
+        <translation>Hãy nhập tên hàm.</translation>
+    </message>
+    <message>
+        <source>Enter the command that handles each event.</source>
+        <translation>Hãy nhập lệnh xử lý từng sự kiện.</translation>
+    </message>
+    <message>
+        <source>Enter the handler&apos;s URL, such as http://localhost:8080/.</source>
+        <translation>Hãy nhập URL của handler, ví dụ http://localhost:8080/.</translation>
+    </message>
+    <message>
+        <source>Enter the topic to read.</source>
+        <translation>Hãy nhập topic cần đọc.</translation>
+    </message>
+    <message>
+        <source>Enter the ARN of the secret that holds the credentials.</source>
+        <translation>Hãy nhập ARN của secret chứa thông tin đăng nhập.</translation>
+    </message>
+    <message>
+        <source>The filter %1 is not a JSON object. Write each pattern on one line.</source>
+        <translation>Bộ lọc %1 không phải là đối tượng JSON. Hãy viết mỗi mẫu trên một dòng.</translation>
+    </message>
+    <message>
+        <source>Enter the stream&apos;s name.</source>
+        <translation>Hãy nhập tên stream.</translation>
+    </message>
+    <message>
+        <source>Enter the bucket&apos;s name.</source>
+        <translation>Hãy nhập tên bucket.</translation>
+    </message>
+    <message>
+        <source>A prefix with expressions needs an error prefix, such as errors/.</source>
+        <translation>Tiền tố có biểu thức cần một tiền tố lỗi, ví dụ errors/.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PipelineText</name>
+    <message>
+        <source>Nothing is buffered.</source>
+        <translation>Bộ đệm đang trống.</translation>
+    </message>
+    <message>
+        <source>%1 buffered, waiting to be delivered.</source>
+        <translation>%1 trong bộ đệm, đang chờ chuyển đi.</translation>
+    </message>
+    <message>
+        <source>%1 buffered, delivered in %2 at the latest.</source>
+        <translation>%1 trong bộ đệm, sẽ được chuyển đi chậm nhất sau %2.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PipelinesPage</name>
+    <message>
+        <source>%1, with a problem</source>
+        <translation>%1, có vấn đề</translation>
+    </message>
+    <message>
+        <source>Records whose offsets are not committed yet</source>
+        <translation>Các bản ghi có offset chưa được commit</translation>
+    </message>
+    <message>
+        <source>Records since Riparium started</source>
+        <translation>Số bản ghi từ khi Riparium khởi động</translation>
+    </message>
+    <message>
+        <source>Pipelines</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Create an event source mapping…</source>
+        <translation>Tạo event source mapping…</translation>
+    </message>
+    <message>
+        <source>Create a Firehose stream…</source>
+        <translation>Tạo stream Firehose…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Sửa…</translation>
+    </message>
+    <message>
+        <source>Create stream…</source>
+        <translation>Tạo stream…</translation>
+    </message>
+    <message>
+        <source>Create mapping…</source>
+        <translation>Tạo mapping…</translation>
+    </message>
+    <message>
+        <source>Pipeline</source>
+        <translation>Pipeline</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Đã chuyển</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Thất bại</translation>
+    </message>
+    <message>
+        <source>Loading the pipelines…</source>
+        <translation>Đang tải các pipeline…</translation>
+    </message>
+    <message>
+        <source>Invoke a Lambda function with a topic&apos;s records</source>
+        <translation>Gọi hàm Lambda với các bản ghi của một topic</translation>
+    </message>
+    <message>
+        <source>Write a topic&apos;s records to S3 with Firehose</source>
+        <translation>Ghi các bản ghi của một topic vào S3 bằng Firehose</translation>
+    </message>
+    <message>
+        <source>Pipelines are not available</source>
+        <translation>Không dùng được pipeline</translation>
+    </message>
+    <message>
+        <source>No pipelines</source>
+        <translation>Không có pipeline</translation>
+    </message>
+    <message>
+        <source>An event source mapping invokes a Lambda function, a local command or a local URL with a topic&apos;s records. A Firehose stream writes them to S3. Pipelines that you create with the AWS CLI or Terraform also appear here.</source>
+        <translation>Event source mapping gọi một hàm Lambda, lệnh cục bộ hoặc URL cục bộ với các bản ghi của topic. Stream Firehose ghi chúng vào S3. Pipeline tạo bằng AWS CLI hoặc Terraform cũng xuất hiện ở đây.</translation>
+    </message>
+    <message>
+        <source>Select a pipeline first.</source>
+        <translation>Hãy chọn một pipeline trước.</translation>
+    </message>
+    <message>
+        <source>As on AWS, a Firehose stream cannot be disabled.</source>
+        <translation>Như trên AWS, không thể tắt stream Firehose.</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Bật</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Tắt</translation>
+    </message>
+    <message>
+        <source>A Firehose stream writes to S3, which the AWS emulator provides.</source>
+        <translation>Stream Firehose ghi vào S3, do trình giả lập AWS cung cấp.</translation>
+    </message>
+    <message>
+        <source>Delete the mapping to %1?</source>
+        <translation>Xóa mapping đến %1?</translation>
+    </message>
+    <message>
+        <source>Delete the stream %1?</source>
+        <translation>Xóa stream %1?</translation>
+    </message>
+    <message>
+        <source>The function is no longer invoked. The function and the topic are kept.</source>
+        <translation>Hàm sẽ không được gọi nữa. Hàm và topic được giữ nguyên.</translation>
+    </message>
+    <message>
+        <source>Buffered records are not delivered. The objects in S3 and the topic are kept.</source>
+        <translation>Bản ghi trong bộ đệm sẽ không được chuyển đi. Các đối tượng trong S3 và topic được giữ nguyên.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Xóa</translation>
+    </message>
+</context>
+<context>
     <name>ui::Poller</name>
     <message>
         <source>The brokers are not responding. This data is from %1; ages and lags are extrapolated from it.</source>
@@ -11047,6 +11941,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>All partitions have a leader and are in sync.</source>
         <translation>Mọi partition đều có leader và đang đồng bộ.</translation>
+    </message>
+    <message>
+        <source>Show pipeline</source>
+        <translation>Xem pipeline</translation>
     </message>
 </context>
 <context>
@@ -13386,6 +14284,153 @@ phút vừa qua</translation>
     </message>
 </context>
 <context>
+    <name>ui::S3Page</name>
+    <message>
+        <source>Refresh</source>
+        <translation>Làm mới</translation>
+    </message>
+    <message>
+        <source>Copy URI</source>
+        <translation>Sao chép URI</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>Lưu thành…</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>Lên</translation>
+    </message>
+    <message>
+        <source>Load more</source>
+        <translation>Tải thêm</translation>
+    </message>
+    <message>
+        <source>Filter (Ctrl+F)</source>
+        <translation>Lọc (Ctrl+F)</translation>
+    </message>
+    <message>
+        <source>Filter the objects</source>
+        <translation>Lọc các đối tượng</translation>
+    </message>
+    <message>
+        <source>Objects</source>
+        <translation>Đối tượng</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Kích thước</translation>
+    </message>
+    <message>
+        <source>Last modified</source>
+        <translation>Sửa lần cuối</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Xem trước</translation>
+    </message>
+    <message>
+        <source>All buckets</source>
+        <translation>Tất cả bucket</translation>
+    </message>
+    <message>
+        <source>This is the list of all buckets.</source>
+        <translation>Đây là danh sách tất cả bucket.</translation>
+    </message>
+    <message>
+        <source>Go to the parent folder (Backspace)</source>
+        <translation>Lên thư mục cha (Backspace)</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>The AWS emulator starts when it is first used.</source>
+        <translation>Trình giả lập AWS khởi động khi được dùng lần đầu.</translation>
+    </message>
+    <message>
+        <source>The AWS emulator is not installed</source>
+        <translation>Trình giả lập AWS chưa được cài đặt</translation>
+    </message>
+    <message>
+        <source>S3 is provided by the component aws-emulator. To use your own LocalStack, Floci or moto instead, enter its URL on the Components page.</source>
+        <translation>S3 do thành phần aws-emulator cung cấp. Để dùng LocalStack, Floci hoặc moto của bạn, hãy nhập URL của nó ở trang Thành phần.</translation>
+    </message>
+    <message>
+        <source>Install the AWS emulator…</source>
+        <translation>Cài đặt trình giả lập AWS…</translation>
+    </message>
+    <message>
+        <source>No matching names</source>
+        <translation>Không có tên nào khớp</translation>
+    </message>
+    <message>
+        <source>No buckets</source>
+        <translation>Không có bucket</translation>
+    </message>
+    <message>
+        <source>Create a Firehose stream on the Pipelines page, or a bucket with the AWS CLI.</source>
+        <translation>Hãy tạo stream Firehose ở trang Pipeline, hoặc tạo bucket bằng AWS CLI.</translation>
+    </message>
+    <message>
+        <source>No objects</source>
+        <translation>Không có đối tượng</translation>
+    </message>
+    <message>
+        <source>A Firehose stream writes an object when its buffer is full or its interval ends.</source>
+        <translation>Stream Firehose ghi một đối tượng khi bộ đệm đầy hoặc hết thời gian đệm.</translation>
+    </message>
+    <message>
+        <source>Could not read from S3</source>
+        <translation>Không đọc được từ S3</translation>
+    </message>
+    <message>
+        <source>Select an object first.</source>
+        <translation>Hãy chọn một đối tượng trước.</translation>
+    </message>
+    <message>
+        <source>Select a bucket first.</source>
+        <translation>Hãy chọn một bucket trước.</translation>
+    </message>
+    <message>
+        <source>This object is not text. Save it to open it in another program.</source>
+        <translation>Đối tượng này không phải văn bản. Hãy lưu lại để mở bằng chương trình khác.</translation>
+    </message>
+    <message>
+        <source>Only the beginning is shown</source>
+        <translation>Chỉ hiển thị phần đầu</translation>
+    </message>
+    <message>
+        <source>The object is empty.</source>
+        <translation>Đối tượng này rỗng.</translation>
+    </message>
+    <message>
+        <source>Copied %1</source>
+        <translation>Đã sao chép %1</translation>
+    </message>
+    <message>
+        <source>Saving %1…</source>
+        <translation>Đang lưu %1…</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>Đã lưu %1</translation>
+    </message>
+    <message>
+        <source>Save the object</source>
+        <translation>Lưu đối tượng</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+</context>
+<context>
     <name>ui::Sample</name>
     <message>
         <source>Load sample</source>
@@ -14585,6 +15630,101 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>metadata read %1</source>
         <translation>metadata được đọc %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::StreamDialog</name>
+    <message>
+        <source>Create a Firehose stream</source>
+        <translation>Tạo stream Firehose</translation>
+    </message>
+    <message>
+        <source>A stream buffers a topic&apos;s records and writes them to S3 as objects.</source>
+        <translation>Stream gom bản ghi của một topic vào bộ đệm và ghi chúng vào S3 thành các đối tượng.</translation>
+    </message>
+    <message>
+        <source>General</source>
+        <translation>Chung</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Starting position</source>
+        <translation>Vị trí bắt đầu</translation>
+    </message>
+    <message>
+        <source>Stream creation time</source>
+        <translation>Thời điểm tạo stream</translation>
+    </message>
+    <message>
+        <source>Earliest</source>
+        <translation>Sớm nhất</translation>
+    </message>
+    <message>
+        <source>Edit the stream %1</source>
+        <translation>Sửa stream %1</translation>
+    </message>
+    <message>
+        <source>Objects that are already in S3 do not change.</source>
+        <translation>Các đối tượng đã có trong S3 không thay đổi.</translation>
+    </message>
+    <message>
+        <source>Bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>Create the bucket if it does not exist</source>
+        <translation>Tạo bucket nếu chưa có</translation>
+    </message>
+    <message>
+        <source>Prefix</source>
+        <translation>Tiền tố</translation>
+    </message>
+    <message>
+        <source>Error prefix</source>
+        <translation>Tiền tố lỗi</translation>
+    </message>
+    <message>
+        <source>Without a timestamp expression, yyyy/MM/dd/HH/ is appended to the prefix.</source>
+        <translation>Nếu không có biểu thức timestamp, yyyy/MM/dd/HH/ được nối vào tiền tố.</translation>
+    </message>
+    <message>
+        <source>Transformation</source>
+        <translation>Biến đổi</translation>
+    </message>
+    <message>
+        <source>Function</source>
+        <translation>Hàm</translation>
+    </message>
+    <message>
+        <source>Buffering and compression</source>
+        <translation>Bộ đệm và nén</translation>
+    </message>
+    <message>
+        <source>Buffer size</source>
+        <translation>Kích thước bộ đệm</translation>
+    </message>
+    <message>
+        <source>Buffer interval</source>
+        <translation>Thời gian đệm</translation>
+    </message>
+    <message>
+        <source>An object is written as soon as either limit is reached.</source>
+        <translation>Đối tượng được ghi ngay khi đạt một trong hai giới hạn.</translation>
+    </message>
+    <message>
+        <source>Compression</source>
+        <translation>Nén</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Không có</translation>
+    </message>
+    <message>
+        <source>Add a newline after each record</source>
+        <translation>Thêm ký tự xuống dòng sau mỗi bản ghi</translation>
     </message>
 </context>
 <context>
