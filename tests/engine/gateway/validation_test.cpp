@@ -69,7 +69,7 @@ private slots:
         QVERIFY2(result.contains(error), qPrintable(result));
     }
     void members_that_no_handler_implements_are_dropped() {
-        QCOMPARE(validated_input("iam", "CreateUser", {{"UserName", "alice"}, {"Path", "/a/"}, {"Other", 1}}),
+        QCOMPARE(validated_input("iam", "CreateUser", {{"UserName", "alice"}, {"Other", 1}}),
                  R"({"UserName":"alice"})");
     }
     void query_parameters_are_converted_to_their_types() {
