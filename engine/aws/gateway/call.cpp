@@ -66,8 +66,8 @@ JsonObject Call::tags_of(const std::string& arn) const {
     // The ARN selects the store, because CreateCluster adds a key or a CA for any ARN that it is given.
     const std::vector<std::string> parts = base::split(arn, ':');
     if (parts.size() < 6) return {};
-    const auto tags_in = [](const auto& entries, const std::string& id) {
-        const auto found = entries.find(id);
+    const auto tags_in = [](const auto& entries, const std::string& key) {
+        const auto found = entries.find(key);
         return found == entries.end() ? JsonObject() : JsonObject(to_json(found->second.tags));
     };
     const std::string& owner = parts[2];
