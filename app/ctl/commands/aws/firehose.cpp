@@ -70,6 +70,9 @@ std::optional<base::JsonObject> firehose_destination(const Invocation& call, con
 
 int firehose_create(const Invocation& call) {
     if (!call.has("--bucket")) return usage_error("firehose create requires --bucket NAME.");
+    if (call.value("--bucket")->find_first_of(":/") != std::string::npos)
+        return usage_error(
+            "--bucket takes only the bucket's name, such as lake. Put a folder into --prefix.");
     if (call.has("--cluster") != call.has("--topic") ||
         (call.has("--from-beginning") && !call.has("--topic")))
         return usage_error("To read a topic, give both --cluster NAME and --topic TOPIC.");
