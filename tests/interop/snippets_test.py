@@ -16,7 +16,7 @@ import clients
 import registries
 import server
 
-SNIPPETS = {name: code for name, _, code in re.findall(r'constexpr auto (\w+) = R"(\w*)\((.*?)\)\2";',
+SNIPPETS = {name: code for name, _, code in re.findall(r'constexpr auto (\w+?)(?:_snippet)? = R"(\w*)\((.*?)\)\2";',
                                                        (server.ROOT / 'ui/features/home/connect_snippets.cpp').read_text(), re.S)}
 
 
