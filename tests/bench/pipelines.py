@@ -63,6 +63,11 @@ def create_mapping(account, arn, function, topic, **more):
                                                          StartingPosition='TRIM_HORIZON', **more)
 
 
+def delivered_records(account, topic, kind):
+    return sum(item['deliveredRecords'] for item in account.call_raw('DescribePipelines')['pipelines']
+               if (item['topics'], item['kind']) == ([topic], kind))
+
+
 def delay_after_window_ms(account, arn):
     """The median time from sending a record to its invocation, less the batching window of one second."""
     sink, archive = Sink(), io.BytesIO()
@@ -73,10 +78,13 @@ def delay_after_window_ms(account, arn):
     producer = create_topic(account, arn, 'single', 0)
     create_mapping(account, arn, 'warm', 'single', MaximumBatchingWindowInSeconds=1)
     delays = []
-    for _ in range(16):
+    for number in range(16):
+        # The next window cannot open before the previous invocation has ended.
+        until(lambda: delivered_records(account, 'single', 'mapping') == number, 'the invocation ends')
         sent = time.time()
         producer.produce('single', b'record', partition=0)
         delays.append((float(sink.requests.get(timeout=120)[1]) - sent - 1) * 1000)
+    producer.flush()
     return statistics.median(delays[1:])
 
 
@@ -102,7 +110,7 @@ def firehose_megabytes_per_second(account, arn):
                                             'BufferingHints': {'SizeInMBs': 5, 'IntervalInSeconds': 1}})
 
     def delivered():
-        return next(item for item in account.call_raw('DescribePipelines')['pipelines'] if item['id'] == 'bench')['deliveredRecords']
+        return delivered_records(account, 'bulk', 'firehose')
 
     first, started = until(delivered, 'the first object'), time.monotonic()
     until(lambda: delivered() >= RECORDS, 'the last object')
