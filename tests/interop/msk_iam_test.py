@@ -28,7 +28,7 @@ class WithIam:
     @classmethod
     def setUpClass(cls):
         aws.serve(cls, '--known-credentials')
-        cls.arn = cls.account.create('guarded', Provisioned=aws.provisioned(KafkaVersion='4.0.x.kraft', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
+        cls.arn = cls.account.create('guarded', Provisioned=aws.provisioned(KafkaVersion='4.1.x.kraft', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
         cls.brokers, cls.data_dir = cls.account.brokers(cls.arn, 'SaslIam'), cls.account.data_dir('guarded')
         cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='seen', PartitionCount=1, ReplicationFactor=2)
         cls.iam = cls.account.client('iam')
