@@ -12,6 +12,7 @@
 #include "api/commands/quota_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/resource_commands.h"
+#include "api/commands/schema_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/topic_commands.h"
@@ -24,10 +25,10 @@ using AllCommands =
     decltype(LifecycleCommands() + TopicCommands() + RecordCommands() + ConfigCommands() + FaultCommands() +
              GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
-             MetadataCommands() + SessionCommands() + ResourceCommands());
-using AllResponses =
-    decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
-             GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
-             TransactionResponses() + CaptureResponses() + MetadataResponses() + ResourceResponses());
+             MetadataCommands() + SessionCommands() + ResourceCommands() + SchemaCommands());
+using AllResponses = decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
+                              GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
+                              TransactionResponses() + CaptureResponses() + MetadataResponses() +
+                              ResourceResponses() + SchemaResponses());
 
 } // namespace api

@@ -31,6 +31,8 @@ struct ProducerPlan {
     Compression compression = Compression::none;
     Delivery delivery = Delivery::idempotent;
     std::int32_t timeout_ms = 120'000; ///< delivery.timeout.ms
+    /// If set, values are random records of this subject's latest schema instead of sample orders.
+    std::string value_subject;
     bool operator==(const ProducerPlan&) const = default;
 };
 

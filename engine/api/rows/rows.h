@@ -55,6 +55,20 @@ struct DefaultPortRow {
     bool operator==(const DefaultPortRow&) const = default;
 };
 
+/// The schema registry that a local cluster serves, or that the context of an external cluster names.
+struct SchemaRegistryRow {
+    enum class Kind { none, confluent, glue };
+    Kind kind = Kind::none;
+    /// "http://127.10.1.1:8081", or the name of a Glue registry. Empty while a local registry is not
+    /// listening.
+    std::string url;
+    bool basic_auth = false; ///< Clients must send a user name and a password.
+    std::string problem;     ///< Why the registry is unavailable or at risk, and the next step.
+    /// Changes with every write to a local registry, so that cached schemas can be dropped.
+    std::int64_t revision = 0;
+    bool operator==(const SchemaRegistryRow&) const = default;
+};
+
 struct ClusterRow {
     std::string name;
     std::string cluster_id; ///< Empty until the cluster's first start.
@@ -85,6 +99,7 @@ struct ClusterRow {
     std::int64_t loaded_at_ms = 0;
     std::optional<ExternalRow> external; ///< Unset for a local cluster.
     DefaultPortRow default_port;
+    SchemaRegistryRow schema_registry;
 };
 
 struct AzRow {

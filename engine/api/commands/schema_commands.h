@@ -1,0 +1,147 @@
+#pragma once
+// Commands for a cluster's schema registry: the local one, a Confluent-compatible one or AWS Glue's. In Glue,
+// a subject is a schema name. Values only; any thread.
+//
+// Failures: RESOURCE_NOT_FOUND for an unknown subject, version or ID; INVALID_REQUEST if the registry refuses
+// the request; UNSUPPORTED_VERSION if there is no registry or it lacks the feature; other codes if it is
+// unreachable.
+
+#include "api/commands/command.h"
+#include "serde/schema/definition.h"
+
+namespace api {
+
+/// The compacted topic that holds the state of a Confluent-compatible registry.
+inline constexpr std::string_view schemas_topic = "_schemas";
+
+struct SchemaVersion {
+    std::string subject;
+    std::int32_t version = 0;
+    std::int32_t id = 0; ///< 0 in Glue.
+    base::Uuid guid;     ///< Glue's SchemaVersionId. Zero if the registry has no GUIDs.
+    serde::SchemaDefinition definition;
+    bool deleted = false; ///< Soft-deleted.
+};
+
+struct SubjectVersion {
+    std::string subject;
+    std::int32_t version = 0;
+    auto operator<=>(const SubjectVersion&) const = default;
+};
+
+/// The global settings, or a subject's overrides. An unset value is inherited.
+struct SchemaSettings {
+    std::optional<serde::CompatibilityLevel> compatibility;
+    std::optional<serde::RegistryMode> mode;
+    bool operator==(const SchemaSettings&) const = default;
+};
+
+// ---- commands
+
+/// Starts or stops the registry of a local cluster, and saves the choice. Schemas are kept.
+struct EnableSchemaRegistry {
+    bool enabled = true;
+};
+/// Response: SubjectsResponse.
+struct ListSubjects {
+    bool include_deleted = false;
+};
+/// Response: SubjectResponse, which includes soft-deleted versions.
+struct DescribeSubject {
+    std::string subject;
+};
+/// Lists the versions that reference a version. Response: ReferrersResponse.
+struct ListSchemaReferrers {
+    SubjectVersion target;
+};
+/// Fetches a schema and its dependencies by `id`, or else by subject and version. Response: SchemaResponse.
+struct GetSchema {
+    std::optional<serde::SchemaId> id;
+    std::string subject;
+    std::int32_t version = serde::latest_version;
+};
+/// Response: RegisteredSchemaResponse, also if the subject already has the schema.
+struct RegisterSchema {
+    std::string subject;
+    serde::SchemaDefinition definition;
+    bool normalize = false;
+    std::optional<std::int32_t> id, version; ///< Only in IMPORT mode.
+};
+/// Tests whether a schema is valid and compatible at the subject's level. An unknown subject is compatible.
+/// Response: SchemaCheckResponse.
+struct CheckSchema {
+    std::string subject;
+    serde::SchemaDefinition definition;
+};
+/// Deletes one version, or else the whole subject. A permanent deletion does the soft deletion first if
+/// needed.
+struct DeleteSchema {
+    std::string subject;
+    std::optional<std::int32_t> version;
+    bool permanent = false;
+};
+/// Response: SchemaSettingsResponse. In this and the next two commands, an empty subject means the registry.
+struct DescribeSchemaSettings {
+    std::string subject;
+};
+struct SetSchemaCompatibility {
+    std::string subject;
+    std::optional<serde::CompatibilityLevel> level; ///< Unset removes the setting.
+};
+struct SetSchemaMode {
+    std::string subject;
+    std::optional<serde::RegistryMode> mode; ///< Unset removes the setting.
+    bool force = false;                      ///< Allows IMPORT although schemas exist.
+};
+
+// ---- responses
+
+struct SubjectSummary {
+    std::string name;
+    std::optional<serde::SchemaType> type; ///< Unset if the registry's listing does not have it.
+    std::int32_t latest_version = 0;       ///< 0 if unknown.
+    std::int32_t latest_id = 0;            ///< 0 if unknown.
+    bool deleted = false;                  ///< All versions are soft-deleted.
+    bool operator==(const SubjectSummary&) const = default;
+};
+struct SubjectsResponse {
+    std::vector<SubjectSummary> subjects; ///< Sorted by name.
+};
+struct SubjectResponse {
+    std::vector<SchemaVersion> versions; ///< Oldest first.
+};
+struct ReferrersResponse {
+    std::vector<SubjectVersion> referrers;
+};
+struct SchemaResponse {
+    SchemaVersion schema; ///< After a lookup by ID, the subject is one that has the schema, or empty.
+    serde::SchemaSource source;
+    bool glue = false; ///< Records of this schema use Glue's framing instead of Confluent's.
+};
+struct RegisteredSchemaResponse {
+    std::int32_t version = 0;
+    std::int32_t id = 0;
+    base::Uuid guid;
+};
+/// The schema can be registered if both members are empty.
+struct SchemaCheckResponse {
+    std::optional<serde::SchemaError> invalid;
+    std::vector<std::string> incompatibilities;
+};
+struct SchemaSettingsResponse {
+    SchemaSettings global, subject;
+};
+
+using SchemaCommands =
+    base::TypeList<EnableSchemaRegistry, ListSubjects, DescribeSubject, ListSchemaReferrers, GetSchema,
+                   RegisterSchema, CheckSchema, DeleteSchema, DescribeSchemaSettings, SetSchemaCompatibility,
+                   SetSchemaMode>;
+template <base::ListedIn<SchemaCommands> T>
+inline constexpr bool is_command<T> = true;
+
+using SchemaResponses = base::TypeList<SubjectsResponse, SubjectResponse, ReferrersResponse, SchemaResponse,
+                                       RegisteredSchemaResponse, SchemaCheckResponse, SchemaSettingsResponse>;
+template <base::ListedIn<SchemaResponses> T>
+inline constexpr bool is_response<T> = true;
+
+} // namespace api
