@@ -62,6 +62,8 @@ struct SchemaRegistryRow {
     /// "http://127.10.1.1:8081", or the name of a Glue registry. Empty while a local registry is not
     /// listening.
     std::string url;
+    /// The URLs on localhost and for containers or the network, where a local registry has them.
+    std::vector<std::string> other_urls;
     bool basic_auth = false; ///< Clients must send a user name and a password.
     std::string problem;     ///< Why the registry is unavailable or at risk, and the next step.
     /// Changes with every write to a local registry, so that cached schemas can be dropped.
