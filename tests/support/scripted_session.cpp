@@ -77,8 +77,30 @@ api::RequestId ScriptedSession::submit(api::Command command) {
                       api::Failed{kafka::ErrorCode::invalid_request, *std::exchange(failure_, std::nullopt)});
         return request_id;
     }
-    if (!run_resources(request_id, command)) run(request_id, command);
+    if (command.is_one_of(api::SchemaCommands()))
+        feed_.respond(request_id, run_schema_command(command));
+    else if (!run_resources(request_id, command))
+        run(request_id, command);
     return request_id;
+}
+
+void ScriptedSession::set_schema_registry(api::SchemaRegistryRow row) {
+    row.revision = schemas.revision;
+    cluster_.layout.schema_registry = row.kind != api::SchemaRegistryRow::Kind::none;
+    cluster_.schema_registry = std::move(row);
+    feed_.put(cluster_);
+}
+
+api::ResponseBody ScriptedSession::run_schema_command(const api::Command& command) {
+    if (const auto* enable = command.get_if<api::EnableSchemaRegistry>()) {
+        enable->enabled ? set_schema_registry() : set_schema_registry({});
+        return api::Done{};
+    }
+    if (!cluster_.layout.schema_registry)
+        return api::Failed{kafka::ErrorCode::unsupported_version, "The cluster has no schema registry."};
+    api::ResponseBody response = schemas.run(command);
+    if (schemas.revision != cluster_.schema_registry.revision) set_schema_registry(cluster_.schema_registry);
+    return response;
 }
 
 void ScriptedSession::run(api::RequestId request_id, const api::Command& command) {

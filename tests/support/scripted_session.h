@@ -13,6 +13,7 @@
 #include "api/rows/layout.h"
 #include "api/session.h"
 #include "services/metrics/alarms.h"
+#include "support/scripted_schemas.h"
 
 #include <functional>
 #include <map>
@@ -70,6 +71,11 @@ public:
     void shrink(const api::PartitionKey& key, std::int32_t broker);
     const std::map<api::FaultKey, api::FaultRow>& faults() const { return faults_; }
 
+    /// Publishes the registry's row. Its contents are in `schemas`.
+    void set_schema_registry(api::SchemaRegistryRow row = {api::SchemaRegistryRow::Kind::confluent,
+                                                           "http://127.10.1.1:8081"});
+    ScriptedSchemas schemas;
+
     /// If set, DumpResources has this warning instead of the ACLs.
     std::string acl_read_failure;
 
@@ -92,6 +98,7 @@ private:
     void put_all();
     void set_nodes(api::NodeState state);
     void run(api::RequestId request_id, const api::Command& command);
+    api::ResponseBody run_schema_command(const api::Command& command);
     bool run_fault(const api::Command& command);
     bool is_removed_broker(const api::NodeRef& node) const;
     void lose(const api::NodeRef& node, api::FaultKind kind, api::NodeState state);

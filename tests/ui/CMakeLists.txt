@@ -9,6 +9,7 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_faults.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_migration.cpp" "${CMAKE_SOURCE_DIR}/tests/support/migration_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/pipeline_scenes.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_schemas.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_security.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_monitoring.cpp"
