@@ -12,7 +12,8 @@
 
 namespace serde {
 class Filter;
-}
+struct ResolvedSchema;
+} // namespace serde
 
 namespace api {
 
@@ -90,6 +91,8 @@ struct ScanRecords {
     bool read_committed = false;
     bool control = false;      ///< Include control records.
     bool mark_aborted = false; ///< Without read_committed: report each record's TransactionStatus.
+    /// Look up the schemas of framed keys and values, so that `contains` and `where` see the decoded text.
+    bool resolve_schemas = false;
     bool operator==(const ScanRecords&) const = default;
 };
 /// Builds a histogram of record timestamps. Response: TimesResponse.
@@ -154,6 +157,11 @@ struct RecordsResponse {
     std::vector<RecordPosition> next; ///< If `finished`: the start of the next page; empty at the end.
     std::vector<RecordPosition>
         ends; ///< With `finished`: the end offset of each partition when the scan began.
+    /// The schemas looked up since the last response. A schema never arrives later than its records.
+    std::vector<std::shared_ptr<const serde::ResolvedSchema>> schemas;
+    /// Records since the scan began that did not match, but might have if they could have been decoded.
+    std::int64_t undecodable = 0;
+    std::string undecodable_reason; ///< For the first of them.
 };
 
 struct TimesResponse {

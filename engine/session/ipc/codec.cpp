@@ -3,6 +3,7 @@
 #include "api/commands/all_commands.h"
 #include "base/crc32c.h"
 #include "serde/filter.h"
+#include "serde/schema/schema_cache.h"
 
 #include <algorithm>
 #include <boost/pfr/core.hpp>
@@ -84,6 +85,13 @@ public:
         if (auto* made = std::get_if<serde::Filter>(&parsed))
             filter = std::make_shared<serde::Filter>(std::move(*made));
         failed_ = failed_ || !filter;
+    }
+    /// A schema is sent as its source text too.
+    void transfer(serde::ResolvedSchemaPtr& schema) {
+        serde::SchemaLookup lookup;
+        if (schema) lookup = *schema;
+        transfer(lookup);
+        if (mode_ == Mode::read) schema = std::make_shared<serde::ResolvedSchema>(std::move(lookup));
     }
 
 private:

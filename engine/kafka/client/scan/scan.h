@@ -13,6 +13,8 @@ class Filter;
 
 namespace client {
 
+class SchemaResolver;
+
 /// An offset in a partition, and a time by which it had been reached.
 struct ScanCursor {
     std::int32_t partition = 0;
@@ -42,6 +44,8 @@ struct ScanQuery {
     std::int64_t limit = 500;                   ///< Records per page; ignored by live scans.
     std::vector<ScanCursor> after;              ///< The previous page's `next` (`ends` for live).
     std::vector<ScanCursor> seen;               ///< `ends` of earlier scans, to date newer records.
+    /// If set, a record is matched and delivered only after its schemas have been looked up.
+    std::shared_ptr<SchemaResolver> schemas;
     bool read_committed = false;
     bool control = false;      ///< Includes transaction markers.
     bool mark_aborted = false; ///< Sets each record's transaction status (read_uncommitted only).

@@ -1,0 +1,49 @@
+#include "serde/schema/schema_cache.h"
+
+namespace serde {
+
+ResolvedSchema::ResolvedSchema(SchemaLookup lookup) : SchemaLookup(std::move(lookup)) {
+    if (status != Status::found) return;
+    auto parsed = parse_schema(source);
+    if (parsed) {
+        schema = std::move(*parsed);
+        return;
+    }
+    status = Status::unusable;
+    error = describe(parsed.error());
+    source = {};
+}
+
+ResolvedSchemaPtr SchemaCache::find(const SchemaId& id) const {
+    const std::lock_guard lock(mutex_);
+    for (const auto* entries : {&schemas_, &failures_})
+        if (const auto found = entries->find(id); found != entries->end()) return found->second;
+    return nullptr;
+}
+
+bool SchemaCache::insert(const ResolvedSchemaPtr& entry) {
+    const std::lock_guard lock(mutex_);
+    if (schemas_.contains(entry->id)) return true;
+    failures_.erase(entry->id);
+    if (!entry->schema) return failures_.size() < max_failures && failures_.emplace(entry->id, entry).second;
+    std::size_t bytes = source_bytes_ + entry->source.text.size();
+    for (const auto& [name, text] : entry->source.dependencies) bytes += name.size() + text.size();
+    if (schemas_.size() >= max_schemas || bytes > max_source_bytes) return false;
+    source_bytes_ = bytes;
+    schemas_.emplace(entry->id, entry);
+    return true;
+}
+
+void SchemaCache::clear_failures() {
+    const std::lock_guard lock(mutex_);
+    failures_.clear();
+}
+
+void SchemaCache::clear() {
+    const std::lock_guard lock(mutex_);
+    schemas_.clear();
+    failures_.clear();
+    source_bytes_ = 0;
+}
+
+} // namespace serde
