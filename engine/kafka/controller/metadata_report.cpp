@@ -3,6 +3,7 @@
 #include "kafka/controller/controller.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/partition_change.h"
+#include "kafka/metadata/scram_credentials.h"
 
 #include <charconv>
 #include <set>
@@ -76,6 +77,16 @@ node::BrokerStatusReport describe(const metadata::BrokerRegistration& broker,
     return report;
 }
 
+void add_user(node::MetadataReport& report, const metadata::ClusterImage& image, const std::string& name) {
+    security::ScramCredentials& credentials = report.users[name];
+    credentials.clear();
+    for (const auto mechanism : {security::ScramMechanism::sha512, security::ScramMechanism::sha256})
+        if (const auto* record =
+                metadata::scram_credential_of(image, name, static_cast<std::int8_t>(mechanism)))
+            credentials.push_back(
+                {mechanism, {record->salt, record->iterations, {record->stored_key, record->server_key}}});
+}
+
 } // namespace
 
 void Controller::report_metadata(bool all) {
@@ -86,6 +97,10 @@ void Controller::report_metadata(bool all) {
     const bool silent = all;
     const metadata::ClusterImage& image = core_.image();
     node::MetadataReport report;
+    report.has_all_users = all;
+    for (const std::string& user : delta.changed_scram_users) add_user(report, image, user);
+    if (all)
+        for (const auto& [key, record] : image.scram_credentials()) add_user(report, image, key.first);
     for (const auto& removed : delta.removed_topics) {
         report.gone.emplace_back(removed.name, removed.id);
         if (!silent) services_.observer.event(api::TopicDeleted{removed.name});
@@ -113,7 +128,7 @@ void Controller::report_metadata(bool all) {
         const auto why = fenced.find(id);
         report.brokers.push_back(describe(registered, why == fenced.end() ? nullptr : &why->second));
     }
-    if (!report.topics.empty() || !report.gone.empty() || !report.brokers.empty())
+    if (!report.topics.empty() || !report.gone.empty() || !report.brokers.empty() || !report.users.empty())
         services_.observer.metadata(report);
     if (silent) return;
     publish_reassignments(delta);

@@ -54,6 +54,7 @@ struct ImageDelta {
     bool producer_ids_changed = false;
     bool security_changed = false;     ///< ACLs, SCRAM credentials, tokens, quotas
     std::set<base::Uuid> changed_acls; ///< Created or deleted.
+    std::set<std::string> changed_scram_users;
 
     bool empty() const {
         return new_topics.empty() && changed_partitions.empty() && removed_topics.empty() &&

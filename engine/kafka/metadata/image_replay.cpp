@@ -276,9 +276,11 @@ struct ClusterImage::Replay {
         return {};
     }
     Done operator()(const UserScramCredentialRecord& r) {
+        delta.changed_scram_users.insert(r.name);
         return keep(image.scram_, {r.name, r.mechanism}, r);
     }
     Done operator()(const RemoveUserScramCredentialRecord& r) {
+        delta.changed_scram_users.insert(r.name);
         return forget(image.scram_, {r.name, r.mechanism});
     }
     Done operator()(const DelegationTokenRecord& r) { return keep(image.tokens_, r.token_id, r); }

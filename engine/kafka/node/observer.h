@@ -5,6 +5,7 @@
 #include "api/events/events.h"
 #include "base/types.h"
 #include "base/uuid.h"
+#include "kafka/security/scram.h"
 #include "services/metrics/sample.h"
 
 #include <optional>
@@ -115,6 +116,9 @@ struct MetadataReport {
     std::vector<TopicReport> topics;                         ///< new or changed
     std::vector<std::pair<std::string, base::TopicId>> gone; ///< Deleted topics.
     std::vector<BrokerStatusReport> brokers;
+    /// The SCRAM users that have changed. A deleted user has no credentials.
+    std::map<std::string, security::ScramCredentials> users;
+    bool has_all_users = false; ///< `users` replaces all earlier reports.
 };
 
 struct ControllerReport {

@@ -13,16 +13,23 @@ const EVP_MD* evp_digest_for(Digest digest) {
     return digest == Digest::sha256 ? EVP_sha256() : EVP_sha512();
 }
 
+std::vector<base::Byte> digest_with(const EVP_MD* algorithm, base::Bytes message) {
+    std::vector<base::Byte> out(EVP_MAX_MD_SIZE);
+    unsigned size = 0;
+    const int done = EVP_Digest(message.data(), message.size(), out.data(), &size, algorithm, nullptr);
+    RIPARIUM_ASSERT(done == 1, "OpenSSL's default provider has SHA-2 and MD5");
+    out.resize(size);
+    return out;
+}
+
 } // namespace
 
 std::vector<base::Byte> hash(Digest digest, base::Bytes message) {
-    std::vector<base::Byte> out(EVP_MAX_MD_SIZE);
-    unsigned size = 0;
-    const int done =
-        EVP_Digest(message.data(), message.size(), out.data(), &size, evp_digest_for(digest), nullptr);
-    RIPARIUM_ASSERT(done == 1, "SHA-2 is there");
-    out.resize(size);
-    return out;
+    return digest_with(evp_digest_for(digest), message);
+}
+
+std::vector<base::Byte> md5(base::Bytes message) {
+    return digest_with(EVP_md5(), message);
 }
 
 std::vector<base::Byte> hmac(Digest digest, base::Bytes key, base::Bytes message) {

@@ -34,6 +34,9 @@ struct ScramCredential {
     ScramKeys keys;
 };
 
+/// The credentials of one user.
+using ScramCredentials = std::vector<std::pair<ScramMechanism, ScramCredential>>;
+
 /// Runs PBKDF2, which takes about 2 ms for 4096 iterations. REQUIRES: iterations > 0.
 std::vector<base::Byte> salted_password(ScramMechanism mechanism, std::string_view password, base::Bytes salt,
                                         std::int32_t iterations);

@@ -275,6 +275,18 @@ std::optional<api::PartitionRow> ClusterStateAggregator::partition(const api::Pa
     return found->second.partitions[index];
 }
 
+std::optional<api::TopicRow> ClusterStateAggregator::topic_row(const std::string& name) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = topics_.find(name);
+    return found == topics_.end() ? std::nullopt : std::optional(found->second.row);
+}
+
+security::ScramCredentials ClusterStateAggregator::scram_credentials(const std::string& user) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = users_.find(user);
+    return found == users_.end() ? security::ScramCredentials() : found->second;
+}
+
 void ClusterStateAggregator::dismiss_losses() {
     const std::lock_guard lock(mutex_);
     for (auto& [name, topic] : topics_)
@@ -572,6 +584,11 @@ void ClusterStateAggregator::metadata(const node::MetadataReport& report) {
     std::vector<StateChange> changes;
     {
         const std::lock_guard lock(mutex_);
+        if (report.has_all_users) users_.clear();
+        for (const auto& [name, credentials] : report.users) {
+            users_.erase(name);
+            if (!credentials.empty()) users_.emplace(name, credentials);
+        }
         for (const auto& [name, id] : report.gone) {
             const auto found = topics_.find(name);
             if (found == topics_.end() || found->second.row.id != id) continue;

@@ -54,6 +54,9 @@ public:
     std::size_t non_preferred_leader_count() const;
     /// Returns nullopt if the partition does not exist.
     std::optional<api::PartitionRow> partition(const api::PartitionKey& key) const;
+    std::optional<api::TopicRow> topic_row(const std::string& name) const;
+    /// Empty for an unknown user. They never become part of a row.
+    security::ScramCredentials scram_credentials(const std::string& user) const;
     /// Partitions with a replica on the broker.
     std::size_t replica_count_on(base::BrokerId broker) const;
 
@@ -156,6 +159,7 @@ private:
     std::atomic<bool> losses_changed_{false};
     std::map<api::LinkKey, api::LinkRow> links_;
     std::map<std::string, api::GroupRow> groups_;
+    std::map<std::string, security::ScramCredentials> users_;
     std::deque<api::Event> events_;
     std::uint64_t first_event_ = 0; ///< The number of the oldest retained event.
 };
