@@ -37,6 +37,7 @@ struct Request {
     BodyStream stream;      ///< Replaces `body` on a route with BodyMode::streamed.
     bool too_large = false; ///< The body is omitted. See ServerOptions::handle_too_large.
     net::Endpoint remote, local;
+    std::string client_principal; ///< The name from a verified client certificate, or empty.
 
     /// The target without its query.
     std::string_view path() const { return std::string_view(target).substr(0, target.find('?')); }

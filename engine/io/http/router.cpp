@@ -2,6 +2,7 @@
 
 #include "base/text.h"
 
+#include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
 #include <set>
@@ -37,6 +38,19 @@ std::optional<std::map<std::string, std::string>> match_segments(const std::vect
 }
 
 } // namespace
+
+std::map<std::string, std::string> query_parameters(std::string_view target) {
+    std::map<std::string, std::string> parameters;
+    const std::size_t mark = target.find('?');
+    if (mark == std::string_view::npos) return parameters;
+    for (std::string& pair : base::split(target.substr(mark + 1), '&')) {
+        std::ranges::replace(pair, '+', ' ');
+        const std::size_t equals = pair.find('=');
+        parameters.emplace(percent_decoded(pair.substr(0, equals)),
+                           equals == std::string::npos ? "" : percent_decoded(pair.substr(equals + 1)));
+    }
+    return parameters;
+}
 
 Router& Router::add(std::string method, std::string_view path, Handler handler, BodyMode mode) {
     routes_.push_back({std::move(method), base::split(path, '/'), std::move(handler), mode});

@@ -5,6 +5,9 @@
 
 namespace http {
 
+/// Returns the URL-decoded parameters of a request's target. Of a repeated name, the first value counts.
+std::map<std::string, std::string> query_parameters(std::string_view target);
+
 /// Whether a handler gets the whole body in Request::body, or reads it from Request::stream.
 enum class BodyMode { buffered, streamed };
 

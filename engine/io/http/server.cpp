@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "io/net/descriptor.h"
+#include "io/net/tls/tls_session.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -100,6 +101,7 @@ public:
 
     void start() {
         position_ = listener_->connections.insert(listener_->connections.end(), shared_from_this());
+        if (options_.tls) tls_.emplace(options_.tls);
         next_request();
         advance();
     }
@@ -175,6 +177,8 @@ private:
     void step() {
         if (exchange_->reader) read_chunk();
         if (!socket_.is_open()) return;
+        // After a TLS error, the alert is sent before the connection is closed.
+        if (tls_ && tls_->problem() != net::TlsProblem::none) return has_output() ? void() : close();
         switch (exchange_->phase) {
         case Phase::header:
             return read_header();
@@ -229,6 +233,8 @@ private:
                             local = socket_.local_endpoint(ignored);
         request.remote = {remote.address().to_string(), remote.port()};
         request.local = {local.address().to_string(), local.port()};
+        if (tls_ && tls_->peer().principal != net::TlsPeer().principal)
+            request.client_principal = tls_->peer().principal.name;
         exchange.is_head = request.method == "HEAD";
         if (options_.admit && !options_.admit(request)) return close();
         if (auto error = header_error(request.headers, options_.local_hosts_only))
@@ -376,12 +382,31 @@ private:
 
     // ---- The socket
 
-    bool has_output() const { return !output_.empty() || !sending_.empty(); }
+    bool has_output() const { return !output_.empty() || !sending_.empty() || (tls_ && tls_->unsent() > 0); }
     bool has_input_room() const { return input_.size() <= options_.max_header_bytes; }
 
+    /// Returns the ciphertext of `plaintext`, after any pending handshake messages.
+    std::string encrypt(const std::string& plaintext) {
+        if (tls_->established()) tls_->write(base::as_bytes(plaintext));
+        std::string ciphertext;
+        for (const base::Buffer& part : tls_->take_unsent()) ciphertext += base::as_text(part.bytes());
+        return ciphertext;
+    }
+
+    void append_input(std::string_view received) {
+        if (!tls_) return void(input_ += received);
+        tls_->feed(base::as_bytes(received));
+        std::array<base::Byte, net::max_tls_record_bytes> plaintext;
+        if (tls_->do_handshake())
+            while (const std::size_t size = tls_->read(plaintext))
+                input_ += base::as_text({plaintext.data(), size});
+        input_ended_ |= tls_->ended() || tls_->problem() != net::TlsProblem::none;
+    }
+
     void send() {
-        if (output_.empty() || !sending_.empty()) return;
+        if (!sending_.empty() || !has_output()) return;
         sending_ = std::exchange(output_, {});
+        if (tls_) sending_ = encrypt(sending_);
         boost::asio::async_write(socket_, boost::asio::buffer(sending_),
                                  [self = shared_from_this()](error_code error, std::size_t) {
                                      if (error) return self->close();
@@ -399,7 +424,7 @@ private:
                                     if (error && error != boost::asio::error::eof) return self->close();
                                     self->receiving_ = false;
                                     self->input_ended_ = error.failed();
-                                    self->input_.append(self->receive_buffer_.data(), size);
+                                    self->append_input({self->receive_buffer_.data(), size});
                                     self->advance();
                                 });
     }
@@ -438,6 +463,7 @@ private:
     const ServerOptions& options_;
     std::list<std::shared_ptr<Connection>>::iterator position_;
     std::shared_ptr<Exchange> exchange_;
+    std::optional<net::TlsSession> tls_;
     std::array<char, 16 << 10> receive_buffer_;
     std::string input_, output_, sending_;
     Wait wait_ = Wait::idle;

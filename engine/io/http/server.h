@@ -1,4 +1,4 @@
-// An HTTP/1.1 server with keep-alive and streamed bodies, without TLS. It handles the requests of a
+// An HTTP/1.1 server with keep-alive, streamed bodies and optional TLS. It handles the requests of a
 // connection in order, one at a time. Thread: its loop, which must outlive it. Source: RFC 9112.
 #pragma once
 
@@ -7,6 +7,10 @@
 #include "io/net/loop.h"
 
 #include <memory>
+
+namespace net {
+class TlsContext;
+}
 
 namespace http {
 
@@ -36,6 +40,7 @@ struct ServerOptions {
     std::function<bool(const Request&)> is_streamed;
     /// Responds with 403 if the Host header fails is_local_host_header().
     bool local_hosts_only = false;
+    std::shared_ptr<const net::TlsContext> tls; ///< If set, the server speaks HTTPS.
 };
 
 class Server {
