@@ -20,7 +20,7 @@ LIBRARIES = [
     (r'boost/beast|curl/', ('http',), True, 'Beast and libcurl stay behind io/http'),
     (r'openssl/', ASIO_HOMES + ('security',), False, 'OpenSSL lives where Asio does'),
     (r'spdlog/', ('base', 'app'), True, 'spdlog is behind base/log.h'),
-    (r're2/', ('groups',), True, 'RE2 stays behind groups/topic_pattern.h'),
+    (r're2/', ('groups', 'serde'), True, 'RE2 stays behind groups/topic_pattern.h and serde/json_schema/pattern.h'),
     (r'zlib\.h|lz4|snappy|zstd', ('records',), True, 'codecs live in records'),
     (r'isa-l|crc\.h', ('base',), True, 'ISA-L is behind base/crc32c.h'),
     (r'librdkafka/', ('workload', 'pipelines', 'tests'), False, 'librdkafka is a client: workload, pipelines and tests'),

@@ -1,5 +1,6 @@
 #include "serde/schema/schema.h"
 
+#include "serde/json_schema/json_schema.h"
 #include "serde/json_tree.h"
 
 #include <algorithm>
@@ -56,7 +57,7 @@ SchemaResult<SchemaPtr> parse_schema(const SchemaSource& source) {
     case SchemaType::protobuf:
         break;
     case SchemaType::json:
-        break;
+        return parse_json_schema(source);
     }
     return SchemaError{"unknown schema type"};
 }

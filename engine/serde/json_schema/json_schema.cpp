@@ -1,0 +1,73 @@
+#include "serde/json_schema/json_schema.h"
+
+#include "serde/byte_reader.h"
+#include "serde/json_schema/comparison.h"
+#include "serde/json_schema/loader.h"
+#include "serde/json_schema/sampler.h"
+#include "serde/json_schema/validator.h"
+
+namespace serde::json_schema {
+namespace {
+
+class JsonSchema final : public Schema {
+public:
+    explicit JsonSchema(const SchemaSource& source) : tree_(Loader(model_).load(source)) {}
+
+    SchemaType type() const override { return SchemaType::json; }
+
+    std::string name() const override {
+        const auto title = tree_.member(0, "title");
+        return title ? tree_.value(*title) : "";
+    }
+
+    std::string canonical_text(bool normalize) const override {
+        return print(tree_, 0, normalize ? PrintStyle::sorted : PrintStyle::compact);
+    }
+
+    std::vector<Incompatibility> check_reads(const Schema& writer, Direction direction) const override {
+        return Comparison(direction).run(model_.root(), static_cast<const JsonSchema&>(writer).model_.root());
+    }
+
+    /// Does not validate, so that a record that violates its schema can still be inspected.
+    void decode(ByteReader& in, JsonWriter& out, MessageIndex) const override {
+        const std::size_t start = in.at();
+        const auto parsed = JsonTree::parse(std::string(base::as_text(in.take(in.left()))));
+        if (const auto* problem = std::get_if<Problem>(&parsed))
+            return in.fail_at(problem->why, start + problem->at);
+        print(std::get<JsonTree>(parsed), 0, PrintStyle::compact, out);
+    }
+
+    SchemaResult<std::vector<base::Byte>> encode(std::string_view json, MessageIndex) const override {
+        const auto value = parse_utf8_json(json);
+        if (!value) return value.error();
+        Budget budget(std::min<std::size_t>(1'000'000 + 20 * json.size(), 20'000'000));
+        if (const auto violation = validate(model_.root(), *value, budget))
+            return error_at(*value, violation->node,
+                            (violation->undecided ? "cannot validate the value: " : "") + violation->message);
+        const std::string text = print(*value, 0, PrintStyle::compact);
+        return std::vector<base::Byte>(text.begin(), text.end());
+    }
+
+    SchemaResult<std::string> sample(base::Rng& rng, MessageIndex) const override {
+        return generate_sample(model_.root(), rng);
+    }
+
+private:
+    Model model_;
+    JsonTree tree_;
+};
+
+} // namespace
+} // namespace serde::json_schema
+
+namespace serde {
+
+SchemaResult<SchemaPtr> parse_json_schema(const SchemaSource& source) {
+    try {
+        return SchemaPtr(std::make_shared<json_schema::JsonSchema>(source));
+    } catch (const SchemaError& error) {
+        return error;
+    }
+}
+
+} // namespace serde
