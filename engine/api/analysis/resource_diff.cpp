@@ -181,7 +181,7 @@ bool is_system_topic(std::string_view name) {
 }
 
 std::string_view resource_type_name(ResourceType type) {
-    constexpr std::string_view names[] = {"topic", "user", "acl", "quota"};
+    constexpr std::string_view names[] = {"topic", "user", "acl", "quota", "schema"};
     return names[static_cast<std::size_t>(type)];
 }
 

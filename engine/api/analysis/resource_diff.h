@@ -11,7 +11,7 @@ bool is_system_topic(std::string_view name);
 /// Stands for the default entity of a quota, as in Kafka's tools.
 inline constexpr std::string_view default_quota_entity = "<default>";
 
-/// Returns "topic", "user", "acl" or "quota".
+/// Returns "topic", "user", "acl", "quota" or "schema".
 std::string_view resource_type_name(ResourceType type);
 /// Returns "SCRAM-SHA-256" or "SCRAM-SHA-512".
 std::string_view scram_mechanism_name(ScramMechanism mechanism);

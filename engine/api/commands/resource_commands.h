@@ -5,6 +5,7 @@
 #include "api/commands/quota_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/rows/layout.h"
+#include "serde/schema/definition.h"
 
 namespace api {
 
@@ -24,6 +25,16 @@ struct UserSpec {
     std::optional<std::string> password;
 };
 
+/// One version of a subject. The versions of a subject are listed oldest first.
+struct SchemaSpec {
+    std::string subject;
+    serde::SchemaDefinition definition; ///< The text of a schema file is read when the document is loaded.
+    /// The number by which other declared schemas reference this one, or 0. The registry may assign another.
+    std::int32_t version = 0;
+    std::optional<serde::CompatibilityLevel> compatibility; ///< The subject's level.
+    std::string file; ///< The absolute path of the schema file, or empty if the text is inline.
+};
+
 /// An unset list is not declared, or could not be read. It is neither compared nor pruned.
 struct ClusterResources {
     std::optional<std::vector<TopicSpec>> topics;
@@ -33,6 +44,7 @@ struct ClusterResources {
     /// Where a document declares each resource and field, by location_key() of api/analysis/resource_diff.h.
     /// A value such as "shop.yaml:12: topics[0].partitions" starts the errors about that field.
     std::map<std::string, std::string> locations{};
+    std::optional<std::vector<SchemaSpec>> schemas{};
 };
 
 /// The contents of a `.riparium` document.
@@ -41,7 +53,7 @@ struct ClusterDocument {
     ClusterResources resources;
 };
 
-enum class ResourceType { topic, user, acl, quota };
+enum class ResourceType { topic, user, acl, quota, schema };
 
 /// One setting that differs. An unset value is not set on that side.
 struct FieldChange {
@@ -61,7 +73,7 @@ struct ResourceChange {
     };
     Action action = Action::create;
     ResourceType type = ResourceType::topic;
-    std::string name; ///< For an ACL or a quota, its description.
+    std::string name; ///< For an ACL or a quota, its description. For a schema, its subject.
     std::vector<FieldChange> fields;
     std::string note;
     bool operator==(const ResourceChange&) const = default;

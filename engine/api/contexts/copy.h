@@ -15,7 +15,8 @@ struct CopyOptions {
     bool follow = false;                        ///< Keeps copying new records until it is stopped.
     std::int64_t max_bytes_per_second = 0;      ///< 0 for no limit.
     std::optional<std::int64_t> newest_records; ///< Copies only this many records of each topic.
-    bool verify = true; ///< Ends by reading both clusters again to compare counts and checksums.
+    bool verify = true;   ///< Ends by reading both clusters again to compare counts and checksums.
+    bool schemas = false; ///< First copies all subjects of the schema registry, with their IDs and versions.
 };
 
 enum class CopyPhase { planning, copying, following, groups, verifying, finished, stopped, failed };
@@ -40,7 +41,8 @@ struct CopyProgress {
     std::int32_t acls = 0;
     std::string retrying; ///< The error that the copy is currently retrying, if any.
     std::vector<std::string> warnings;
-    std::string failure; ///< In phase `failed`: the cause and the next step.
+    std::string failure;      ///< In phase `failed`: the cause and the next step.
+    std::int32_t schemas = 0; ///< Schema versions written in this run.
 };
 
 } // namespace api
