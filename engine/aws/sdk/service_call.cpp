@@ -38,13 +38,15 @@ std::string next_step_for(std::string_view error, const std::string& action) {
     return {};
 }
 
+} // namespace
+
 base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,
                               const http::ClientResponse& response) {
     const std::string_view header = http::header_value(response.headers, "x-amzn-errortype");
     const base::JsonObject json = base::parse_object(response.body).value_or(base::JsonObject());
     const std::string name = message_excerpt(
         first_value({std::string(header.substr(0, header.find(':'))), xml_text(response.body, "Code"),
-                     fmt::format("HTTP status {}", response.status)}));
+                     base::text_at(json, "__type"), fmt::format("HTTP status {}", response.status)}));
     std::string message = first_value(
         {base::text_at(json, "message"), base::text_at(json, "Message"), xml_text(response.body, "Message")});
     // After a signature mismatch, AWS appends the canonical request, which contains the session token.
@@ -54,8 +56,6 @@ base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string
             fmt::format("{} at {} failed with {}{}{}.{}", action, http::host_and_port(endpoint.url), name,
                         message.empty() ? "" : ": ", message, next_step_for(name, action))};
 }
-
-} // namespace
 
 base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std::string& region,
                                           const Settings& profile) {
@@ -84,14 +84,16 @@ base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std:
 http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
                                       const Credentials* credentials, std::int64_t now_ms) {
     http::ClientRequest out;
-    out.method = request.form.empty() ? "GET" : "POST";
     out.url = endpoint.url + request.path + (request.query.empty() ? "" : '?' + query_string(request.query));
-    out.body = query_string(request.form);
+    out.body = request.target.empty() ? query_string(request.form) : request.json;
+    out.method = out.body.empty() ? "GET" : "POST";
     out.timeout = std::chrono::seconds(9);
     out.max_response_bytes = 8 << 20;
     out.ca_file = endpoint.ca_file;
     out.proxy = endpoint.proxy;
     if (!request.form.empty()) out.headers.emplace_back("content-type", "application/x-www-form-urlencoded");
+    if (!request.target.empty())
+        out.headers = {{"content-type", "application/x-amz-json-1.1"}, {"x-amz-target", request.target}};
     if (!credentials) return out;
 
     const std::size_t scheme_end = endpoint.url.find("://");
@@ -110,6 +112,7 @@ http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const Ser
     if (!credentials->session_token.empty())
         out.headers.emplace_back("x-amz-security-token", credentials->session_token);
     signed_part.headers = out.headers;
+    std::ranges::sort(signed_part.headers);
     out.headers.emplace_back("authorization",
                              iam::authorization_header(signed_part, credentials->secret_access_key));
     return out;

@@ -25,11 +25,17 @@ struct ServiceRequest {
     std::string path;   ///< URL-encoded.
     iam::Pairs query;
     iam::Pairs form; ///< If set, the request is a POST with this body.
+    /// For the JSON 1.1 protocol: the X-Amz-Target header, and the body of the POST.
+    std::string target{}, json{};
 };
 
 /// Without `credentials`, the request is not signed. Pure.
 http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
                                       const Credentials* credentials, std::int64_t now_ms);
+
+/// Describes an error response, with AWS's error name and the next step. Pure.
+base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,
+                              const http::ClientResponse& response);
 
 /// Returns the body of a successful response. An error has AWS's error name and the next step. Any thread
 /// that may block.

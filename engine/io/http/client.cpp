@@ -105,6 +105,7 @@ public:
         set(CURLOPT_WRITEFUNCTION, &on_body);
         set(CURLOPT_WRITEDATA, this);
         set_trusted_cas();
+        set_client_certificate();
         set_message();
         if (option_error_ != CURLE_OK) return result(option_error_).error();
         return {};
@@ -138,8 +139,24 @@ private:
         if (option_error_ == CURLE_OK) option_error_ = curl_easy_setopt(handle(), option, value);
     }
 
+    void set_pem(CURLoption option, std::string pem) {
+        curl_blob blob{pem.data(), pem.size(), CURL_BLOB_COPY};
+        set(option, &blob);
+    }
+
+    void set_client_certificate() {
+        if (request_.certificate_pem.empty()) return;
+        set_pem(CURLOPT_SSLCERT_BLOB, request_.certificate_pem);
+        set_pem(CURLOPT_SSLKEY_BLOB, request_.key_pem);
+        set(CURLOPT_KEYPASSWD, request_.key_password.c_str()); // Without one, OpenSSL would prompt.
+    }
+
     /// libcurl does not read OpenSSL's variables by itself.
     void set_trusted_cas() {
+        if (!request_.ca_pem.empty()) {
+            set_pem(CURLOPT_CAINFO_BLOB, request_.ca_pem);
+            return set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+        }
         if (!request_.ca_file.empty()) {
             set(CURLOPT_CAINFO, request_.ca_file.c_str());
             return set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));

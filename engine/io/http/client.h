@@ -28,6 +28,9 @@ struct ClientRequest {
     std::string unix_socket; ///< If set, the connection goes to this socket instead of to the URL's host.
     /// fetch() leaves the connection open for the calling thread's next request with this flag.
     bool keep_connection = false;
+    std::string ca_pem{}; ///< The only trusted CAs, instead of `ca_file`.
+    /// For mutual TLS: the client's certificate chain, its key, and the key's password if it is encrypted.
+    std::string certificate_pem{}, key_pem{}, key_password{};
 };
 
 /// A request body that is sent while it is produced.
