@@ -1,0 +1,59 @@
+#pragma once
+// SchemaService handles the commands of api/commands/schema_commands.h, except EnableSchemaRegistry. They run
+// in order on the thread `schemas`, which the first one starts. Thread: the loop given to the constructor, or
+// any while that loop is stopped.
+
+#include "session/router/service.h"
+#include "session/schemas/registry_client.h"
+
+namespace schemas {
+
+/// The error of a schema command on a cluster that has no registry.
+base::Error no_registry();
+
+class SchemaService final : public router::Service {
+public:
+    /// Runs on the thread `schemas`.
+    using Job = std::function<api::ResponseBody(RegistryClient&, Stop)>;
+
+    SchemaService(net::Loop& loop, router::Responder& responder);
+    /// Cancels the commands in progress without responding.
+    ~SchemaService() override;
+
+    void register_commands(router::CommandRouter& router) override;
+
+    /// Replaces the registry. Commands in progress on the old one fail with OPERATION_NOT_ATTEMPTED.
+    void connect(std::shared_ptr<RegistryClient> client);
+    /// Commands in progress fail with OPERATION_NOT_ATTEMPTED, and later ones with `reason`. The client is
+    /// not called after this has returned.
+    void disconnect(base::Error reason = no_registry());
+    bool is_connected() const { return client_ != nullptr; }
+
+    /// Responds to the request with the result of `job`.
+    void run(api::RequestId request_id, Job job);
+    /// Requests a stop of the request's job, if it has one. The job still responds.
+    void cancel(api::RequestId request_id);
+
+private:
+    class Worker;
+    template <class C, class R>
+    void add(router::CommandRouter& router, base::Result<R> (RegistryClient::*call)(const C&, Stop));
+
+    net::Loop& loop_;
+    router::Responder& responder_;
+    std::shared_ptr<RegistryClient> client_;
+    base::Error disconnected_ = no_registry();
+    std::map<api::RequestId, std::stop_source> unfinished_;
+    std::unique_ptr<Worker> worker_;
+};
+
+template <class T>
+api::ResponseBody response_of(base::Result<T> result) {
+    if (!result) return api::Failed{result.error().code, result.error().detail};
+    if constexpr (std::is_void_v<T>)
+        return api::Done{};
+    else
+        return std::move(*result);
+}
+
+} // namespace schemas
