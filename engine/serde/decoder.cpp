@@ -1,7 +1,9 @@
 #include "serde/decoder.h"
 
 #include "base/utf8.h"
-#include "serde/avro.h"
+#include "serde/avro/avro_schema.h"
+#include "serde/byte_reader.h"
+#include "serde/json_writer.h"
 #include "serde/message_pack.h"
 #include "serde/protobuf.h"
 
@@ -205,7 +207,7 @@ Decoded Decoder::decode_as(Format format, Bytes bytes, std::size_t limit) const 
         if (!avro_) return failure(format, {Why::no_schema, 0});
         return decode_with_optional_header(
             format, bytes, limit,
-            [this](ByteReader& in, JsonWriter& out, bool) { read_avro(*avro_, in, out); });
+            [this](ByteReader& in, JsonWriter& out, bool) { avro_->decode(in, out, 0); });
     case Format::protobuf:
         if (!protobuf_) return failure(format, {Why::no_schema, 0});
         return decode_with_optional_header(

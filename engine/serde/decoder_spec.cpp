@@ -1,6 +1,6 @@
 // Parses decoder specs of the form FORMAT[:SCHEMA_FILE].
 
-#include "serde/avro_schema.h"
+#include "serde/avro/avro_schema.h"
 #include "serde/decoder.h"
 #include "serde/protobuf_schema.h"
 
@@ -81,8 +81,8 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
     if (*format == Format::avro) {
         auto text = read_file(file);
         if (!text) return spec_error(std::string(file) + ": " + text.error().detail + ".");
-        auto schema = AvroSchema::parse(std::move(*text));
-        if (!schema) return spec_error(std::string(file) + ": " + schema.error().detail + ".");
+        auto schema = AvroSchema::parse({.text = std::move(*text)}, avro::Validation::lenient);
+        if (!schema) return spec_error(std::string(file) + ": " + describe(schema.error()) + ".");
         decoder.avro_ = std::move(*schema);
     }
     if (*format == Format::protobuf) {

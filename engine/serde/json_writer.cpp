@@ -6,8 +6,33 @@
 #include <chrono>
 #include <cmath>
 #include <fmt/format.h>
+#include <utility>
 
 namespace serde {
+namespace {
+
+bool is_unescaped_ascii(std::string_view text) {
+    for (const char c : text)
+        if (c < ' ' || c > '~' || c == '"' || c == '\\') return false;
+    return true;
+}
+
+void append_hex_digits(std::string& out, base::Bytes bytes) {
+    constexpr std::string_view digits = "0123456789abcdef";
+    for (const base::Byte byte : bytes) {
+        out += digits[byte >> 4U];
+        out += digits[byte & 15U];
+    }
+}
+
+template <class Number>
+void write_shortest_float(JsonWriter& out, Number value) {
+    if (!std::isfinite(value)) return out.raw(wire::json_number(value));
+    char text[32];
+    out.raw({text, fmt::format_to(text, "{}", value)});
+}
+
+} // namespace
 
 void JsonWriter::begin_value() {
     if (!std::exchange(after_name_, false) && !first_) out_ += ',';
@@ -26,7 +51,10 @@ void JsonWriter::append_string(std::string_view text) {
         truncated_ = truncated_ || !rest.empty();
         text.remove_suffix(rest.size());
     }
-    wire::append_json_text(out_, text);
+    if (!is_unescaped_ascii(text)) return wire::append_json_text(out_, text);
+    out_ += '"';
+    out_ += text;
+    out_ += '"';
 }
 
 void JsonWriter::open(char bracket) {
@@ -53,11 +81,11 @@ void JsonWriter::raw(std::string_view token) {
 }
 
 void JsonWriter::number(double value) {
-    raw(wire::json_number(value));
+    write_shortest_float(*this, value);
 }
 
 void JsonWriter::number(float value) {
-    raw(std::isfinite(value) ? fmt::format("{}", value) : wire::json_number(value));
+    write_shortest_float(*this, value);
 }
 
 void JsonWriter::text(std::string_view text) {
@@ -66,12 +94,16 @@ void JsonWriter::text(std::string_view text) {
 }
 
 void JsonWriter::bytes(base::Bytes bytes) {
-    if (is_readable(bytes)) return text(base::as_text(bytes));
+    if (is_readable(bytes) && !base::as_text(bytes).starts_with("0x")) return text(base::as_text(bytes));
+    hex(bytes);
+}
+
+void JsonWriter::hex(base::Bytes bytes) {
     begin_value();
     const std::size_t size = std::min(bytes.size(), room() / 2 + 1);
     truncated_ = truncated_ || size < bytes.size();
-    out_ += '"';
-    out_ += hex_of(bytes.first(size));
+    out_ += "\"0x";
+    append_hex_digits(out_, bytes.first(size));
     out_ += '"';
 }
 
@@ -103,13 +135,9 @@ bool is_readable(base::Bytes bytes) {
 }
 
 std::string hex_of(base::Bytes bytes) {
-    constexpr std::string_view digits = "0123456789abcdef";
     std::string text = "0x";
     text.reserve(2 + 2 * bytes.size());
-    for (const base::Byte byte : bytes) {
-        text += digits[byte >> 4U];
-        text += digits[byte & 15U];
-    }
+    append_hex_digits(text, bytes);
     return text;
 }
 

@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 
 #include <algorithm>
+#include <charconv>
 #include <string>
 #include <string_view>
 
@@ -23,11 +24,14 @@ public:
     void number(float value);
     template <class Integer>
     void integer(Integer value) {
-        raw(std::to_string(value));
+        char digits[24];
+        raw({digits, std::to_chars(digits, std::end(digits), +value).ptr});
     }
     void text(std::string_view text);
-    /// Writes readable bytes as a string, and others as "0x…".
+    /// Writes readable bytes as a string, and others as "0x…". Text that starts with "0x" counts as
+    /// unreadable.
     void bytes(base::Bytes bytes);
+    void hex(base::Bytes bytes);
     /// Writes a time such as "2026-11-21T10:42:18.930Z", or the seconds if the year is not in 1 to 9999.
     void time(std::int64_t seconds, std::int64_t nanoseconds);
 

@@ -1,8 +1,10 @@
 #include "fuzz/formats_fuzz.h"
 
 #include "base/assert.h"
-#include "serde/avro.h"
+#include "serde/avro/avro_schema.h"
+#include "serde/byte_reader.h"
 #include "serde/filter.h"
+#include "serde/json_writer.h"
 #include "serde/protobuf.h"
 #include "serde/record_draft.h"
 
@@ -34,11 +36,11 @@ void read_payload(base::Bytes bytes, Format format) {
 }
 
 void read_with_avro(std::string schema, base::Bytes payload) {
-    const auto parsed = serde::AvroSchema::parse(std::move(schema));
+    const auto parsed = serde::AvroSchema::parse({.text = std::move(schema)});
     if (!parsed) return;
     ByteReader in(payload);
     JsonWriter out(limit);
-    serde::read_avro(**parsed, in, out);
+    (*parsed)->decode(in, out, 0);
     check(in, out);
 }
 

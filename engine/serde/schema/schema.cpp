@@ -1,5 +1,6 @@
 #include "serde/schema/schema.h"
 
+#include "serde/avro/avro_schema.h"
 #include "serde/json_schema/json_schema.h"
 #include "serde/json_tree.h"
 
@@ -52,8 +53,11 @@ SchemaResult<SchemaPtr> parse_schema(const SchemaSource& source) {
         return SchemaError{fmt::format("the references exceed the limit of {} schemas or {} bytes",
                                        max_dependencies, max_dependency_bytes)};
     switch (source.type) {
-    case SchemaType::avro:
-        break;
+    case SchemaType::avro: {
+        const auto schema = AvroSchema::parse(source);
+        if (!schema) return schema.error();
+        return SchemaPtr(*schema);
+    }
     case SchemaType::protobuf:
         break;
     case SchemaType::json:

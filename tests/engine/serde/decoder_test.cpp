@@ -133,7 +133,7 @@ private slots:
         QVERIFY(error_of("json:file").find("takes no schema") != std::string::npos);
         QVERIFY(error_of("yaml").find("Unknown format yaml") != std::string::npos);
         QVERIFY(error_of("avro:/nowhere.avsc").find("/nowhere.avsc: it cannot be read") != std::string::npos);
-        QVERIFY(error_of(spec("avro:", "a.avsc", "{")).find("it is not valid JSON") != std::string::npos);
+        QVERIFY(error_of(spec("avro:", "a.avsc", "{")).find("invalid JSON") != std::string::npos);
         QVERIFY(error_of(spec("avro:", "b.avsc", "{\"type\":\"array\",\"items\":\"Order\"}"))
                     .find("unknown type Order") != std::string::npos);
         QVERIFY(error_of(spec("protobuf:", "a.proto", "message A {\n string x 1;\n}"))

@@ -3,7 +3,7 @@
 
 #include "base/rng.h"
 #include "samples.h"
-#include "serde/avro_schema.h"
+#include "serde/avro/avro_schema.h"
 #include "serde/filter.h"
 #include "serde/protobuf_schema.h"
 #include "serde/record_draft.h"
@@ -84,7 +84,7 @@ private slots:
     }
     void mutated_schemas_parse_safely() {
         for_each_mutation({samples::avro_order},
-                          [](const std::string& text) { (void)serde::AvroSchema::parse(text); });
+                          [](const std::string& text) { (void)serde::AvroSchema::parse({.text = text}); });
         const auto import = [](const std::string&) {
             return base::Result<std::string>(samples::proto_money);
         };

@@ -1,0 +1,195 @@
+// Decides whether one schema reads what another one wrote.
+// Source: "Schema Resolution" in the Avro specification, and org.apache.avro.SchemaCompatibility.
+
+#include "serde/avro/operations.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <tuple>
+#include <utility>
+
+namespace serde::avro {
+namespace {
+
+bool is_promotable(Kind from, Kind to) {
+    if (from == Kind::bytes || from == Kind::string) return to == Kind::bytes || to == Kind::string;
+    return from >= Kind::int32 && from < to && to <= Kind::float64;
+}
+
+class CompatibilityChecker {
+public:
+    CompatibilityChecker(const TypeGraph& reader, const TypeGraph& writer, Direction direction)
+        : readers_(reader), writers_(writer), backward_(direction == Direction::backward),
+          reader_age_(backward_ ? "new" : "old"), writer_age_(backward_ ? "old" : "new") {}
+
+    std::vector<Incompatibility> run() {
+        const TypeGraph& proposed = backward_ ? readers_ : writers_;
+        path_ = simple_name(proposed[proposed.root].name());
+        reads(readers_.root, writers_.root);
+        if (steps_ > max_steps)
+            report("SCHEMA_TOO_COMPLEX", "The schemas are too complex to compare.",
+                   "Use fewer union branches or less nesting.");
+        return std::move(found_);
+    }
+
+private:
+    static constexpr std::size_t max_steps = 5'000'000, max_depth = 1000, max_reports = 100;
+
+    /// Returns false, which is the verdict.
+    bool report(const char* rule, std::string message, std::string remedy) {
+        constexpr std::size_t max_path_bytes = 1000;
+        const std::size_t end = path_.find('.', max_path_bytes);
+        if (!probing_ && found_.size() < max_reports)
+            found_.push_back({rule, path_.substr(0, end) + (end == std::string::npos ? "" : "..."),
+                              std::move(message), std::move(remedy)});
+        return false;
+    }
+
+    bool reads(TypeIndex reader, TypeIndex writer) {
+        constexpr std::size_t steps_per_pair = 10; // A pair also takes memory.
+        steps_ += depth_ < max_depth ? steps_per_pair : max_steps;
+        if (steps_ > max_steps) return true; // run() reports it.
+        // A pair counts as compatible while it is being compared, which ends the recursion.
+        const auto [verdict, is_new] = verdicts_.try_emplace({reader, writer, probing_}, true);
+        if (is_new) {
+            ++depth_;
+            verdict->second = compare(reader, writer);
+            --depth_;
+        }
+        return verdict->second;
+    }
+
+    bool compare(TypeIndex reader_index, TypeIndex writer_index) {
+        const Type &reader = readers_[reader_index], &writer = writers_[writer_index];
+        if (writer.kind == Kind::union_type) {
+            bool all = true;
+            for (const Member& branch : writer.members) all = reads(reader_index, branch.type) && all;
+            return all;
+        }
+        if (reader.kind == Kind::union_type) return union_reads(reader, writer_index);
+        if (!matches(reader, writer)) return report_mismatch(reader, writer);
+        if (reader.kind == Kind::array || reader.kind == Kind::map)
+            return reads(reader.element, writer.element);
+        if (reader.kind == Kind::record) return record_reads(reader, writer);
+        if (reader.kind == Kind::enumeration) return enum_reads(reader, writer);
+        if (reader.size == writer.size) return true;
+        return report("FIXED_SIZE_MISMATCH",
+                      fmt::format("The size of {} is {} in the {} schema and {} in the {} one.",
+                                  reader.name(), reader.size, reader_age_, writer.size, writer_age_),
+                      "Keep the size, and add a new field for the other size.");
+    }
+
+    /// Compares kinds and names, but not contents.
+    bool matches(const Type& reader, const Type& writer) {
+        steps_ += 1 + reader.aliases.size();
+        if (reader.kind != writer.kind) return is_promotable(writer.kind, reader.kind);
+        return simple_name(reader.full_name) == simple_name(writer.full_name) ||
+               std::find(reader.aliases.begin(), reader.aliases.end(), writer.full_name) !=
+                   reader.aliases.end();
+    }
+
+    bool report_mismatch(const Type& reader, const Type& writer) {
+        if (reader.kind == writer.kind)
+            return report(
+                "NAME_MISMATCH",
+                fmt::format("The {} is named {} in the {} schema and {} in the {} one.", name_of(reader.kind),
+                            reader.name(), reader_age_, writer.name(), writer_age_),
+                backward_ ? fmt::format("Keep the name, or add \"{}\" to its aliases.", writer.name())
+                          : "Keep the name.");
+        return report("TYPE_MISMATCH",
+                      fmt::format("The {} type {} cannot read the {} type {}.", reader_age_,
+                                  name_of(reader.kind), writer_age_, name_of(writer.kind)),
+                      backward_
+                          ? fmt::format("Keep the type, or use a union that includes {}.", writer.name())
+                          : "Keep the type, and add a new field for the other type.");
+    }
+
+    bool union_reads(const Type& reader, TypeIndex writer_index) {
+        const Type& writer = writers_[writer_index];
+        std::vector<TypeIndex> candidates;
+        for (const Member& branch : reader.members)
+            if (matches(readers_[branch.type], writer)) candidates.push_back(branch.type);
+        // The cause inside the only candidate helps more than "a branch is missing".
+        if (candidates.size() == 1) return reads(candidates.front(), writer_index);
+        const bool was_probing = std::exchange(probing_, true);
+        bool any = false;
+        for (const TypeIndex candidate : candidates) any = any || reads(candidate, writer_index);
+        probing_ = was_probing;
+        if (any) return true;
+        return report("MISSING_UNION_BRANCH",
+                      fmt::format("No branch of the {} union {} can read the {} type {}.", reader_age_,
+                                  list_members(reader), writer_age_, writer.name()),
+                      backward_ ? fmt::format("Add {} to the union.", writer.name())
+                                : fmt::format("Put {} in a new field instead.", writer.name()));
+    }
+
+    bool record_reads(const Type& reader, const Type& writer) {
+        bool all = true;
+        const std::size_t path_size = path_.size();
+        for (const Member& field : reader.members) {
+            steps_ += 1 + field.aliases.size();
+            if (steps_ > max_steps) break;
+            path_.append(".").append(field.name);
+            all = field_reads(field, writer) && all;
+            path_.resize(path_size);
+        }
+        return all;
+    }
+
+    bool field_reads(const Member& field, const Type& writer) {
+        auto source = writer.find_member(field.name);
+        for (const std::string& alias : field.aliases) {
+            const auto aliased = writer.find_member(alias);
+            // Java throws an exception here, which Confluent's registry reports as incompatible.
+            if (aliased && source)
+                return report("AMBIGUOUS_FIELD_ALIAS",
+                              fmt::format("The {} field {} matches both {} and {} in the {} schema.",
+                                          reader_age_, field.name, writer.members[*source].name, alias,
+                                          writer_age_),
+                              fmt::format("Remove the {} {}.", backward_ ? "alias" : "field", alias));
+            if (aliased) source = aliased;
+        }
+        if (source) return reads(field.type, writer.members[*source].type);
+        if (field.default_value) return true;
+        return report(
+            "READER_FIELD_MISSING_DEFAULT_VALUE",
+            fmt::format("The field {} has no default in the {} schema and is missing from the {} one.",
+                        field.name, reader_age_, writer_age_),
+            backward_ ? "Give it a default, or add its former name to its aliases."
+                      : "Keep the field, or first register a version that gives it a default.");
+    }
+
+    bool enum_reads(const Type& reader, const Type& writer) {
+        if (reader.has_default_symbol) return true;
+        steps_ += writer.members.size();
+        Type missing;
+        for (const Member& symbol : writer.members)
+            if (!reader.find_member(symbol.name)) missing.members.push_back(symbol);
+        if (missing.members.empty()) return true;
+        return report("MISSING_ENUM_SYMBOLS",
+                      fmt::format("The {} enum {} lacks the symbols {}.", reader_age_, reader.name(),
+                                  list_members(missing)),
+                      backward_
+                          ? "Keep the symbols, or give the enum a default."
+                          : "Remove the symbols, or first register a version that gives the enum a default.");
+    }
+
+    const TypeGraph& readers_;
+    const TypeGraph& writers_;
+    bool backward_;
+    std::string_view reader_age_, writer_age_;
+    bool probing_ = false; ///< Set while one of several branches is tried, whose failure is not reported.
+    std::map<std::tuple<TypeIndex, TypeIndex, bool>, bool> verdicts_;
+    std::size_t steps_ = 0, depth_ = 0;
+    std::string path_;
+    std::vector<Incompatibility> found_;
+};
+
+} // namespace
+
+std::vector<Incompatibility> check_reads(const TypeGraph& reader, const TypeGraph& writer,
+                                         Direction direction) {
+    return CompatibilityChecker(reader, writer, direction).run();
+}
+
+} // namespace serde::avro
