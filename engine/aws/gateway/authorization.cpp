@@ -1,6 +1,7 @@
 #include "aws/gateway/authorization.h"
 
 #include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/glue/identifiers.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
@@ -20,6 +21,8 @@ std::string declared_resource_arn(const Call& call, Resource::Type type, const s
     case Resource::Type::any:
         return "*";
     case Resource::Type::arn:
+    case Resource::Type::glue_registry:
+    case Resource::Type::glue_schema:
         break;
     case Resource::Type::mapping:
         return call.arn("lambda", "event-source-mapping:" + id);
@@ -147,7 +150,10 @@ void authorize(const Call& call) {
     if (permission.kind == Permission::Kind::topic_actions)
         return require_topic_actions(call, permission.topic_actions);
     const std::string action(permission.action);
-    const std::vector<std::string> ids = texts_at(call.in, permission.resource.member);
+    const bool is_glue = permission.resource.type == Resource::Type::glue_registry ||
+                         permission.resource.type == Resource::Type::glue_schema;
+    const std::vector<std::string> ids =
+        is_glue ? glue::authorized_arns(call) : texts_at(call.in, permission.resource.member);
     if (ids.empty()) require_action(call, action, "*");
     for (const std::string& id : ids)
         require_action(call, action, declared_resource_arn(call, permission.resource.type, id));

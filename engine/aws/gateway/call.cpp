@@ -71,6 +71,7 @@ JsonObject Call::tags_of(const std::string& arn) const {
         return found == entries.end() ? JsonObject() : JsonObject(to_json(found->second.tags));
     };
     const std::string& owner = parts[2];
+    if (const GlueResource* resource = store().glue.find(arn)) return to_json(resource->tags);
     if (owner == "kms") return tags_in(store().kms.keys, arn);
     if (owner == "acm-pca") return tags_in(store().acm_pca.authorities, arn);
     if (owner == "logs" && parts.size() > 6) return tags_in(store().logs.groups, parts[6]);
@@ -98,8 +99,9 @@ namespace {
 /// Returns a URL-safe, order-preserving key for a list item, or an empty string if it has none.
 std::string pagination_key(const Json& item) {
     if (item.is_string()) return iam::hex_of(base::as_bytes(item.get_string()));
-    for (const char* key : {"operationArn", "vpcConnectionArn", "replicatorArn", "clusterArn", "topicName",
-                            "AlarmName", "logGroupName", "ResourceId", "arn", "Arn", "ARN"})
+    for (const char* key :
+         {"operationArn", "vpcConnectionArn", "replicatorArn", "clusterArn", "topicName", "AlarmName",
+          "logGroupName", "ResourceId", "SchemaVersionId", "RegistryArn", "arn", "Arn", "ARN"})
         if (item.is_object() && item.get_object().contains(key))
             return iam::hex_of(base::as_bytes(text_at(item.get_object(), key)));
     return {};

@@ -25,6 +25,8 @@ struct Resource {
         alarm,           ///< A CloudWatch alarm.
         log_group,       ///< A CloudWatch Logs group.
         delivery_stream, ///< A Firehose stream.
+        glue_registry,   ///< The member is a Glue RegistryId, or the name of a new registry.
+        glue_schema,     ///< The same for a schema. The action is also needed on its registry.
     };
     Type type = Type::any;
     std::string_view member; ///< The input member that names it. For a list, every item is authorized.

@@ -65,6 +65,8 @@ std::vector<Operation> cloudwatch_alarm_operations();
 std::vector<Operation> cluster_operations(), update_operations(), configuration_operations(),
     topic_operations(), access_operations(), replicator_operations(), cost_operations();
 Service firehose_service();
+Service glue_service();
+std::vector<Operation> glue_version_operations();
 Service sts_service(), iam_service(), secretsmanager_service(), kms_service(), acm_pca_service(),
     ec2_service(), logs_service(), cloudwatch_service(), application_autoscaling_service(),
     riparium_service();

@@ -26,7 +26,9 @@ constexpr PolicySummary policy_summaries[] = {
      "FilterLogEvents cloudwatch:Describe* Get* List* application-autoscaling:Describe* List* ec2:Describe* "
      "Get* "
      "s3:Get* List* lambda:Get* List* firehose:Describe* List* kinesis:Describe* Get* List* sqs:Get* List* "
-     "ReceiveMessage sns:Get* List* dynamodb:BatchGet* Describe* Get* List* Query Scan"},
+     "ReceiveMessage sns:Get* List* dynamodb:BatchGet* Describe* Get* List* Query Scan "
+     "glue:CheckSchemaVersionValidity GetRegistry GetSchema* GetTags ListRegistries ListSchema* "
+     "QuerySchemaVersionMetadata"},
     {"AmazonMSKFullAccess",
      "kafka:* ec2:DescribeSubnets DescribeVpcs DescribeSecurityGroups DescribeRouteTables "
      "DescribeVpcEndpoints "
@@ -63,6 +65,10 @@ constexpr PolicySummary policy_summaries[] = {
      "kms:ListAliases iam:GetPolicy GetPolicyVersion GetRole GetRolePolicy ListAttachedRolePolicies "
      "ListRolePolicies ListRoles logs:DescribeLogGroups",
      "lambda"},
+    {"AWSGlueSchemaRegistryFullAccess",
+     "glue:*Registry ListRegistries *Schema* GetTags TagResource UntagResource"},
+    {"AWSGlueSchemaRegistryReadonlyAccess", "glue:CheckSchemaVersionValidity GetRegistry GetSchema* GetTags "
+                                            "ListRegistries ListSchema* QuerySchemaVersionMetadata"},
     {"AmazonKinesisFirehoseFullAccess", "firehose:*"},
     {"AmazonKinesisFullAccess", "kinesis:*"},
     {"AmazonS3FullAccess", "s3:*"},

@@ -101,6 +101,10 @@ OPERATIONS = {
     'firehose': each('CreateDeliveryStream DescribeDeliveryStream ListDeliveryStreams UpdateDestination DeleteDeliveryStream PutRecord '
                      'PutRecordBatch TagDeliveryStream UntagDeliveryStream ListTagsForDeliveryStream StartDeliveryStreamEncryption '
                      'StopDeliveryStreamEncryption'),
+    'glue': each('CreateRegistry GetRegistry UpdateRegistry DeleteRegistry ListRegistries CreateSchema GetSchema UpdateSchema DeleteSchema '
+                 'ListSchemas RegisterSchemaVersion GetSchemaVersion GetSchemaByDefinition ListSchemaVersions DeleteSchemaVersions '
+                 'GetSchemaVersionsDiff CheckSchemaVersionValidity PutSchemaVersionMetadata RemoveSchemaVersionMetadata '
+                 'QuerySchemaVersionMetadata GetTags TagResource UntagResource'),
     'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': ''},
     'logs': {
         **each('CreateLogGroup DeleteLogGroup PutRetentionPolicy DeleteRetentionPolicy PutLogGroupDeletionProtection TagResource '
@@ -190,6 +194,13 @@ OVERRIDES = {
         # botocore's pattern also allows a backslash. The other one does not match the names of all time zones.
         'TopicName': {'pattern': '[a-zA-Z0-9._-]+'},
         'CustomTimeZone': {'pattern': '[a-zA-Z0-9/_+-]*'},
+    },
+    'glue': {
+        # botocore's pattern matches only one line.
+        'SchemaDefinition': {'pattern': '(?s).*\\S.*'},
+        # The highest version number is 100000.
+        'Versions': {'pattern': '[1-9][0-9]{0,5}(-[1-9][0-9]{0,5})?'},
+        **each('MetadataKeyValue.MetadataKey MetadataKeyValue.MetadataValue', REQUIRED),
     },
     # Only symmetric encryption keys are emulated.
     'kms': {

@@ -10,7 +10,8 @@ namespace {
 
 /// A program drops the members that it does not know when it saves, so raise this whenever one is added.
 /// Version 2 added mappings, Firehose streams, local functions and more attributes of the other services.
-constexpr std::int64_t store_version = 2;
+/// Version 3 added Glue Schema Registry and the schema registries of mappings.
+constexpr std::int64_t store_version = 3;
 
 /// Migrates replicators from an older version, which did not record their creator: each gets the role named
 /// in its request. If the account has no users or roles, the root created it, and it keeps root permissions.
@@ -91,6 +92,7 @@ void AccountStore::fields(base::JsonFields& f) {
     acm_pca.fields(f);
     ec2.fields(f);
     firehose.fields(f);
+    glue.fields(f);
     cloudwatch.fields(f);
     logs.fields(f);
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "aws/gateway/store/firehose_store.h"
+#include "aws/gateway/store/glue_store.h"
 #include "aws/gateway/store/lambda_store.h"
 #include "aws/gateway/store/msk_store.h"
 #include "aws/gateway/store/service_stores.h"
@@ -61,6 +62,7 @@ struct AccountStore {
     AcmPcaStore acm_pca;
     Ec2Store ec2;
     FirehoseStore firehose;
+    GlueStore glue;
     CloudWatchStore cloudwatch;
     LogsStore logs;
     AutoScalingStore auto_scaling;

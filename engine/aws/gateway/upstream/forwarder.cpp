@@ -320,8 +320,8 @@ Forwarder::Forwarder(AwsGateway& gateway, http::Handler serve_natively)
 
 bool Forwarder::takes(const http::Request& request) {
     const std::string service = signing_service(request);
-    return !service.empty() &&
-           (!find_service(service) || service == "lambda" || service == "ec2" || service == "firehose");
+    return !service.empty() && (!find_service(service) || service == "lambda" || service == "ec2" ||
+                                service == "firehose" || service == "glue");
 }
 
 void Forwarder::serve(http::Request request, http::Responder respond) {

@@ -46,9 +46,21 @@ bool is_native_lambda_request(AwsGateway& gateway, const Service& service, const
     return false;
 }
 
+/// The schema registry is native. The Data Catalog, jobs and crawlers are the upstream's, with their tags.
+bool is_native_glue_request(const Service& service, const http::Request& request) {
+    const std::string_view target = http::header_value(request.headers, "x-amz-target");
+    const auto operation =
+        std::ranges::find(service.operations, target.substr(target.rfind('.') + 1), &Operation::name);
+    if (operation == service.operations.end()) return false;
+    if (!operation->model->input.member("ResourceArn")) return true;
+    const std::string arn = text_at(base::parse_object(request.body).value_or(JsonObject()), "ResourceArn");
+    return arn.find(":registry/") != arn.npos || arn.find(":schema/") != arn.npos;
+}
+
 } // namespace
 
 bool is_served_natively(AwsGateway& gateway, const Service& service, const http::Request& request) {
+    if (service.name == "glue") return is_native_glue_request(service, request);
     if (service.name == "ec2") return is_native_ec2_request(gateway, service, request);
     return service.name != "lambda" || is_native_lambda_request(gateway, service, request);
 }
