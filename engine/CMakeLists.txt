@@ -12,13 +12,16 @@ pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 string(REPLACE "0.0.0" "" RE2_VERSION "${RE2_VERSION}") # older releases do not state their version
 # Its -pthread changes nothing with a current C library, but it would not match the precompiled headers.
 set_property(TARGET PkgConfig::RE2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
+pkg_check_modules(PROTOBUF REQUIRED IMPORTED_TARGET protobuf>=3.21)
+set_property(TARGET PkgConfig::PROTOBUF PROPERTY INTERFACE_COMPILE_OPTIONS "")
 find_package(Snappy REQUIRED)
 find_package(CURL 7.87 REQUIRED)
 set(RIPARIUM_ENGINE_LIBRARIES "Boost|${Boost_VERSION}|BSL-1.0" "OpenSSL|${OPENSSL_VERSION}|Apache-2.0" "spdlog|${spdlog_VERSION}|MIT"
     "fmt|${fmt_VERSION}|MIT" "librdkafka|${RDKAFKA_rdkafka_VERSION}|BSD-2-Clause" "SQLite|${SQLITE_VERSION}|public domain"
     "ISA-L|${ISAL_VERSION}|BSD-3-Clause" "zlib|${ZLIB_VERSION_STRING}|Zlib" "LZ4|${LZ4_VERSION}|BSD-2-Clause"
     "Snappy|${Snappy_VERSION}|BSD-3-Clause" "Zstandard|${ZSTD_VERSION}|BSD-3-Clause" "yaml-cpp|${YAML_VERSION}|MIT"
-    "RE2|${RE2_VERSION}|BSD-3-Clause" "libcurl|${CURL_VERSION_STRING}|curl" PARENT_SCOPE)
+    "RE2|${RE2_VERSION}|BSD-3-Clause" "libcurl|${CURL_VERSION_STRING}|curl"
+    "Protocol Buffers|${PROTOBUF_VERSION}|BSD-3-Clause" PARENT_SCOPE)
 
 add_library(riparium_asio INTERFACE)
 target_compile_definitions(riparium_asio INTERFACE BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)

@@ -5,7 +5,7 @@
 #include "serde/byte_reader.h"
 #include "serde/json_writer.h"
 #include "serde/message_pack.h"
-#include "serde/protobuf.h"
+#include "serde/protobuf/protobuf_schema.h"
 
 #include <cmath>
 #include <fmt/format.h>
@@ -108,17 +108,10 @@ Decoded decode_structured(Format format, Bytes bytes, std::size_t limit, Read re
 /// Reads Schema Registry's message indexes and returns the message type that they select.
 std::optional<std::uint32_t> read_message_indexes(const ProtobufSchema& schema, ByteReader& in) {
     const std::int64_t count = in.zigzag();
-    if (count < 0 || static_cast<std::uint64_t>(count) > in.left()) return {};
-    const std::vector<std::uint32_t>* candidate_types = &schema.top_level_messages();
-    std::optional<std::uint32_t> found =
-        candidate_types->front(); // An empty index list selects the first message.
-    for (std::int64_t i = 0; i < count; ++i) {
-        const std::int64_t index = in.zigzag();
-        if (!in.ok() || index < 0 || static_cast<std::uint64_t>(index) >= candidate_types->size()) return {};
-        found = (*candidate_types)[static_cast<std::size_t>(index)];
-        candidate_types = &schema.message(*found).nested;
-    }
-    return found;
+    if (count < 0 || count > max_value_depth) return {};
+    std::vector<std::int32_t> path;
+    for (std::int64_t i = 0; i < count; ++i) path.push_back(static_cast<std::int32_t>(in.zigzag()));
+    return schema.message_at_path(path);
 }
 
 /// Tries Schema Registry framing first, then the bare format, because both can start with a zero byte.
@@ -214,7 +207,7 @@ Decoded Decoder::decode_as(Format format, Bytes bytes, std::size_t limit) const 
             format, bytes, limit, [this](ByteReader& in, JsonWriter& out, bool framed) {
                 const auto message = framed ? read_message_indexes(*protobuf_, in) : message_;
                 if (!message) return in.fail(Why::unexpected);
-                read_protobuf(*protobuf_, *message, in, out);
+                protobuf_->decode(in, out, *message);
             });
     }
     return {};

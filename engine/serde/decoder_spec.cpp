@@ -2,7 +2,7 @@
 
 #include "serde/avro/avro_schema.h"
 #include "serde/decoder.h"
-#include "serde/protobuf_schema.h"
+#include "serde/protobuf/protobuf_schema.h"
 
 #include <filesystem>
 #include <fstream>
@@ -33,24 +33,24 @@ base::Result<std::string> read_file(const std::filesystem::path& path) {
 }
 
 /// The import root is unknown, so this searches the importing file's folder and its ancestors.
-base::Result<std::string> read_import(std::filesystem::path folder, const std::string& path) {
+std::optional<std::string> read_import(std::filesystem::path folder, const std::string& path) {
     for (;;) {
         std::error_code ignored;
-        if (std::filesystem::is_regular_file(folder / path, ignored)) return read_file(folder / path);
-        if (folder == folder.parent_path())
-            return spec_error("there is no such file in this folder or its parents");
+        if (std::filesystem::is_regular_file(folder / path, ignored))
+            if (auto text = read_file(folder / path)) return std::move(*text);
+        if (folder == folder.parent_path()) return {};
         folder = folder.parent_path();
     }
 }
 
 ProtobufSchema::ParseResult read_protobuf_schema(const std::filesystem::path& path) {
     const auto text = read_file(path);
-    if (!text) return text.error();
+    if (!text) return SchemaError{text.error().detail};
     if (path.extension() != ".proto") return ProtobufSchema::from_descriptors(base::as_bytes(*text));
     std::error_code ignored;
     const std::filesystem::path folder = std::filesystem::absolute(path, ignored).parent_path();
-    return ProtobufSchema::parse(*text, path.filename().string(),
-                                 [folder](const std::string& import) { return read_import(folder, import); });
+    return ProtobufSchema::from_file(
+        *text, [folder](const std::string& import) { return read_import(folder, import); });
 }
 
 } // namespace
@@ -92,9 +92,9 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
             file = file.substr(0, hash);
         }
         auto schema = read_protobuf_schema(file);
-        if (!schema) return spec_error(std::string(file) + ": " + schema.error().detail + ".");
+        if (!schema) return spec_error(std::string(file) + ": " + describe(schema.error()) + ".");
         const auto found =
-            message.empty() ? (*schema)->top_level_messages().front() : (*schema)->find(message);
+            (*schema)->find_message(message.empty() ? (*schema)->name() : std::string(message));
         if (!found) return spec_error(std::string(file) + " has no message " + std::string(message) + ".");
         decoder.message_ = *found;
         decoder.protobuf_ = std::move(*schema);
@@ -104,9 +104,10 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
 
 std::vector<std::string> Decoder::messages() const {
     std::vector<std::string> names;
-    if (protobuf_)
-        for (const std::uint32_t index : protobuf_->top_level_messages())
-            names.push_back(protobuf_->message(index).name);
+    if (!protobuf_) return names;
+    const std::vector<std::string> all = protobuf_->message_names();
+    for (MessageIndex index = 0; index < all.size(); ++index)
+        if (protobuf_->path_of(index).size() == 1) names.push_back(all[index]);
     return names;
 }
 

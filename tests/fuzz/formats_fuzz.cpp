@@ -5,7 +5,7 @@
 #include "serde/byte_reader.h"
 #include "serde/filter.h"
 #include "serde/json_writer.h"
-#include "serde/protobuf.h"
+#include "serde/protobuf/protobuf_schema.h"
 #include "serde/record_draft.h"
 
 namespace fuzz {
@@ -45,10 +45,10 @@ void read_with_avro(std::string schema, base::Bytes payload) {
 }
 
 void read_with_protobuf(const serde::ProtobufSchema::ParseResult& schema, base::Bytes payload) {
-    if (!schema || (*schema)->top_level_messages().empty()) return;
+    if (!schema) return;
     ByteReader in(payload);
     JsonWriter out(limit);
-    serde::read_protobuf(**schema, (*schema)->top_level_messages().front(), in, out);
+    (*schema)->decode(in, out, 0);
     check(in, out);
 }
 
@@ -81,9 +81,9 @@ void evaluate_filter(const std::string& text) {
 
 serde::ProtobufSchema::ParseResult parse_proto(const std::string& text) {
     const auto import = [](const std::string&) {
-        return base::Result<std::string>("syntax = \"proto3\"; message Money { int64 cents = 1; }");
+        return std::string("syntax = \"proto3\"; message Money { int64 cents = 1; }");
     };
-    return serde::ProtobufSchema::parse(text, "fuzz.proto", import);
+    return serde::ProtobufSchema::from_file(text, import);
 }
 
 } // namespace

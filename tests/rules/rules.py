@@ -22,6 +22,7 @@ LIBRARIES = [
     (r'spdlog/', ('base', 'app'), True, 'spdlog is behind base/log.h'),
     (r're2/', ('groups', 'serde'), True, 'RE2 stays behind groups/topic_pattern.h and serde/json_schema/pattern.h'),
     (r'zlib\.h|lz4|snappy|zstd', ('records',), True, 'codecs live in records'),
+    (r'google/protobuf/', ('serde',), False, 'libprotobuf stays behind serde/protobuf/protobuf_schema.h'),
     (r'isa-l|crc\.h', ('base',), True, 'ISA-L is behind base/crc32c.h'),
     (r'librdkafka/', ('workload', 'pipelines', 'tests'), False, 'librdkafka is a client: workload, pipelines and tests'),
     (r'Q[A-Z]|Qt[A-Z]', ('ui', 'app', 'tests'), False, 'no Qt in engine'),

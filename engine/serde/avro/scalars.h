@@ -1,6 +1,6 @@
 #pragma once
 // Converts Avro's scalar values, including logical types, between text and binary. Any thread. Private to
-// engine/serde/avro.
+// engine/serde.
 
 #include "serde/avro/type_graph.h"
 

@@ -3,6 +3,7 @@
 #include "serde/avro/avro_schema.h"
 #include "serde/json_schema/json_schema.h"
 #include "serde/json_tree.h"
+#include "serde/protobuf/protobuf_schema.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -58,8 +59,11 @@ SchemaResult<SchemaPtr> parse_schema(const SchemaSource& source) {
         if (!schema) return schema.error();
         return SchemaPtr(*schema);
     }
-    case SchemaType::protobuf:
-        break;
+    case SchemaType::protobuf: {
+        const auto schema = ProtobufSchema::parse(source);
+        if (!schema) return schema.error();
+        return SchemaPtr(*schema);
+    }
     case SchemaType::json:
         return parse_json_schema(source);
     }

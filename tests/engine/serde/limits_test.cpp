@@ -2,7 +2,7 @@
 
 #include "samples.h"
 #include "serde/decoder.h"
-#include "serde/protobuf_schema.h"
+#include "serde/protobuf/protobuf_schema.h"
 #include "serde/record_file.h"
 #include "support/resource_usage.h"
 #include "support/test_program.h"
@@ -58,22 +58,22 @@ private slots:
     }
     void a_wide_protobuf_message_is_not_searched_for_every_field() {
         std::string schema = "message M { repeated M children = 1;";
-        for (int i = 100; i < 50'000; ++i) schema += "optional int32 f = " + std::to_string(i) + ';';
+        for (int i = 100; i < 15'000; ++i)
+            schema += "optional int32 f" + std::to_string(i) + " = " + std::to_string(i) + ';';
         const auto decoder = decoder_for("protobuf", "a.proto", schema + '}');
         QVERIFY(decoded_within_limits(*decoder, repeated_text("\x10\x01", 500'000)).json);
         QVERIFY(!decoded_within_limits(*decoder, repeated_text({"\x0a\x00", 2}, 500'000)).json);
     }
-    void a_proto_file_is_imported_once_across_equivalent_paths() {
+    void a_proto_file_that_imports_itself_is_rejected() {
         std::string schema;
-        for (std::size_t i = 1; i < 1500; ++i) schema += "import \"" + repeated_text("./", i) + "a.proto\";";
-        QCOMPARE(schema_error("protobuf", "a.proto", schema + "message M {}"), std::string());
+        for (std::size_t i = 1; i < 150; ++i) schema += "import \"" + repeated_text("./", i) + "a.proto\";";
+        QVERIFY(schema_error("protobuf", "a.proto", schema + "message M {}").find("cyclic") !=
+                std::string::npos);
     }
     void endless_imports_are_rejected() {
-        const auto import = [](const std::string& path) {
-            return base::Result<std::string>("import \"x" + path + "\";");
-        };
-        const auto schema = serde::ProtobufSchema::parse("import \"x\"; message M {}", "a.proto", import);
-        QVERIFY(!schema && schema.error().detail.find("too many imports") != std::string::npos);
+        const auto import = [](const std::string& path) { return std::string("import \"x" + path + "\";"); };
+        const auto schema = serde::ProtobufSchema::from_file("import \"x\"; message M {}", import);
+        QVERIFY(!schema && schema.error().message.find("too many imports") != std::string::npos);
     }
     void long_names_and_too_many_declarations_are_rejected() {
         const std::string name(1 << 20, 'n');

@@ -5,7 +5,7 @@
 #include "samples.h"
 #include "serde/avro/avro_schema.h"
 #include "serde/filter.h"
-#include "serde/protobuf_schema.h"
+#include "serde/protobuf/protobuf_schema.h"
 #include "serde/record_draft.h"
 #include "support/test_program.h"
 
@@ -85,11 +85,9 @@ private slots:
     void mutated_schemas_parse_safely() {
         for_each_mutation({samples::avro_order},
                           [](const std::string& text) { (void)serde::AvroSchema::parse({.text = text}); });
-        const auto import = [](const std::string&) {
-            return base::Result<std::string>(samples::proto_money);
-        };
+        const auto import = [](const std::string&) { return samples::proto_money; };
         for_each_mutation({samples::proto_order}, [&](const std::string& text) {
-            (void)serde::ProtobufSchema::parse(text, "a.proto", import);
+            (void)serde::ProtobufSchema::from_file(text, import);
             (void)serde::ProtobufSchema::from_descriptors(base::as_bytes(text));
         });
     }

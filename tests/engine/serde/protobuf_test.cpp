@@ -3,7 +3,7 @@
 
 #include "samples.h"
 #include "serde/decoder.h"
-#include "serde/protobuf_schema.h"
+#include "serde/protobuf/protobuf_schema.h"
 #include "support/test_program.h"
 
 #include <QDir>
@@ -129,15 +129,15 @@ private slots:
     }
     void proto2_files_and_groups_are_supported() {
         const auto schema =
-            ProtobufSchema::parse("syntax = 'proto2'; option java_package = \"a\";\n"
-                                  "message A { optional group Part = 1 { required int32 n = 2; }\n"
-                                  "  repeated int32 old = 3 [packed = false, (x).y = {a: 1}];\n"
-                                  "  extensions 100 to max; }\n"
-                                  "extend A { optional int32 more = 100; }\n"
-                                  "service S { rpc Get(A) returns (A) { option x = 1; } }",
-                                  "a.proto", {});
-        QVERIFY2(schema, schema ? "" : schema.error().detail.c_str());
-        QCOMPARE((*schema)->message(0).fields.size(), std::size_t{2});
+            ProtobufSchema::from_file("syntax = 'proto2'; option java_package = \"a\";\n"
+                                      "message A { optional group Part = 1 { required int32 n = 2; }\n"
+                                      "  repeated int32 old = 3 [packed = false, (x).y = {a: 1}];\n"
+                                      "  extensions 100 to max; }\n"
+                                      "extend A { optional int32 more = 100; }\n"
+                                      "service S { rpc Get(A) returns (A) { option x = 1; } }",
+                                      {});
+        QVERIFY2(schema, schema ? "" : schema.error().message.c_str());
+        QCOMPARE((*schema)->message_names(), (std::vector<std::string>{"A", "A.Part"}));
         const QTemporaryDir folder;
         const std::string file = samples::write(
             folder, "a.proto",

@@ -1,0 +1,239 @@
+#include "base/text.h"
+#include "serde/avro/scalars.h"
+#include "serde/json_tree.h"
+#include "serde/protobuf/json_mapping.h"
+#include "serde/protobuf/wire_format.h"
+
+#include <cmath>
+#include <fmt/format.h>
+#include <google/protobuf/util/time_util.h>
+
+namespace serde::protobuf {
+namespace {
+
+std::string encode_time(std::int64_t seconds, std::int64_t nanos) {
+    std::string out;
+    if (seconds != 0) append_field(out, 1, WireType::varint, static_cast<std::uint64_t>(seconds));
+    if (nanos != 0) append_field(out, 2, WireType::varint, static_cast<std::uint64_t>(nanos));
+    return out;
+}
+
+std::optional<std::string> encode_timestamp(const std::string& text) {
+    google::protobuf::Timestamp time;
+    if (!google::protobuf::util::TimeUtil::FromString(text, &time)) return {};
+    return encode_time(time.seconds(), time.nanos());
+}
+
+std::optional<std::string> encode_duration(std::string_view text) {
+    if (!text.ends_with('s')) return {};
+    text.remove_suffix(1);
+    const std::int64_t sign = text.starts_with('-') ? -1 : 1;
+    if (sign < 0) text.remove_prefix(1);
+    const std::size_t dot = text.find('.');
+    std::string fraction(dot == std::string_view::npos ? "" : text.substr(dot + 1));
+    if (fraction.size() > 9) return {};
+    fraction.resize(9, '0');
+    const auto seconds = parse_number(FieldType::uint64, text.substr(0, dot));
+    const auto nanos = parse_number(FieldType::uint32, fraction);
+    if (!seconds || !nanos || *seconds > std::uint64_t{max_duration_seconds}) return {};
+    return encode_time(sign * static_cast<std::int64_t>(*seconds), sign * static_cast<std::int64_t>(*nanos));
+}
+
+/// Also accepts an integer that is written like 5.0 or 1e3, if a double holds it exactly.
+std::optional<std::uint64_t> parse_json_number(FieldType type, const std::string& text) {
+    if (const auto bits = parse_number(type, text)) return bits;
+    const auto real = avro::parse_number<double>(text);
+    if (!real || *real != std::trunc(*real) || std::abs(*real) >= 0x1p53) return {};
+    return parse_number(type, std::to_string(static_cast<std::int64_t>(*real)));
+}
+
+/// For other fields, null means that the field is absent.
+bool null_is_value(const Field& field) {
+    return !field.repeated() && ((field.message && field.message->well_known == WellKnown::value) ||
+                                 (field.enumeration && field.enumeration->name == null_value_type));
+}
+
+/// Throws SchemaError at the first value that does not match its field.
+class MessageEncoder {
+public:
+    using Node = std::uint32_t;
+
+    MessageEncoder(const TypeTable& types, const JsonTree& json) : types_(types), json_(json) {}
+
+    std::string encode(const MessageType& type, Node node, int depth) {
+        if (depth > max_message_depth) fail(node, "the value is nested too deeply");
+        std::string out;
+        if (type.well_known == WellKnown::wrapper) {
+            encode_field(out, type.fields[0], node, depth);
+        } else if (type.well_known == WellKnown::value) {
+            constexpr std::size_t member_by_kind[] = {4, 5, 2, 1, 3, 0}; // In the order of JsonKind.
+            encode_field(out, type.fields[member_by_kind[static_cast<std::size_t>(kind(node))]], node, depth);
+        } else if (kind(node) != JsonKind::object) {
+            return encode_text_form(type, node);
+        } else if (const auto url =
+                       type.well_known == WellKnown::any ? json_.member(node, "@type") : std::nullopt) {
+            return encode_any(node, *url, depth + 1);
+        } else {
+            return encode_members(type, node, depth, {});
+        }
+        return out;
+    }
+
+private:
+    static constexpr std::size_t max_visited_fields = 32'000'000;
+
+    JsonKind kind(Node node) const { return json_.node(node).kind; }
+    [[noreturn]] void fail(Node node, std::string message) const {
+        throw error_at(json_, node, std::move(message));
+    }
+    std::string string_at(Node node) const {
+        if (kind(node) != JsonKind::string) fail(node, "expected a string");
+        return json_.value(node);
+    }
+    std::string bytes_at(Node node) const {
+        std::string text = string_at(node);
+        if (!text.starts_with("0x")) return text;
+        if (auto bytes = avro::parse_hex(std::string_view(text).substr(2))) return std::move(*bytes);
+        fail(node, "expected pairs of hexadecimal digits after 0x");
+    }
+
+    std::string encode_text_form(const MessageType& type, Node node) const {
+        if (type.well_known == WellKnown::timestamp) {
+            if (const auto out = encode_timestamp(json_.value(node))) return *out;
+            fail(node, "expected a time such as \"2026-01-31T09:30:00Z\"");
+        }
+        if (type.well_known == WellKnown::duration) {
+            if (const auto out = encode_duration(json_.value(node))) return *out;
+            fail(node, "expected a duration such as \"1.5s\"");
+        }
+        if (type.well_known != WellKnown::field_mask) fail(node, "expected an object of type " + type.name);
+        std::string out;
+        for (const std::string& path : base::split(string_at(node), ','))
+            append_field(out, 1, WireType::sized, path);
+        return out;
+    }
+
+    std::string encode_any(Node node, Node url, int depth) {
+        const MessageType* type = types_.find_url(string_at(url));
+        if (!type) fail(url, "the schema and its imports do not declare this message");
+        const auto value = json_.member(node, "value");
+        const bool plain = type->well_known == WellKnown::none;
+        if (!plain && (!value || json_.node(node).child_count != 2))
+            fail(node, "expected the members \"@type\" and \"value\"");
+        const std::string payload =
+            plain ? encode_members(*type, node, depth, url) : encode(*type, *value, depth);
+        std::string out;
+        append_field(out, 1, WireType::sized, string_at(url));
+        if (!payload.empty()) append_field(out, 2, WireType::sized, payload);
+        return out;
+    }
+
+    std::string encode_members(const MessageType& type, Node object, int depth, std::optional<Node> skip) {
+        if ((visited_ += type.fields.size()) > max_visited_fields) fail(object, "the value is too large");
+        std::map<std::uint32_t, Node> by_number;
+        std::map<std::int32_t, const Field*> oneofs;
+        std::string out, unknown;
+        for (std::uint32_t row = 0; row < json_.node(object).child_count; ++row) {
+            const Node node = json_.child(object, row);
+            if (node == skip) continue;
+            const Field* field = type.field(json_.name(node));
+            if (!field) encode_unknown(unknown, type, node);
+            if (!field || (kind(node) == JsonKind::null && !null_is_value(*field))) continue;
+            if (!by_number.emplace(field->number, node).second) fail(node, "the field is set twice");
+            if (field->oneof >= 0 && !oneofs.emplace(field->oneof, field).second)
+                fail(node, fmt::format("oneof {} already has the value {}", type.oneof_of(*field),
+                                       oneofs[field->oneof]->name));
+        }
+        for (const Field& field : type.fields)
+            if (field.label == Label::required && !by_number.contains(field.number))
+                fail(object, "the required field " + field.name + " is missing");
+        for (const auto& [number, node] : by_number) encode_field(out, *type.field(number), node, depth);
+        return out + unknown;
+    }
+
+    /// The decoder names an undeclared field by its number.
+    void encode_unknown(std::string& out, const MessageType& type, Node node) const {
+        const std::uint32_t number = avro::parse_number<std::uint32_t>(json_.name(node)).value_or(0);
+        if (number == 0 || number > max_field_number || type.field(number))
+            fail(node, type.name + " has no such field");
+        if (kind(node) == JsonKind::string) return append_field(out, number, WireType::sized, bytes_at(node));
+        append_field(out, number, WireType::varint, number_at({.type = FieldType::uint64}, node));
+    }
+
+    void encode_field(std::string& out, const Field& field, Node node, int depth) {
+        if (!field.repeated()) return encode_value(out, field, node, depth);
+        if (kind(node) != (field.is_map() ? JsonKind::object : JsonKind::array))
+            fail(node, field.is_map() ? "expected an object" : "expected an array");
+        std::string packed;
+        for (std::uint32_t row = 0; row < json_.node(node).child_count; ++row) {
+            const Node element = json_.child(node, row);
+            if (field.is_map())
+                append_field(out, field.number, WireType::sized,
+                             encode_entry(*field.message, element, depth));
+            else if (field.packed)
+                append_number(packed, wire_type_of(field.type), number_at(field, element));
+            else
+                encode_value(out, field, element, depth);
+        }
+        if (!packed.empty()) append_field(out, field.number, WireType::sized, packed);
+    }
+
+    std::string encode_entry(const MessageType& entry, Node node, int depth) {
+        const FieldType key = entry.fields[0].type;
+        std::string out;
+        if (key == FieldType::string)
+            append_field(out, 1, WireType::sized, json_.name(node));
+        else if (const auto bits = parse_number(key, json_.name(node)))
+            append_field(out, 1, wire_type_of(key), *bits);
+        else
+            fail(node, fmt::format("expected a key of type {}", keyword_of(key)));
+        encode_value(out, entry.fields[1], node, depth);
+        return out;
+    }
+
+    void encode_value(std::string& out, const Field& field, Node node, int depth) {
+        const bool keep_default = !field.implicit || field.repeated();
+        if (is_packable(field.type)) {
+            const std::uint64_t bits = number_at(field, node);
+            if (bits != 0 || keep_default) append_field(out, field.number, wire_type_of(field.type), bits);
+            return;
+        }
+        const std::string payload = field.message                    ? encode(*field.message, node, depth + 1)
+                                    : field.type == FieldType::bytes ? bytes_at(node)
+                                                                     : string_at(node);
+        if (!payload.empty() || keep_default)
+            append_field(out, field.number, wire_type_of(field.type), payload);
+    }
+
+    std::uint64_t number_at(const Field& field, Node node) const {
+        const std::string text = json_.value(node);
+        if (const auto bits = parse_json_number(field.type, text)) return *bits;
+        if (!field.enumeration)
+            fail(node, fmt::format("expected a value of type {}", keyword_of(field.type)));
+        if (kind(node) == JsonKind::null && field.enumeration->name == null_value_type) return 0;
+        if (const auto* number = find_in(field.enumeration->numbers, text))
+            return static_cast<std::uint64_t>(*number);
+        fail(node, fmt::format("expected a value of enum {}, such as \"{}\"", field.enumeration->name,
+                               field.enumeration->names.rbegin()->second));
+    }
+
+    const TypeTable& types_;
+    const JsonTree& json_;
+    std::size_t visited_ = 0;
+};
+
+} // namespace
+
+SchemaResult<std::vector<base::Byte>> encode_message(const TypeTable& types, const MessageType& type,
+                                                     std::string_view json) {
+    const auto tree = parse_json(std::string(json));
+    if (!tree) return tree.error();
+    try {
+        const std::string bytes = MessageEncoder(types, *tree).encode(type, 0, 0);
+        return std::vector<base::Byte>(bytes.begin(), bytes.end());
+    } catch (const SchemaError& error) {
+        return error;
+    }
+}
+
+} // namespace serde::protobuf
