@@ -51,7 +51,8 @@ QJsonArray headersOf(const api::Record& record) {
     return headers;
 }
 
-QByteArray csvBytes(const std::optional<base::Buffer>& part) {
+QByteArray csvBytes(const std::optional<base::Buffer>& part, const QByteArray& json) {
+    if (!json.isEmpty()) return csvField(QString::fromUtf8(json)) + ",decoded";
     if (!part) return ",null";
     if (isText(part->bytes())) return csvField(QString::fromUtf8(asQByteArray(part->bytes()))) + ",text";
     return asQByteArray(part->bytes()).toBase64() + ",base64";
@@ -110,32 +111,42 @@ std::optional<std::vector<base::Byte>> parseHex(const QString& text) {
     return std::vector<base::Byte>(bytes.begin(), bytes.end());
 }
 
-QByteArray recordAsJsonLine(const api::Record& record) {
+QByteArray recordAsJsonLine(const api::Record& record, const DecodedJson& decoded) {
     QJsonObject object{{QStringLiteral("partition"), record.partition},
                        {QStringLiteral("offset"), static_cast<qint64>(record.offset)},
                        {QStringLiteral("timestamp"), static_cast<qint64>(record.timestamp_ms)}};
     object.insert(QStringLiteral("timestampType"),
                   record.log_append_time ? QStringLiteral("LogAppendTime") : QStringLiteral("CreateTime"));
-    putBytesField(object, QStringLiteral("key"), !record.key, bytesOf(record.key));
-    putBytesField(object, QStringLiteral("value"), !record.value, bytesOf(record.value));
+    QByteArray verbatim; // QJsonObject would reorder the members and round the numbers.
+    const auto put = [&](const QByteArray& name, const std::optional<base::Buffer>& part,
+                         const QByteArray& json) {
+        if (json.isEmpty()) return putBytesField(object, QString::fromLatin1(name), !part, bytesOf(part));
+        verbatim += ",\"" + name + "\":" + json + ",\"" + name + "Base64\":\"" +
+                    asQByteArray(bytesOf(part)).toBase64() + '"';
+    };
+    put("key", record.key, decoded.key);
+    put("value", record.value, decoded.value);
     object.insert(QStringLiteral("headers"), headersOf(record));
-    return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';
+    return QJsonDocument(object).toJson(QJsonDocument::Compact).chopped(1) + verbatim + "}\n";
 }
 
 QByteArray recordCsvHeader() {
-    return "partition,offset,timestamp,time_utc,key,key_encoding,value,value_encoding,headers\r\n";
+    return "partition,offset,timestamp,time_utc,key,key_encoding,value,value_encoding,headers,key_base64,"
+           "value_base64\r\n";
 }
 
-QByteArray recordAsCsvLine(const api::Record& record) {
+QByteArray recordAsCsvLine(const api::Record& record, const DecodedJson& decoded) {
     QByteArray line = QByteArray::number(record.partition) + ',' + QByteArray::number(qint64{record.offset}) +
                       ',' + QByteArray::number(qint64{record.timestamp_ms}) + ',';
     if (record.timestamp_ms >= 0)
         line += QDateTime::fromMSecsSinceEpoch(record.timestamp_ms, Qt::UTC)
                     .toString(Qt::ISODateWithMs)
                     .toLatin1();
-    line += ',' + csvBytes(record.key) + ',' + csvBytes(record.value) + ',';
+    line += ',' + csvBytes(record.key, decoded.key) + ',' + csvBytes(record.value, decoded.value) + ',';
     if (!record.headers.empty())
         line += csvField(QString::fromUtf8(QJsonDocument(headersOf(record)).toJson(QJsonDocument::Compact)));
+    line += ',' + (decoded.key.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.key)).toBase64());
+    line += ',' + (decoded.value.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.value)).toBase64());
     return line + "\r\n";
 }
 

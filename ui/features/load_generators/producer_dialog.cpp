@@ -4,6 +4,7 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/features/load_generators/start_dialog.h"
+#include "ui/features/records/schema_picker.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -54,6 +55,12 @@ ProducerDialog::ProducerDialog(ClusterContext& cluster, QWidget* parent)
     form->addRow(tr("Topic"), topic_);
     form->addRow(tr("Name"), name_);
     form->addRow(tr("Rate"), rate_);
+    form->addRow(tr("Value subject"), subject_);
+    setTabOrder(rate_, subject_);
+    const bool hasRegistry =
+        cluster_.bridge().cluster().schema_registry.kind != api::SchemaRegistryRow::Kind::none;
+    form->setRowVisible(subject_, hasRegistry);
+    if (hasRegistry) fillSubjects(cluster_.bridge(), subject_);
     form->addRow(tr("Record size"), recordSize_);
     form->addRow(tr("Keys"), keyCount_);
     form->addRow(tr("Delivery"), delivery_);
@@ -76,6 +83,12 @@ void ProducerDialog::buildComboBoxes() {
                          tr("acks=0: no acknowledgement")});
     compression_ = new QComboBox(this);
     compression_->addItems({tr("none"), u"gzip"_s, u"snappy"_s, u"lz4"_s, u"zstd"_s});
+    subject_ = new QComboBox(this);
+    subject_->setEditable(true);
+    subject_->setInsertPolicy(QComboBox::NoInsert);
+    subject_->lineEdit()->setPlaceholderText(tr("none: sample orders"));
+    subject_->setToolTip(tr("Produce random records of this subject's latest schema"));
+    connect(subject_, &QComboBox::editTextChanged, this, &ProducerDialog::check);
 }
 
 api::StartLoadGenerators ProducerDialog::command() const {
@@ -83,7 +96,8 @@ api::StartLoadGenerators ProducerDialog::command() const {
     api::ProducerPlan plan;
     plan.topic = topic_->currentText().trimmed().toStdString();
     plan.rate = rate_->value();
-    plan.size = recordSize_->value();
+    plan.value_subject = subject_->currentText().trimmed().toStdString();
+    plan.size = plan.value_subject.empty() ? recordSize_->value() : 0;
     plan.keys = keyCount_->value();
     plan.acks = option.acks;
     plan.delivery = option.delivery;
@@ -93,7 +107,9 @@ api::StartLoadGenerators ProducerDialog::command() const {
 }
 
 void ProducerDialog::check() {
-    const int size = recordSize_->value();
+    const bool hasSchema = !subject_->currentText().trimmed().isEmpty();
+    enableUnless(recordSize_, hasSchema ? tr("The schema determines the size.") : QString());
+    const int size = hasSchema ? 0 : recordSize_->value();
     QString reason = produceDisabledReason(cluster_);
     if (reason.isEmpty() && topic_->currentText().trimmed().isEmpty()) reason = tr("Choose a topic first.");
     if (reason.isEmpty() && name_->text().trimmed().isEmpty()) reason = tr("Enter a name first.");

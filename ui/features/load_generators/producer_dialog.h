@@ -28,6 +28,7 @@ private:
     ClusterContext& cluster_;
     QLineEdit* name_ = nullptr;
     QComboBox* topic_ = nullptr;
+    QComboBox* subject_ = nullptr;
     QSpinBox* rate_ = nullptr;
     QSpinBox* recordSize_ = nullptr;
     QSpinBox* keyCount_ = nullptr;

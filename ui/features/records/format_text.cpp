@@ -1,6 +1,7 @@
 #include "ui/features/records/format_text.h"
 
 #include "ui/core/models/record_text.h"
+#include "ui/core/style/format.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -13,6 +14,20 @@ struct FormatText {
 };
 
 using serde::Format;
+
+QString missingSchemaText(const serde::Decoded& decoded) {
+    using Status = serde::SchemaLookup::Status;
+    if (decoded.frame->framing == serde::Framing::avro_single_object)
+        return FormatText::tr("An Avro single object needs the schema file that it was written with.");
+    const QString id = qt(serde::schema_id_text(decoded.frame->id));
+    if (!decoded.schema)
+        return FormatText::tr("The data starts like a record of schema %1, which was not looked up.").arg(id);
+    if (decoded.schema->status == Status::not_found)
+        return FormatText::tr(
+                   "The registry has no schema %1. It was deleted, or the producer uses another registry.")
+            .arg(id);
+    return FormatText::tr("Schema %1 is not available: %2").arg(id, qt(decoded.schema->error));
+}
 
 } // namespace
 
@@ -120,16 +135,36 @@ QString problemMessage(const serde::FilterProblem& problem) {
     return FormatText::tr("Filter, character %1: %2").arg(problem.at + 1).arg(what);
 }
 
+QString frameText(const serde::FrameInfo& frame) {
+    const QString id = qt(serde::schema_id_text(frame.id));
+    switch (frame.framing) {
+    case serde::Framing::confluent:
+        return FormatText::tr("Confluent framing · ID %1").arg(id);
+    case serde::Framing::confluent_header:
+        return FormatText::tr("Confluent header · ID %1").arg(id);
+    case serde::Framing::glue:
+        return FormatText::tr("AWS Glue framing · ID %1").arg(id) +
+               QLatin1StringView(frame.compressed ? " (zlib)" : "");
+    case serde::Framing::avro_single_object:
+        return FormatText::tr("Avro single object · fingerprint %1")
+            .arg(qulonglong{frame.fingerprint}, 16, 16, QLatin1Char('0'));
+    }
+    return {};
+}
+
+QString undecodableText(const api::RecordsResponse& page) {
+    return FormatText::tr("Records that could not be decoded and may match: %1. %2")
+        .arg(format::number(page.undecodable), qt(page.undecodable_reason));
+}
+
 QString decodeFailureText(const serde::Decoded& decoded) {
     QStringList lines;
-    if (decoded.schema_id)
-        lines << FormatText::tr(
-                     "Encoded with Schema Registry schema %1. Choose the schema file to decode it.")
-                     .arg(*decoded.schema_id);
     for (const serde::Decoded::FailedAttempt& tried : decoded.tried)
         if (tried.problem.why != serde::Problem::Why::no_schema)
             lines
                 << FormatText::tr("Not %1: %2").arg(formatName(tried.format), problemMessage(tried.problem));
+        else if (decoded.frame)
+            lines << missingSchemaText(decoded);
     return lines.join(u'\n');
 }
 

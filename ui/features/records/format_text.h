@@ -1,6 +1,7 @@
 #pragma once
 // Display text for the formats and error codes of engine/serde. UI thread.
 
+#include "api/commands/record_commands.h"
 #include "serde/filter.h"
 
 #include <QString>
@@ -13,6 +14,10 @@ QString formatName(serde::Format format);
 QString problemMessage(const serde::Problem& problem);
 /// For example "Filter, character 14: unterminated string."
 QString problemMessage(const serde::FilterProblem& problem);
+/// For example "Confluent framing · ID 7".
+QString frameText(const serde::FrameInfo& frame);
+/// Warns that a search may have missed records.
+QString undecodableText(const api::RecordsResponse& page);
 /// One line for each format that failed to decode the payload.
 QString decodeFailureText(const serde::Decoded& decoded);
 /// Single-line cell text of at most `limit` characters.

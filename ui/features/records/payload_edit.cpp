@@ -1,7 +1,10 @@
 #include "ui/features/records/payload_edit.h"
 
 #include "ui/core/models/record_text.h"
+#include "ui/core/style/colors.h"
+#include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
+#include "ui/core/widgets/elided_label.h"
 #include "ui/features/records/format_text.h"
 
 #include <QComboBox>
@@ -9,6 +12,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QTextBlock>
 #include <utility>
 
 namespace ui {
@@ -17,14 +21,14 @@ namespace {
 constexpr qsizetype maxValidatedSize = 1 << 20;
 } // namespace
 
-PayloadEdit::PayloadEdit(const QString& title, int lines, QWidget* parent)
+PayloadEdit::PayloadEdit(SessionBridge& bridge, const QString& title, int lines, QWidget* parent)
     : QWidget(parent), singleLine_(lines == 1) {
     auto* caption = new QLabel(title, this);
     style::styleLabel(caption, style::Text::caption, style::Tone::muted);
     validationLabel_ = new QLabel(this);
     style::styleLabel(validationLabel_, style::Text::caption, style::Tone::muted);
     encodingBox_ = new QComboBox(this);
-    encodingBox_->addItems({tr("Text"), tr("Hex"), tr("Null")});
+    encodingBox_->addItems({tr("Text"), tr("Hex"), tr("Null"), tr("Schema")});
     encodingBox_->setAccessibleName(tr("Format of %1").arg(title));
     encodingBox_->setToolTip(
         tr("Null means absent: a record with a null key goes to any partition, and a null "
@@ -58,6 +62,7 @@ PayloadEdit::PayloadEdit(const QString& title, int lines, QWidget* parent)
     column->setSpacing(3);
     column->addLayout(head);
     column->addWidget(field_, 1);
+    buildSchemaRows(bridge, title);
     connect(field_, &QPlainTextEdit::textChanged, this, [this] {
         // Typing into a null field switches it to text.
         if (form() == Form::null && !field_->document()->isEmpty()) {
@@ -68,6 +73,57 @@ PayloadEdit::PayloadEdit(const QString& title, int lines, QWidget* parent)
     });
     connect(encodingBox_, &QComboBox::currentIndexChanged, this, &PayloadEdit::onFormSelected);
     refresh();
+}
+
+void PayloadEdit::buildSchemaRows(SessionBridge& bridge, const QString& title) {
+    picker_ = new SchemaPicker(bridge, title, this);
+    schemaLabel_ = new ElidedLabel(this);
+    style::styleLabel(schemaLabel_, style::Text::caption, style::Tone::bad);
+    auto* column = static_cast<QVBoxLayout*>(layout());
+    column->insertWidget(1, picker_);
+    column->insertWidget(2, schemaLabel_);
+    connect(picker_, &SchemaPicker::changed, this, &PayloadEdit::refresh);
+    connect(picker_, &SchemaPicker::sampleRequested, this, &PayloadEdit::insertSample);
+}
+
+void PayloadEdit::encode() {
+    encoded_.clear();
+    field_->setExtraSelections({});
+    schemaProblem_ = form() == Form::schema ? picker_->problem() : QString();
+    if (form() != Form::schema || !picker_->encoder()) return;
+    auto result = picker_->encoder()->encode(field_->toPlainText().toStdString());
+    if (result) {
+        encoded_ = std::move(*result);
+        return;
+    }
+    const serde::SchemaError error = result.error();
+    schemaProblem_ = field_->document()->isEmpty()
+                         ? tr("Enter JSON, or click Sample.")
+                         : qt(serde::describe({.message = error.message, .path = error.path}));
+    const QTextBlock line = field_->document()->findBlockByNumber(error.line - 1);
+    if (!line.isValid()) return;
+    QTextEdit::ExtraSelection mark{QTextCursor(line), {}};
+    mark.cursor.setPosition(
+        line.position() +
+        static_cast<int>(QString::fromUtf8(line.text().toUtf8().left(error.column - 1)).size()));
+    mark.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
+    mark.cursor.movePosition(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
+    mark.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
+    mark.format.setForeground(style::colors().bad.text);
+    field_->setExtraSelections({mark});
+}
+
+void PayloadEdit::insertSample() {
+    if (!picker_->encoder()) return;
+    base::Rng rng = base::Rng::from_system();
+    const auto json = picker_->encoder()->sample(rng);
+    if (!json) {
+        schemaLabel_->setText(qt(serde::describe(json.error())));
+        return schemaLabel_->show();
+    }
+    field_->selectAll(); // Unlike setPlainText(), this can be undone.
+    field_->insertPlainText(qt(*json));
+    field_->moveCursor(QTextCursor::Start);
 }
 
 PayloadEdit::Form PayloadEdit::form() const {
@@ -84,6 +140,8 @@ PayloadEdit::Payload PayloadEdit::payload() const {
         return std::nullopt;
     case Form::hex:
         return parseHex(field_->toPlainText()).value_or(std::vector<base::Byte>());
+    case Form::schema:
+        return encoded_;
     case Form::text:
         break;
     }
@@ -110,16 +168,18 @@ void PayloadEdit::setPayload(const Payload& payload) {
 }
 
 PayloadEdit::Draft PayloadEdit::draft() const {
-    return {form(), form() == Form::null ? textBeforeNull_ : field_->toPlainText()};
+    return {form(), form() == Form::null ? textBeforeNull_ : field_->toPlainText(), picker_->choice()};
 }
 
 void PayloadEdit::restore(const Draft& draft) {
     setForm(Form::text);
     field_->setPlainText(draft.text);
+    picker_->choose(draft.schema);
     setForm(draft.form);
 }
 
 bool PayloadEdit::isValid() const {
+    if (!schemaProblem_.isEmpty()) return false;
     return form() != Form::hex || parseHex(field_->toPlainText()).has_value();
 }
 
@@ -134,12 +194,17 @@ void PayloadEdit::onFormSelected() {
 }
 
 void PayloadEdit::refresh() {
+    encode();
+    picker_->setVisible(form() == Form::schema);
+    schemaLabel_->setText(schemaProblem_);
+    schemaLabel_->setVisible(!schemaProblem_.isEmpty());
     // Placeholder text wraps, so use the short versions in a single-line field.
     const QString null = singleLine_ ? tr("null") : tr("null: type to write something");
     const QString empty = singleLine_ ? tr("empty, not null") : tr("empty: zero bytes, not null");
-    field_->setPlaceholderText(form() == Form::null  ? null
-                               : form() == Form::hex ? tr("such as 00 ff 7b")
-                                                     : empty);
+    field_->setPlaceholderText(form() == Form::null     ? null
+                               : form() == Form::hex    ? tr("such as 00 ff 7b")
+                               : form() == Form::schema ? QStringLiteral("JSON")
+                                                        : empty);
     style::setStyleProperty(field_, "invalid", !isValid());
     QString verdict;
     auto tone = style::Tone::muted;
@@ -148,6 +213,9 @@ void PayloadEdit::refresh() {
         const auto bytes = parseHex(text);
         verdict = bytes ? tr("%1 bytes").arg(bytes->size()) : tr("invalid hex");
         tone = bytes ? style::Tone::muted : style::Tone::bad;
+    } else if (form() == Form::schema && isValid()) {
+        verdict = tr("%1 bytes").arg(encoded_.size());
+        tone = style::Tone::ok;
     } else if (form() == Form::text && !singleLine_ && text.size() < maxValidatedSize) {
         // Validate only text that starts like JSON, since plain text is allowed too.
         const QString start = text.trimmed().left(1);

@@ -1,7 +1,9 @@
 #pragma once
-// Editor for a record key or value as text, hex or null. An empty text is not null. UI thread.
+// Editor for a record key or value as text, hex, null, or JSON that a schema encodes. An empty text is not
+// null. UI thread.
 
 #include "base/bytes.h"
+#include "ui/features/records/schema_picker.h"
 
 #include <QWidget>
 #include <optional>
@@ -16,11 +18,11 @@ namespace ui {
 class PayloadEdit : public QWidget {
     Q_OBJECT
 public:
-    enum class Form { text, hex, null };
+    enum class Form { text, hex, null, schema };
     using Payload = std::optional<std::vector<base::Byte>>;
 
     /// `lines` is the field's height. A single-line field accepts no line feeds.
-    PayloadEdit(const QString& title, int lines, QWidget* parent = nullptr);
+    PayloadEdit(SessionBridge& bridge, const QString& title, int lines, QWidget* parent = nullptr);
 
     /// Returns nullopt if the payload is null.
     Payload payload() const;
@@ -32,11 +34,15 @@ public:
     struct Draft {
         Form form = Form::text;
         QString text;
+        SchemaPicker::Choice schema;
     };
     Draft draft() const;
     void restore(const Draft& draft);
-    /// Returns false while the hex input is incomplete.
+    /// Returns false while the hex input is incomplete or there is a schemaProblem().
     bool isValid() const;
+    /// Why the JSON cannot be encoded. Empty if it can, and in the other forms.
+    const QString& schemaProblem() const { return schemaProblem_; }
+    SchemaPicker& schemaPicker() { return *picker_; }
     QPlainTextEdit* field() { return field_; }
 
 signals:
@@ -48,11 +54,18 @@ protected:
 private:
     void onFormSelected();
     void refresh();
+    void buildSchemaRows(SessionBridge& bridge, const QString& title);
+    void encode();
+    void insertSample();
 
     QComboBox* encodingBox_;
     QLabel* validationLabel_;
     QPlainTextEdit* field_;
     bool singleLine_;
+    SchemaPicker* picker_ = nullptr;
+    QLabel* schemaLabel_ = nullptr;
+    QString schemaProblem_;
+    std::vector<base::Byte> encoded_;
     QString textBeforeNull_; ///< The text typed before Null was selected.
 };
 

@@ -187,13 +187,13 @@ QLayout* ProduceDock::buildChoices() {
 }
 
 QLayout* ProduceDock::buildFields() {
-    key_ = new PayloadEdit(tr("Key"), 1, this);
+    key_ = new PayloadEdit(cluster_.bridge(), tr("Key"), 1, this);
     key_->setForm(PayloadEdit::Form::null);
     connect(key_, &PayloadEdit::changed, this, &ProduceDock::refresh);
     destination_ = new QLabel(this);
     style::styleLabel(destination_, style::Text::caption, style::Tone::accent);
     destination_->setWordWrap(true);
-    value_ = new PayloadEdit(tr("Value"), 2, this);
+    value_ = new PayloadEdit(cluster_.bridge(), tr("Value"), 2, this);
     connect(value_, &PayloadEdit::changed, this, &ProduceDock::refresh);
     headers_ = new PairTable(tr("Headers"), tr("Name"), true, this);
     headers_->setToolTip(tr("A value that begins with 0x is bytes in hex"));
@@ -338,6 +338,8 @@ int ProduceDock::partitionCount() const {
 }
 
 void ProduceDock::fillPartitions() {
+    key_->schemaPicker().suggest(topic() + u"-key"_s);
+    value_->schemaPicker().suggest(topic() + u"-value"_s);
     const int count = partitionCount();
     if (partition_->count() == count + 1) return;
     const QSignalBlocker quiet(partition_);
@@ -354,6 +356,8 @@ QString ProduceDock::problem() const {
     if (const QString reason = produceDisabledReason(cluster_); !reason.isEmpty()) return reason;
     if (topic().isEmpty()) return tr("Choose a topic first.");
     if (partitionCount() == 0) return tr("There is no topic “%1”.").arg(topic());
+    if (!key_->schemaProblem().isEmpty()) return tr("Key: %1").arg(key_->schemaProblem());
+    if (!value_->schemaProblem().isEmpty()) return tr("Value: %1").arg(value_->schemaProblem());
     if (!key_->isValid()) return tr("The key is not valid hex.");
     if (!value_->isValid()) return tr("The value is not valid hex.");
     if (useTimestamp_->isChecked() && !time_->timeMs())
@@ -399,6 +403,13 @@ api::ProduceRecord ProduceDock::command() const {
     for (const PairTable::Pair& pair : headers_->pairs()) {
         api::Header header;
         header.key = pair.key.toStdString();
+        // Deserializers would prefer the header of a resent record to the new prefix.
+        if (key_->form() == PayloadEdit::Form::schema &&
+            header.key == schema_header_name(serde::RecordPart::key))
+            continue;
+        if (value_->form() == PayloadEdit::Form::schema &&
+            header.key == schema_header_name(serde::RecordPart::value))
+            continue;
         if (pair.value) header.value = headerBytes(*pair.value);
         record.headers.push_back(std::move(header));
     }

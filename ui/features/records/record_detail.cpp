@@ -63,6 +63,7 @@ RecordDetail::RecordDetail(QWidget* parent) : QFrame(parent) {
     column->setContentsMargins(16, 10, 12, 10);
     column->setSpacing(4);
     buildHead();
+    buildSchemaRow();
     buildTabs();
     sizeColumns();
     clear();
@@ -96,6 +97,22 @@ void RecordDetail::buildHead() {
     headerLayout_->addLayout(row, 1);
     headerLayout_->addLayout(links);
     static_cast<QVBoxLayout*>(layout())->addLayout(headerLayout_);
+}
+
+void RecordDetail::buildSchemaRow() {
+    schemaLink_ = new QPushButton(this);
+    schemaLink_->setObjectName(u"schemaLink"_s);
+    style::setKind(schemaLink_, "link"_L1);
+    connect(schemaLink_, &QPushButton::clicked, this, [this] {
+        if (schema_) emit schemaRequested(qt(schema_->subject), schema_->version);
+    });
+    frameLabel_ = new ElidedLabel(this);
+    style::styleLabel(frameLabel_, style::Text::caption, style::Tone::muted);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(schemaLink_);
+    row->addWidget(frameLabel_, 1);
+    static_cast<QVBoxLayout*>(layout())->addLayout(row);
 }
 
 void RecordDetail::setNarrow(bool narrow) {
@@ -253,6 +270,8 @@ void RecordDetail::clear() {
     metadataLabel_->clear();
     loadAll_->hide();
     format_->hide();
+    schemaLink_->hide();
+    frameLabel_->hide();
     setEnabled(false);
 }
 
@@ -268,8 +287,9 @@ void RecordDetail::refresh(bool whole) {
     if (!record_) return;
     const std::optional<base::Buffer>& it = part();
     const base::Bytes all = it ? it->bytes() : base::Bytes{};
-    const serde::Decoder decoder = viewSettings_ ? viewSettings_->decoder(displayedPart()) : serde::Decoder();
-    const serde::Decoded decoded = decoder.decode(all, whole ? serde::Decoder::max_text_bytes : previewBytes);
+    const RecordDecoder decoder = viewSettings_ ? viewSettings_->recordDecoder() : RecordDecoder();
+    const serde::Decoded decoded =
+        decoder.decode(*record_, displayedPart(), whole ? serde::Decoder::max_text_bytes : previewBytes);
     const bool cut = decoded.cut && !whole;
     loadAll_->setVisible(cut);
     loadAll_->setText(all.size() > previewBytes ? tr("%1 of %2 shown: load all")
@@ -281,7 +301,9 @@ void RecordDetail::refresh(bool whole) {
     showJson(decoded);
     showFormat(decoded);
     // The first tab explains why decoding with the selected format failed.
-    const bool misfit = decoder.format() != serde::Format::automatic && !decoded.tried.empty();
+    const bool chosen =
+        viewSettings_ && viewSettings_->decoder(displayedPart()).format() != serde::Format::automatic;
+    const bool misfit = (chosen && !decoded.tried.empty()) || decoded.is_undecodable_frame();
     pickTab(!json_.isEmpty() || misfit, decoded.format != serde::Format::hex);
 }
 
@@ -305,7 +327,18 @@ void RecordDetail::showFormat(const serde::Decoded& decoded) {
     format_->setVisible(part() && viewSettings_);
     const bool json = decoded.format == serde::Format::text && !json_.isEmpty();
     const QString name = json ? QStringLiteral("JSON") : formatName(decoded.format);
-    format_->setText(decoded.schema_id ? tr("%1, schema %2").arg(name).arg(*decoded.schema_id) : name);
+    format_->setText(name);
+    frameLabel_->setVisible(decoded.frame.has_value());
+    if (decoded.frame) frameLabel_->setText(frameText(*decoded.frame));
+    schema_ = decoded.schema;
+    schemaLink_->setVisible(schema_ && !schema_->subject.empty());
+    if (schema_) {
+        QString subject = fontMetrics().elidedText(qt(schema_->subject), Qt::ElideMiddle,
+                                                   30 * fontMetrics().averageCharWidth());
+        schemaLink_->setText(
+            u"%1 v%2"_s.arg(subject.replace(u'&', "&&"_L1), QString::number(schema_->version)));
+        schemaLink_->setToolTip(tr("Open %1 on the Schemas page").arg(qt(schema_->subject)));
+    }
     const QString tried = decodeFailureText(decoded);
     format_->setToolTip(tried.isEmpty() ? tr("Decode with another format") : tried);
 }
@@ -331,10 +364,12 @@ void RecordDetail::showJson(const serde::Decoded& decoded) {
                   : tr("This record has no key."),
             {});
     } else if (decoded.format == Format::hex && !decoded.tried.empty()) {
-        const bool chosen = decoded.tried.size() == 1 && !decoded.schema_id;
+        const bool lacksSchema = decoded.tried.front().problem.why == serde::Problem::Why::no_schema;
+        const bool chosen = decoded.tried.size() == 1;
         jsonEmptyState_->set(u"document"_s,
-                             chosen ? tr("Not valid %1").arg(formatName(decoded.tried.front().format))
-                                    : tr("Unknown format"),
+                             lacksSchema ? tr("Schema not available")
+                             : chosen    ? tr("Not valid %1").arg(formatName(decoded.tried.front().format))
+                                         : tr("Unknown format"),
                              decodeFailureText(decoded), viewSettings_ ? tr("Decode as…") : QString());
     } else if (decoded.cut) {
         jsonEmptyState_->set(u"info"_s, tr("Too large to preview"),

@@ -56,11 +56,13 @@ signals:
     void copyRequested();
     /// Emitted when the user asks to filter the table by this expression.
     void filterRequested(const QString& filter);
+    void schemaRequested(const QString& subject, int version);
 
 private:
     enum Tab { jsonTab, textTab, hexTab, headersTab };
 
     void buildHead();
+    void buildSchemaRow();
     void buildTabs();
     void sizeColumns();
     void refresh(bool whole);
@@ -82,6 +84,9 @@ private:
     QWidget* cornerWidget_ = nullptr; ///< The controls beside the tabs.
     QLabel* positionLabel_ = nullptr;
     QLabel* metadataLabel_ = nullptr;
+    QLabel* frameLabel_ = nullptr;
+    QPushButton* schemaLink_ = nullptr;
+    serde::ResolvedSchemaPtr schema_; ///< The target of the link.
     QPushButton* sameKeyButton_ = nullptr;
     QComboBox* partChoice_ = nullptr;
     QPushButton* format_ = nullptr; ///< Shows the format used for decoding.

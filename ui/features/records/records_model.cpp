@@ -118,9 +118,8 @@ void RecordsModel::clearTextCache() {
     if (!ring_.empty()) emit dataChanged(index(0, key), index(rowCount() - 1, columnCount() - 1));
 }
 
-void RecordsModel::setDecoders(serde::Decoder keys, serde::Decoder values) {
-    keyDecoder_ = std::move(keys);
-    valueDecoder_ = std::move(values);
+void RecordsModel::setDecoder(RecordDecoder decoder) {
+    decoder_ = std::move(decoder);
     clearTextCache();
 }
 
@@ -157,14 +156,14 @@ const RecordsModel::Texts& RecordsModel::texts(const api::Record& record) const 
 RecordsModel::Texts RecordsModel::decode(const api::Record& record) const {
     constexpr std::size_t keyLimit = 200, valueLimit = 400, fieldLimit = 200;
     Texts texts;
-    texts.key = record.key ? decodedCell(keyDecoder_.decode(record.key->bytes(), keyLimit),
+    texts.key = record.key ? decodedCell(decoder_.decode(record, serde::RecordPart::key, keyLimit),
                                          record.key->bytes(), keyLimit)
                            : tr("null");
-    texts.value = record.value ? decodedCell(valueDecoder_.decode(record.value->bytes(), valueLimit),
+    texts.value = record.value ? decodedCell(decoder_.decode(record, serde::RecordPart::value, valueLimit),
                                              record.value->bytes(), valueLimit)
                                : tr("null");
     if (paths_.empty()) return texts;
-    const auto tree = record.value ? valueDecoder_.decode(record.value->bytes()).tree() : std::nullopt;
+    const auto tree = decoder_.decode(record, serde::RecordPart::value).tree();
     for (const auto& path : paths_) {
         const auto node = tree && path ? path->find(*tree) : std::nullopt;
         texts.fields << (node ? cellText(base::as_bytes(scalar_of(*tree, *node).text), fieldLimit)
@@ -303,7 +302,7 @@ std::vector<serde::Scalar> RecordsModel::fieldValues(int field) const {
     std::vector<serde::Scalar> all;
     if (field < 0 || !paths_[static_cast<std::size_t>(field)]) return all;
     for (const api::Record& record : ring_) {
-        const auto tree = record.value ? valueDecoder_.decode(record.value->bytes()).tree() : std::nullopt;
+        const auto tree = decoder_.decode(record, serde::RecordPart::value).tree();
         const auto node = tree ? paths_[static_cast<std::size_t>(field)]->find(*tree) : std::nullopt;
         all.push_back(node ? scalar_of(*tree, *node) : serde::Scalar());
     }

@@ -5,6 +5,7 @@
 #include "api/commands/command.h"
 #include "api/commands/record_commands.h"
 #include "serde/filter.h"
+#include "ui/features/records/record_decoder.h"
 
 #include <QAbstractTableModel>
 #include <QHash>
@@ -37,8 +38,8 @@ public:
     void start(Order order);
     /// Appends a page. Beyond the capacity, the oldest records are dropped.
     void append(const std::vector<api::Record>& page);
-    /// Sets the decoders for keys and values.
-    void setDecoders(serde::Decoder keys, serde::Decoder values);
+    /// Call it again when the decoder has new schemas.
+    void setDecoder(RecordDecoder decoder);
     /// Sets the custom columns, as JSON paths into the value.
     void setFields(const QStringList& paths);
     void showBatches(bool shown);
@@ -88,7 +89,7 @@ private:
     std::deque<api::Record> ring_; ///< In arrival order.
     qint64 dropped_ = 0;
     qint64 earliest_ = 0, latest_ = -1; ///< Timestamps since start().
-    serde::Decoder keyDecoder_, valueDecoder_;
+    RecordDecoder decoder_;
     QStringList fields_;
     std::vector<std::optional<serde::JsonPath>> paths_; ///< The parsed fields_.
     bool showBatches_ = false;

@@ -9,6 +9,7 @@
 #include "ui/core/widgets/data_table.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/open_editors.h"
+#include "ui/features/records/format_text.h"
 #include "ui/features/records/produce_draft.h"
 #include "ui/features/records/record_delegate.h"
 #include "ui/features/records/record_detail.h"
@@ -283,6 +284,7 @@ void RecordsTab::start(api::ScanRecords scan, RecordsModel::Order order) {
     scanTimer_.start();
     table_->horizontalHeader()->setSortIndicator(-1, Qt::DescendingOrder);
     model_.start(order);
+    viewSettings_.recordDecoder().schemas->clear();
     detail_->clear();
     scan.topic = topic_.toStdString();
     state_ = std::holds_alternative<api::LiveTail>(scan.start) ? State::live : State::reading;
@@ -324,6 +326,8 @@ void RecordsTab::onResponse(const api::ResponseBody& response) {
 void RecordsTab::onPage(const api::RecordsResponse& page) {
     const bool stopped = lastResponse_.cancelled;
     if (!stopped) elapsedMs_ = scanTimer_.elapsed();
+    viewSettings_.recordDecoder().addSchemas(page);
+    if (!page.schemas.empty()) model_.setDecoder(viewSettings_.recordDecoder());
     model_.append(page.records);
     lastResponse_ = page;
     lastResponse_.records.clear();
@@ -369,6 +373,7 @@ QString RecordsTab::statusText() const {
     if (!failure_.isEmpty()) return failure_;
     if (!started_ || !rejectReason_.isEmpty()) return {};
     QStringList parts;
+    if (lastResponse_.undecodable > 0) parts << undecodableText(lastResponse_);
     if (interrupted_ || isEdited()) parts << tr("previous result");
     if (!scanId_ && !std::holds_alternative<api::LiveTail>(request_.start))
         parts << tr("as of %1").arg(scannedAt_.toString(Qt::ISODate));
@@ -445,7 +450,7 @@ bool RecordsTab::isEdited() const {
 }
 
 void RecordsTab::refreshNotice() {
-    statusLine_->setText(statusText(), !failure_.isEmpty());
+    statusLine_->setText(statusText(), !failure_.isEmpty() || lastResponse_.undecodable > 0);
     const QString old = tr("The table shows the previous result.");
     const bool tailing = scanBar_->isTailing();
     const QString problem = tailing ? scanBar_->filterProblem() : scanBar_->problem();
@@ -501,13 +506,17 @@ void RecordsTab::refreshEmpty() {
                     tr("Produce a record"));
     else if (state_ == State::reading)
         empty_->set(u"search"_s, tr("Reading…"), statusText(), {});
+    else if (lastResponse_.undecodable > 0)
+        empty_->set(u"warning"_s, tr("No record matches %1").arg(scannedFilter_),
+                    undecodableText(lastResponse_), {});
     else if (isFiltered())
         empty_->set(u"search"_s, tr("No record matches %1").arg(scannedFilter_),
                     tr("0 matches in %1 of %2 records.")
                             .arg(format::number(lastResponse_.scanned), format::number(lastResponse_.total)) +
                         (request_.contains.empty()
                              ? QString()
-                             : u' ' + tr("Text search matches raw bytes. To match decoded fields, use a "
+                             : u' ' + tr("Text search matches raw bytes and values that have a registered "
+                                         "schema. For other formats, use a "
                                          "filter such as $.total > 10.")),
                     {});
     else if (records() > 0)

@@ -23,16 +23,29 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+QByteArray exportedRecordLine(const api::Record& record, const RecordDecoder& decoder, bool asCsv) {
+    const auto json = [&](serde::RecordPart part) {
+        const serde::Decoded decoded = decoder.decode(record, part);
+        const bool hasSchema = decoded.frame || decoded.format == serde::Format::avro ||
+                               decoded.format == serde::Format::protobuf;
+        if (!hasSchema || !decoded.json || decoded.cut) return QByteArray();
+        return QByteArray::fromStdString(decoded.text).replace('\n', ' ').replace('\r', ' ');
+    };
+    const DecodedJson both{json(serde::RecordPart::key), json(serde::RecordPart::value)};
+    return asCsv ? recordAsCsvLine(record, both) : recordAsJsonLine(record, both);
+}
+
+} // namespace
+
 void RecordsTab::connectDisplaySettings() {
     connect(statusLine_, &ResultLine::viewMenuRequested, this, [this](const QPoint& at) {
         auto* menu = new QMenu(this);
         fillViewMenu(menu, &viewSettings_, window());
         popUp(menu, at);
     });
-    const auto decode = [this] {
-        model_.setDecoders(viewSettings_.decoder(TopicViewSettings::key),
-                           viewSettings_.decoder(TopicViewSettings::value));
-    };
+    const auto decode = [this] { model_.setDecoder(viewSettings_.recordDecoder()); };
     const auto batches = [this] { model_.showBatches(viewSettings_.readOptions().batches); };
     connect(&viewSettings_, &TopicViewSettings::decodersChanged, this, decode);
     connect(&viewSettings_, &TopicViewSettings::columnsChanged, this, &RecordsTab::showColumns);
@@ -40,6 +53,9 @@ void RecordsTab::connectDisplaySettings() {
     connect(detail_, &RecordDetail::filterRequested, this, [this](const QString& filter) {
         scanBar_->setFilter(filter);
         read();
+    });
+    connect(detail_, &RecordDetail::schemaRequested, this, [this](const QString& subject, int version) {
+        cluster_.go(u"schemas"_s, {subject, QString::number(version)});
     });
     detail_->setViewSettings(&viewSettings_);
     decode();
@@ -90,7 +106,8 @@ QList<int> RecordsTab::selectedRows() const {
 
 void RecordsTab::copy() {
     QByteArray lines;
-    for (const int row : selectedRows()) lines += recordAsJsonLine(model_.record(row));
+    for (const int row : selectedRows())
+        lines += exportedRecordLine(model_.record(row), viewSettings_.recordDecoder(), false);
     if (!lines.isEmpty()) QGuiApplication::clipboard()->setText(QString::fromUtf8(lines));
 }
 
@@ -131,9 +148,9 @@ void RecordsTab::showMenu(const QPoint& at) {
     const auto addCopy = [&](const QString& text, TopicViewSettings::Part which,
                              const std::optional<base::Buffer>& part) {
         if (!part) return;
-        menu->addAction(text, this, [this, which, bytes = *part] {
+        menu->addAction(text, this, [this, which, copied = *record] {
             QGuiApplication::clipboard()->setText(
-                qt(viewSettings_.decoder(which).decode(bytes.bytes()).text));
+                qt(viewSettings_.recordDecoder().decode(copied, which).text));
         });
     };
     addCopy(tr("Copy key"), TopicViewSettings::key, record->key);
@@ -170,7 +187,7 @@ void RecordsTab::write(const QString& path, bool asCsv) {
     std::ranges::sort(records, {},
                       [](const api::Record* it) { return std::pair(it->partition, it->offset); });
     for (const api::Record* it : records)
-        written = written && file.write(asCsv ? recordAsCsvLine(*it) : recordAsJsonLine(*it)) >= 0;
+        written = written && file.write(exportedRecordLine(*it, viewSettings_.recordDecoder(), asCsv)) >= 0;
     if (!written || !file.commit())
         showMessageBox(window(), tr("Export records"),
                        tr("%1 could not be written: %2").arg(path, file.errorString()));

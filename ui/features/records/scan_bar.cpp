@@ -394,6 +394,7 @@ api::ScanRecords ScanBar::command() const {
 
 api::ScanRecords ScanBar::liveCommand() const {
     api::ScanRecords scan;
+    scan.resolve_schemas = true;
     scan.partitions.assign(selectedPartitions_.begin(), selectedPartitions_.end());
     if (parsedFilter_)
         scan.where = parsedFilter_;

@@ -19,9 +19,10 @@ TopicViewSettings::TopicViewSettings(const QString& cluster, const QString& topi
     settingsGroup_ = QStringLiteral("records/%1/%2/").arg(name.replace(u'/', u'|'), topic);
     const QSettings settings;
     for (const Part part : {key, value}) {
-        const QString spec = settings.value(settingsKey(formatKeys[part])).toString();
+        const QString spec = settings.value(settingsKey(formatKeys[static_cast<int>(part)])).toString();
         // If the schema file is gone, fall back to automatic detection.
-        if (auto made = serde::Decoder::from_spec(spec.toStdString())) decoders_[part] = std::move(*made);
+        if (auto made = serde::Decoder::from_spec(spec.toStdString()))
+            (part == key ? decoder_.keys : decoder_.values) = std::move(*made);
     }
     columns_ = settings.value(settingsKey("columns")).toStringList();
     filters_ = settings.value(settingsKey("filters")).toStringList();
@@ -44,8 +45,8 @@ void TopicViewSettings::remember(const char* name, const QVariant& what) const {
 QString TopicViewSettings::choose(Part part, const QString& spec) {
     auto made = serde::Decoder::from_spec(spec.toStdString());
     if (!made) return qt(made.error().detail);
-    decoders_[part] = std::move(*made);
-    remember(formatKeys[part], spec);
+    (part == key ? decoder_.keys : decoder_.values) = std::move(*made);
+    remember(formatKeys[static_cast<int>(part)], spec);
     emit decodersChanged();
     return {};
 }

@@ -2,7 +2,7 @@
 // The display settings of one topic: key and value decoders, custom columns, isolation level and saved
 // filters. They are stored in QSettings under "records/…". UI thread.
 
-#include "serde/decoder.h"
+#include "ui/features/records/record_decoder.h"
 
 #include <QObject>
 #include <QStringList>
@@ -12,7 +12,8 @@ namespace ui {
 class TopicViewSettings : public QObject {
     Q_OBJECT
 public:
-    enum Part { key, value };
+    using Part = serde::RecordPart;
+    static constexpr Part key = Part::key, value = Part::value;
     /// Options for transactions and batches.
     struct ReadOptions {
         bool committed = false;   ///< Read with read_committed.
@@ -24,7 +25,8 @@ public:
 
     TopicViewSettings(const QString& cluster, const QString& topic, QObject* parent = nullptr);
 
-    const serde::Decoder& decoder(Part part) const { return decoders_[part]; }
+    const serde::Decoder& decoder(Part part) const { return part == key ? decoder_.keys : decoder_.values; }
+    const RecordDecoder& recordDecoder() const { return decoder_; }
     /// Sets a decoder from a serde::Decoder::from_spec() spec. Returns an error message, empty on success.
     QString choose(Part part, const QString& spec);
 
@@ -52,7 +54,7 @@ private:
     void remember(const char* name, const QVariant& what) const;
 
     QString settingsGroup_;
-    serde::Decoder decoders_[2];
+    RecordDecoder decoder_;
     QStringList columns_, filters_;
     ReadOptions readOptions_;
 };

@@ -62,6 +62,7 @@ void TopicSearch::onResponse(const api::ResponseBody& response) {
     if (const auto* failed = response.get_if<api::Failed>()) return finishTopic(failureMessage(*failed));
     const auto* page = response.get_if<api::RecordsResponse>();
     if (!page) return;
+    settings_->recordDecoder().addSchemas(*page);
     for (const api::Record& record : page->records) addHit(record);
     result_.scanned = scannedBefore_ + page->scanned;
     if (page->total > 0)
@@ -73,14 +74,17 @@ void TopicSearch::onResponse(const api::ResponseBody& response) {
         result_.cancelled = true;
         return;
     }
+    if (page->undecodable > 0)
+        result_.failures << QStringLiteral("%1: %2").arg(result_.topics.at(result_.topicsDone),
+                                                         undecodableText(*page));
     if (!page->next.empty()) result_.limited << result_.topics.at(result_.topicsDone);
     finishTopic(page->failure ? failureMessage(*page->failure) : QString());
 }
 
 void TopicSearch::addHit(const api::Record& record) {
-    const auto text = [this](TopicViewSettings::Part part, const std::optional<base::Buffer>& bytes) {
+    const auto text = [&](TopicViewSettings::Part part, const std::optional<base::Buffer>& bytes) {
         constexpr std::size_t limit = 400;
-        return bytes ? decodedCell(settings_->decoder(part).decode(bytes->bytes(), limit), bytes->bytes(),
+        return bytes ? decodedCell(settings_->recordDecoder().decode(record, part, limit), bytes->bytes(),
                                    limit)
                      : tr("null");
     };

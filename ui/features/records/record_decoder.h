@@ -1,0 +1,30 @@
+#pragma once
+// Decodes the keys and values of scanned records with a topic's formats and the scan's schemas. Copies share
+// the schemas. Any thread.
+
+#include "api/commands/record_commands.h"
+#include "serde/decoder.h"
+
+namespace ui {
+
+struct RecordDecoder {
+    serde::Decoder keys, values;
+    std::shared_ptr<serde::SchemaCache> schemas = std::make_shared<serde::SchemaCache>();
+
+    /// Call it before the page's records are shown.
+    void addSchemas(const api::RecordsResponse& page) const {
+        for (const serde::ResolvedSchemaPtr& schema : page.schemas) schemas->insert(schema);
+    }
+    /// A null key or value gives an empty text.
+    serde::Decoded decode(const api::Record& record, serde::RecordPart part,
+                          std::size_t limit = serde::Decoder::max_text_bytes) const {
+        const bool isKey = part == serde::RecordPart::key;
+        const auto& payload = isKey ? record.key : record.value;
+        if (!payload) return {};
+        return (isKey ? keys : values)
+            .decode(payload->bytes(), {schemas.get(), serde::find_schema_header(record.headers, part)},
+                    limit);
+    }
+};
+
+} // namespace ui
