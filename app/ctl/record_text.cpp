@@ -5,6 +5,7 @@
 #include "serde/record_draft.h"
 #include "serde/record_file.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <fmt/format.h>
@@ -48,14 +49,17 @@ void append_bytes(std::string& out, const std::optional<base::Bytes>& bytes) {
     }
 }
 
-void append_key_or_value_json(std::string& out, const std::optional<base::Buffer>& buffer,
+void append_key_or_value_json(std::string& out, std::string_view name,
+                              const std::optional<base::Buffer>& buffer,
                               const std::optional<serde::Decoded>& read) {
     const bool was_read = buffer && read && read->tried.empty();
     if (!was_read) return append_bytes(out, buffer ? std::optional(buffer->bytes()) : std::nullopt);
     if (read->tree())
-        out += read->text;
+        std::ranges::replace_copy_if(
+            read->text, std::back_inserter(out), [](char c) { return c == '\n' || c == '\r'; }, ' ');
     else
         wire::append_json_text(out, read->text);
+    if (read->frame) out += fmt::format(R"(,"{}Base64":"{}")", name, wire::base64(buffer->bytes()));
 }
 
 std::string headers_text(const client::ScanRecord& record) {
@@ -170,9 +174,9 @@ void append_json(std::string& out, std::string_view topic, const client::ScanRec
     wire::append_json_text(out, topic);
     out += fmt::format(",\"partition\":{},\"offset\":{},\"timestamp\":{},\"key\":", record.partition,
                        record.offset, record.timestamp_ms);
-    append_key_or_value_json(out, record.key, read.key);
+    append_key_or_value_json(out, "key", record.key, read.key);
     out += ",\"value\":";
-    append_key_or_value_json(out, record.value, read.value);
+    append_key_or_value_json(out, "value", record.value, read.value);
     out += ",\"headers\":[";
     for (const client::RecordHeader& header : record.headers) {
         out += &header == &record.headers.front() ? "[" : ",[";
@@ -184,12 +188,15 @@ void append_json(std::string& out, std::string_view topic, const client::ScanRec
     out += "]}\n";
 }
 
-base::Result<> parse_json_record(std::string_view line, client::ProducerRecord& record) {
+base::Result<> parse_json_record(std::string_view line, client::ProducerRecord& record, bool key_as_json,
+                                 bool value_as_json) {
     auto draft = serde::parse_json_record(line);
     if (!draft) return draft.error();
     if (!serde::is_whole_record(std::string(line)))
         return Error(ErrorCode::invalid_request,
                      "it has unknown fields; without --json the whole line is the value");
+    if (key_as_json && draft->key_json) draft->key = draft->key_json;
+    if (value_as_json && draft->value_json) draft->value = draft->value_json;
     if (draft->key) record.key = std::move(draft->key);
     record.value = std::move(draft->value);
     if (draft->timestamp_ms) record.timestamp_ms = draft->timestamp_ms;

@@ -1,11 +1,9 @@
 #include "serde/decoder.h"
 
 #include "base/utf8.h"
-#include "serde/avro/avro_schema.h"
 #include "serde/byte_reader.h"
 #include "serde/json_writer.h"
 #include "serde/message_pack.h"
-#include "serde/protobuf/protobuf_schema.h"
 
 #include <cmath>
 #include <fmt/format.h>
@@ -14,13 +12,6 @@ namespace serde {
 namespace {
 
 using base::Bytes;
-
-/// The size of the Schema Registry header: a zero magic byte and a four-byte schema ID.
-constexpr std::size_t registry_header_size = 5;
-
-bool has_registry_header(Bytes bytes) {
-    return bytes.size() >= registry_header_size && bytes[0] == 0;
-}
 
 /// Returns at most `limit` leading bytes, without splitting a UTF-8 character.
 Bytes utf8_prefix(Bytes bytes, std::size_t limit) {
@@ -105,28 +96,21 @@ Decoded decode_structured(Format format, Bytes bytes, std::size_t limit, Read re
     return decoded;
 }
 
-/// Reads Schema Registry's message indexes and returns the message type that they select.
-std::optional<std::uint32_t> read_message_indexes(const ProtobufSchema& schema, ByteReader& in) {
-    const std::int64_t count = in.zigzag();
-    if (count < 0 || count > max_value_depth) return {};
-    std::vector<std::int32_t> path;
-    for (std::int64_t i = 0; i < count; ++i) path.push_back(static_cast<std::int32_t>(in.zigzag()));
-    return schema.message_at_path(path);
+Format format_of_schema(const Schema& schema) {
+    if (schema.type() == SchemaType::json) return Format::json;
+    return schema.type() == SchemaType::avro ? Format::avro : Format::protobuf;
 }
 
-/// Tries Schema Registry framing first, then the bare format, because both can start with a zero byte.
-template <class Read>
-Decoded decode_with_optional_header(Format format, Bytes bytes, std::size_t limit, Read read) {
-    if (has_registry_header(bytes)) {
-        Decoded decoded = decode_structured(format, bytes.subspan(registry_header_size), limit,
-                                            [&](ByteReader& in, JsonWriter& out) { read(in, out, true); });
-        if (decoded.tried.empty()) {
-            decoded.schema_id = base::load_be<std::int32_t>(bytes.data() + 1);
-            return decoded;
-        }
-    }
-    return decode_structured(format, bytes, limit,
-                             [&](ByteReader& in, JsonWriter& out) { read(in, out, false); });
+Decoded decode_bare(const Schema& schema, BarePayload payload, std::size_t limit) {
+    return decode_structured(
+        format_of_schema(schema), payload.bytes, limit,
+        [&](ByteReader& in, JsonWriter& out) { schema.decode(in, out, payload.message); });
+}
+
+/// The output of a JSON Schema serializer can be read without its schema.
+Decoded decode_json_frame(const Frame& frame, std::size_t limit) {
+    static const SchemaPtr any_json = parse_schema({.type = SchemaType::json, .text = "{}"}).value();
+    return decode_frame(frame, *any_json, limit);
 }
 
 bool has_magnitude_between(double value, double lower, double upper) {
@@ -197,18 +181,9 @@ Decoded Decoder::decode_as(Format format, Bytes bytes, std::size_t limit) const 
         return decode_structured(format, bytes, limit,
                                  [](ByteReader& in, JsonWriter& out) { read_message_pack(in, out); });
     case Format::avro:
-        if (!avro_) return failure(format, {Why::no_schema, 0});
-        return decode_with_optional_header(
-            format, bytes, limit,
-            [this](ByteReader& in, JsonWriter& out, bool) { avro_->decode(in, out, 0); });
     case Format::protobuf:
-        if (!protobuf_) return failure(format, {Why::no_schema, 0});
-        return decode_with_optional_header(
-            format, bytes, limit, [this](ByteReader& in, JsonWriter& out, bool framed) {
-                const auto message = framed ? read_message_indexes(*protobuf_, in) : message_;
-                if (!message) return in.fail(Why::unexpected);
-                protobuf_->decode(in, out, *message);
-            });
+        return schema_ ? decode_bare(*schema_, {bytes, message_}, limit)
+                       : failure(format, {Why::no_schema, 0});
     }
     return {};
 }
@@ -220,15 +195,6 @@ Decoded Decoder::auto_detect(Bytes bytes, std::size_t limit) const {
     if (is_uuid(bytes)) return decode_as_uuid(bytes);
     if (const auto number = guess_number_format(bytes)) return decode_as(*number, bytes, limit);
     Decoded decoded;
-    if (has_registry_header(bytes)) {
-        // The output of Schema Registry's JSON serializer can be decoded without its schema.
-        const Bytes rest = bytes.subspan(registry_header_size);
-        if (!rest.empty() && (rest[0] == '{' || rest[0] == '[')) decoded = as_text(Format::json, rest, limit);
-        decoded.schema_id = base::load_be<std::int32_t>(bytes.data() + 1);
-        if (decoded.json) return decoded;
-        decoded.tried = {{Format::avro, {Why::no_schema, 0}}, {Format::protobuf, {Why::no_schema, 0}}};
-        return decoded;
-    }
     decoded.tried.push_back({Format::text, {Why::not_text, not_text(head).value_or(0)}});
     // Auto-detect MessagePack only for arrays and maps. A lone scalar is too ambiguous.
     const bool list_or_map = (bytes[0] >= 0x80 && bytes[0] < 0xa0) || bytes[0] >= 0xdc;
@@ -239,12 +205,45 @@ Decoded Decoder::auto_detect(Bytes bytes, std::size_t limit) const {
     return decoded;
 }
 
-Decoded Decoder::decode(Bytes bytes, std::size_t limit) const {
-    Decoded decoded = decode_as(format_, bytes, limit);
-    if (decoded.tried.empty()) return decoded;
+Decoded decode_frame(const Frame& frame, const Schema& schema, std::size_t limit) {
+    std::vector<base::Byte> storage;
+    const auto payload = unframe(frame, schema, storage);
+    const auto* problem = std::get_if<Problem>(&payload);
+    Decoded decoded = problem ? failure(format_of_schema(schema), *problem)
+                              : decode_bare(schema, std::get<BarePayload>(payload), limit);
+    decoded.frame = frame;
+    return decoded;
+}
+
+std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const SchemaCache* schemas,
+                                              std::size_t limit) const {
+    if (schema_) return decode_frame(frame, *schema_, limit);
+    if (format_ == Format::json) return decode_json_frame(frame, limit);
+    if (format_ != Format::automatic) return {};
+    ResolvedSchemaPtr found = schemas ? schemas->find(frame.id) : nullptr;
+    const bool has_schema = found && found->schema;
+    Decoded decoded =
+        has_schema ? decode_frame(frame, *found->schema, limit) : decode_json_frame(frame, limit);
+    if (!has_schema && !decoded.text.starts_with('{') && !decoded.text.starts_with('['))
+        decoded.tried = {{Format::avro, {Why::no_schema, 0}}};
+    decoded.schema = std::move(found);
+    return decoded;
+}
+
+Decoded Decoder::decode(Bytes bytes, const DecodeContext& context, std::size_t limit) const {
+    const auto frame = parse_frame(bytes, context.schema_header);
+    std::optional<Decoded> framed = frame ? decode_framed(*frame, context.schemas, limit) : std::nullopt;
+    if (framed && framed->tried.empty()) return std::move(*framed);
+    // A number or a bare Avro value can start like a frame. A guess must not hide a likely frame, though.
+    const bool may_be_bare = !framed || frame->doubtful ||
+                             (format_ != Format::automatic && frame->framing != Framing::confluent_header);
+    Decoded decoded = may_be_bare ? decode_as(format_, bytes, limit) : Decoded();
+    if (may_be_bare && decoded.tried.empty()) return decoded;
+    if (framed) decoded = std::move(*framed);
     Decoded hex = decode_as(Format::hex, bytes, limit);
     hex.tried = std::move(decoded.tried);
-    hex.schema_id = decoded.schema_id;
+    hex.frame = decoded.frame;
+    hex.schema = std::move(decoded.schema);
     return hex;
 }
 

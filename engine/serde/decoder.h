@@ -5,6 +5,8 @@
 #include "base/bytes.h"
 #include "base/result.h"
 #include "serde/json_tree.h"
+#include "serde/schema/framing.h"
+#include "serde/schema/schema_cache.h"
 
 #include <memory>
 #include <optional>
@@ -12,9 +14,6 @@
 #include <vector>
 
 namespace serde {
-
-class AvroSchema;
-class ProtobufSchema;
 
 enum class Format {
     automatic, ///< Detected for each record.
@@ -49,7 +48,8 @@ struct Decoded {
     bool json = false;            ///< `text` is known to be JSON.
     bool cut = false;             ///< The text was truncated at the limit.
     std::string text;
-    std::optional<std::int32_t> schema_id; ///< From the Schema Registry header.
+    std::optional<FrameInfo> frame;
+    ResolvedSchemaPtr schema; ///< The lookup of the frame's ID, if there was one.
     struct FailedAttempt {
         Format format = Format::text;
         Problem problem;
@@ -58,6 +58,13 @@ struct Decoded {
 
     /// The text as a tree, if it is JSON.
     std::optional<JsonTree> tree() const;
+    bool is_undecodable_frame() const { return frame && !frame->doubtful && !tried.empty(); }
+};
+
+/// What a decoder needs, besides its bytes, to find the schema of a key or value.
+struct DecodeContext {
+    const SchemaCache* schemas = nullptr;
+    std::optional<base::Bytes> schema_header; ///< See find_schema_header().
 };
 
 class Decoder {
@@ -79,17 +86,25 @@ public:
     std::vector<std::string> messages() const;
 
     /// Stops at about `limit` bytes of text, so that previews are cheap.
-    Decoded decode(base::Bytes bytes, std::size_t limit = max_text_bytes) const;
+    Decoded decode(base::Bytes bytes, std::size_t limit = max_text_bytes) const {
+        return decode(bytes, DecodeContext(), limit);
+    }
+    Decoded decode(base::Bytes bytes, const DecodeContext& context, std::size_t limit = max_text_bytes) const;
 
 private:
+    /// Returns nullopt if this format ignores frames.
+    std::optional<Decoded> decode_framed(const Frame& frame, const SchemaCache* schemas,
+                                         std::size_t limit) const;
     Decoded auto_detect(base::Bytes bytes, std::size_t limit) const;
     Decoded decode_as(Format format, base::Bytes bytes, std::size_t limit) const;
 
     Format format_ = Format::automatic;
     std::string spec_;
-    std::shared_ptr<const AvroSchema> avro_;
-    std::shared_ptr<const ProtobufSchema> protobuf_;
-    std::uint32_t message_ = 0;
+    SchemaPtr schema_; ///< From the spec's file. It is used instead of the registry.
+    MessageIndex message_ = 0;
 };
+
+/// Converts a framed payload to JSON. On failure, `tried` has the problem and the text is empty.
+Decoded decode_frame(const Frame& frame, const Schema& schema, std::size_t limit = Decoder::max_text_bytes);
 
 } // namespace serde

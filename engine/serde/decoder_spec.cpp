@@ -83,7 +83,7 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
         if (!text) return spec_error(std::string(file) + ": " + text.error().detail + ".");
         auto schema = AvroSchema::parse({.text = std::move(*text)}, avro::Validation::lenient);
         if (!schema) return spec_error(std::string(file) + ": " + describe(schema.error()) + ".");
-        decoder.avro_ = std::move(*schema);
+        decoder.schema_ = std::move(*schema);
     }
     if (*format == Format::protobuf) {
         std::string_view message;
@@ -97,17 +97,18 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
             (*schema)->find_message(message.empty() ? (*schema)->name() : std::string(message));
         if (!found) return spec_error(std::string(file) + " has no message " + std::string(message) + ".");
         decoder.message_ = *found;
-        decoder.protobuf_ = std::move(*schema);
+        decoder.schema_ = std::move(*schema);
     }
     return decoder;
 }
 
 std::vector<std::string> Decoder::messages() const {
     std::vector<std::string> names;
-    if (!protobuf_) return names;
-    const std::vector<std::string> all = protobuf_->message_names();
+    if (!schema_ || format_ != Format::protobuf) return names;
+    const auto& file = static_cast<const ProtobufSchema&>(*schema_);
+    const std::vector<std::string> all = file.message_names();
     for (MessageIndex index = 0; index < all.size(); ++index)
-        if (protobuf_->path_of(index).size() == 1) names.push_back(all[index]);
+        if (file.path_of(index).size() == 1) names.push_back(all[index]);
     return names;
 }
 

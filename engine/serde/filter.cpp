@@ -51,7 +51,14 @@ int compare(const Scalar& a, const Scalar& b) {
 /// The record under evaluation. Its key and value are decoded lazily, at most once.
 class Filter::LazyRecord {
 public:
-    LazyRecord(const Filter& filter, const FilterInput& record) : filter_(filter), record_(record) {}
+    LazyRecord(const Filter& filter, const FilterInput& record) : filter_(filter), record_(record) {
+        key_.context = {record.schemas, find_schema_header(record.headers, RecordPart::key)};
+        value_.context = {record.schemas, find_schema_header(record.headers, RecordPart::value)};
+    }
+
+    std::optional<Decoded> undecodable() const {
+        return value_.undecodable ? value_.undecodable : key_.undecodable;
+    }
 
     /// Calls the predicate for each value of the operand. Returns true at the first match.
     template <class ScalarPredicate>
@@ -83,6 +90,8 @@ public:
 private:
     struct DecodedPayload {
         bool read = false;
+        DecodeContext context;
+        std::optional<Decoded> undecodable;
         std::optional<JsonTree> tree;
         Scalar plain; ///< Used if the payload is not JSON.
     };
@@ -96,7 +105,8 @@ private:
         if (!std::exchange(part.read, true)) {
             part.plain = {Scalar::Kind::null, "null"};
             if (bytes) {
-                Decoded decoded = decoder.decode(*bytes);
+                Decoded decoded = decoder.decode(*bytes, part.context);
+                if (decoded.is_undecodable_frame()) part.undecodable = decoded;
                 part.tree = decoded.tree();
                 if (!part.tree) part.plain = {Scalar::Kind::text, std::move(decoded.text)};
             }
@@ -111,9 +121,11 @@ private:
     DecodedPayload key_, value_;
 };
 
-bool Filter::matches(const FilterInput& record) const {
+bool Filter::matches(const FilterInput& record, std::optional<Decoded>* undecodable) const {
     LazyRecord subject(*this, record);
-    return evaluate(nodes_.size() - 1, subject);
+    const bool matched = evaluate(nodes_.size() - 1, subject);
+    if (undecodable) *undecodable = subject.undecodable();
+    return matched;
 }
 
 bool Filter::evaluate(std::size_t index, LazyRecord& subject) const {

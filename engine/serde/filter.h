@@ -21,6 +21,7 @@ struct FilterInput {
     std::vector<std::pair<std::string_view, std::optional<base::Bytes>>> headers;
     std::int32_t partition = 0;
     std::int64_t offset = 0, timestamp_ms = -1;
+    const SchemaCache* schemas = nullptr;
 };
 
 /// A filter syntax error and its byte offset.
@@ -58,7 +59,8 @@ public:
     /// Whether search text looks like a filter expression: "$.total" does, "$5" does not.
     static bool looks_like_filter(std::string_view text);
 
-    bool matches(const FilterInput& record) const;
+    /// Sets `undecodable` if the expression needed a framed key or value that could not be decoded.
+    bool matches(const FilterInput& record, std::optional<Decoded>* undecodable = nullptr) const;
     /// The source text of the expression.
     const std::string& text() const { return text_; }
     const Decoder& key_decoder() const { return key_; }

@@ -27,9 +27,13 @@ public:
     }
     /// Reads a member such as "key" or its variant "keyBase64". Returns nullopt if both are missing.
     std::optional<Payload> member(std::uint32_t object, const std::string& name) {
-        if (const auto found = json_.member(object, name)) return value(*found);
         if (const auto found = json_.member(object, name + "Base64")) return coded_value(*found);
+        if (const auto found = json_.member(object, name)) return value(*found);
         return {};
+    }
+    Payload decoded_form(const std::string& name) const {
+        const auto found = json_.member(0, name);
+        return found && json_.member(0, name + "Base64") ? payload_of(json_.raw(*found)) : std::nullopt;
     }
     template <class Number>
     void number(std::string_view name, std::optional<Number>& into) {
@@ -91,6 +95,8 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
     RecordDraft record;
     record.key = reader.member(0, "key").value_or(std::nullopt);
     record.value = reader.member(0, "value").value_or(std::nullopt);
+    record.key_json = reader.decoded_form("key");
+    record.value_json = reader.decoded_form("value");
     reader.headers(record);
     reader.number("timestamp", record.timestamp_ms);
     reader.number("partition", record.partition);

@@ -140,8 +140,9 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
         return found == column_names_.end() ? nullptr
                                             : &row[static_cast<std::size_t>(found - column_names_.begin())];
     };
-    constexpr std::string_view exported[] = {"topic", "partition",    "offset", "timestamp",      "time_utc",
-                                             "key",   "key_encoding", "value",  "value_encoding", "headers"};
+    constexpr std::string_view exported[] = {"topic",          "partition", "offset",       "timestamp",
+                                             "time_utc",       "key",       "key_encoding", "value",
+                                             "value_encoding", "headers",   "key_base64",   "value_base64"};
     const bool is_record = column("value") && std::ranges::all_of(column_names_, [&](std::string_view name) {
                                return std::ranges::count(exported, name) > 0;
                            });
@@ -166,10 +167,13 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
     for (const std::string name : {"key", "value"}) {
         const std::string* text = column(name);
         const std::string* encoding = column(name + "_encoding");
+        if (const std::string* bytes = column(name + "_base64"); bytes && encoding && *encoding == "decoded")
+            add(name + "Base64", quoted(*bytes));
         if (!text) continue;
         const bool null = encoding && *encoding == "null";
         const bool coded = encoding && *encoding == "base64";
-        add(coded ? name + "Base64" : name, null ? "null" : quoted(*text));
+        const bool decoded = encoding && *encoding == "decoded";
+        add(coded ? name + "Base64" : name, null ? "null" : decoded ? *text : quoted(*text));
     }
     for (const std::string_view name : {"headers", "timestamp", "partition"})
         if (const std::string* text = column(name); text && !text->empty()) add(name, *text);
@@ -180,7 +184,7 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
 
 void RecordFile::find_key(RecordDraft& record) const {
     if (!key_ || !record.value) return;
-    auto parsed = JsonTree::parse(std::string(base::as_text(*record.value)));
+    auto parsed = JsonTree::parse(std::string(base::as_text(record.value_json.value_or(*record.value))));
     const auto* json = std::get_if<JsonTree>(&parsed);
     const auto found = json ? key_->find(*json) : std::nullopt;
     record.key = found ? bytes_of_text(json->value(*found)) : std::nullopt;

@@ -3,6 +3,7 @@
 #include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/record_schemas.h"
 #include "app/ctl/record_text.h"
 #include "app/ctl/table.h"
 #include "kafka/client/group_reader.h"
@@ -26,7 +27,7 @@ struct ConsumeOptions {
     bool follow = false;
     bool as_json = false;
     RecordFormat format;
-    std::optional<serde::Decoder> key, value; ///< nullopt prints the raw bytes.
+    std::optional<serde::Decoder> key, value; ///< nullopt decodes only what has a schema in the registry.
 };
 
 /// Parses a non-negative integer option, if given. Prints a usage error and returns false if invalid.
@@ -109,6 +110,7 @@ std::optional<ConsumeOptions> parse_consume_options(const Invocation& call) {
     consume_options.query.limit = no_limit;
     consume_options.query.read_committed = call.has("--read-committed");
     consume_options.query.contains = call.value("--grep").value_or("");
+    if (!call.has("--raw")) consume_options.query.schemas = make_schema_resolver(call);
     consume_options.follow = call.has("--follow");
     consume_options.as_json = call.wants_json();
     if (const auto key = call.value("--key")) consume_options.query.key = to_byte_vector(*key);
@@ -139,13 +141,16 @@ public:
             if (remaining_records_ == 0) break;
             --remaining_records_;
             ++printed;
-            const DecodedKeyValue read{read_as(options_.key, record.key, record),
-                                       read_as(options_.value, record.value, record)};
+            const DecodedKeyValue read{read_as(serde::RecordPart::key, record),
+                                       read_as(serde::RecordPart::value, record)};
             if (options_.as_json)
                 append_json(out, options_.query.topic, record, read);
             else
                 options_.format.append(out, options_.query.topic, record, read);
         }
+        if (const auto& schemas = options_.query.schemas; schemas && schemas->undecodable > 0)
+            warn_once("Some records cannot be decoded, so matches may be missing. " +
+                      schemas->undecodable_reason);
         writable_ = out.empty() || write_stdout(out);
         return writable_ ? printed : 0;
     }
@@ -161,6 +166,10 @@ public:
     std::vector<client::ScanCursor> ends() { return std::move(end_cursors_); }
     int code() const {
         if (failure_) return report_error(*failure_, "topic " + options_.query.topic);
+        if (const auto& schemas = options_.query.schemas;
+            schemas && schemas->undecodable > 0 && options_.query.where)
+            return report_failure(
+                fmt::format("--where could not decode {}.", pluralize(schemas->undecodable, "record")));
         if (decode_failures_ > 0)
             return report_failure(fmt::format("{} not in the expected format; the first is {}.",
                                               decode_failures_ == 1
@@ -171,11 +180,25 @@ public:
     }
 
 private:
-    std::optional<serde::Decoded> read_as(const std::optional<serde::Decoder>& decoder,
-                                          const std::optional<base::Buffer>& part,
-                                          const client::ScanRecord& record) {
-        if (!decoder || !part) return {};
-        serde::Decoded read = decoder->decode(part->bytes());
+    /// Prints only the first warning, because the others usually have the same cause.
+    void warn_once(const std::string& message) {
+        if (!std::exchange(has_warned_, true)) (void)report_failure(message);
+    }
+
+    std::optional<serde::Decoded> read_as(serde::RecordPart which, const client::ScanRecord& record) {
+        const auto& decoder = which == serde::RecordPart::key ? options_.key : options_.value;
+        const auto& part = which == serde::RecordPart::key ? record.key : record.value;
+        const auto& schemas = options_.query.schemas;
+        const serde::DecodeContext context{schemas ? &schemas->cache() : nullptr,
+                                           serde::find_schema_header(record.headers, which)};
+        if (!part || (!decoder && !(schemas && serde::parse_frame(part->bytes(), context.schema_header))))
+            return {};
+        serde::Decoded read = decoder.value_or(serde::Decoder()).decode(part->bytes(), context);
+        if (schemas && read.schema && read.is_undecodable_frame())
+            warn_once(fmt::format("Partition {}, offset {} is not decoded. {}", record.partition,
+                                  record.offset, schemas->explain(read)));
+        if (!decoder && !(read.json && read.schema && read.schema->schema)) return {};
+        if (!decoder) return read;
         // With automatic detection, falling back to hex is not an error.
         if (read.tried.empty() || decoder->format() == serde::Format::automatic) return read;
         if (++decode_failures_ == 1)
@@ -188,6 +211,7 @@ private:
     const ConsumeOptions& options_;
     std::int64_t remaining_records_;
     bool writable_ = true;
+    bool has_warned_ = false;
     std::int64_t decode_failures_ = 0;
     std::string first_decode_failure_;
     std::optional<base::Error> failure_;
@@ -262,10 +286,11 @@ Commands consume_commands() {
           {"--max-messages", "N", "Exit after N records"},
           {"--partition", "N", "Read only this partition", true},
           {"--key", "TEXT", "Print only records with exactly this key"},
-          {"--grep", "TEXT", "Print only records whose key, value or headers contain these bytes (for decoded fields, use --where)"},
+          {"--grep", "TEXT", "Print only records whose key, value or headers contain this text, in their bytes or as decoded with the schema registry"},
           {"--where", "FILTER", "Print only records that match a filter, e.g. '$.status == \"shipped\" && $.total > 10'"},
           {"--key-format", "TYPE", "Decode keys as auto, text, json, int8 to int64, float, double (suffix -le for little-endian), uuid, hex, msgpack, avro:FILE, protobuf:FILE or protobuf:FILE#MESSAGE"},
           {"--value-format", "TYPE", "Decode values; takes the same types as --key-format"},
+          {"--raw", "", "Do not decode keys and values with the schema registry"},
           {"--read-committed", "", "Print only committed records (read_committed)"},
           {"--format", "FORMAT", "Output format: %s value, %k key, %h headers, %t topic, %p partition, %o offset, %T time in ms, %D time (default: %s\\n)"},
           line_output_option},

@@ -3,6 +3,7 @@
 #include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/record_schemas.h"
 #include "app/ctl/record_text.h"
 #include "app/ctl/table.h"
 
@@ -25,6 +26,8 @@ struct ProduceOptions {
     char end = '\n';
     bool whole = false;
     bool as_json = false;
+    std::optional<serde::Encoder> key_encoder, value_encoder;
+    std::int64_t samples = 0; ///< The number of records to generate instead of reading the input.
 };
 
 std::optional<ProduceOptions> parse_produce_options(const Invocation& call) {
@@ -56,14 +59,45 @@ std::optional<ProduceOptions> parse_produce_options(const Invocation& call) {
         return usage_error("--tombstone requires --key."), std::nullopt;
     if (options.prototype.key && !options.separator.empty())
         return usage_error("--key and --key-separator cannot be used together."), std::nullopt;
+    if (const auto text = call.value("--sample")) {
+        options.samples = integer(*text).value_or(0);
+        if (options.samples < 1 || !call.has("--value-subject") || call.has("--tombstone"))
+            return usage_error("--sample takes a positive number, requires --value-subject and excludes "
+                               "--tombstone."),
+                   std::nullopt;
+    }
     return options;
+}
+
+/// Encodes the JSON of the parts that have a subject. A null part stays null, or is generated with `rng`.
+base::Result<client::ProducerRecord> encode_record(const ProduceOptions& options,
+                                                   client::ProducerRecord record, base::Rng* rng = nullptr) {
+    for (const auto part : {serde::RecordPart::key, serde::RecordPart::value}) {
+        const bool is_key = part == serde::RecordPart::key;
+        const auto& encoder = is_key ? options.key_encoder : options.value_encoder;
+        auto& payload = is_key ? record.key : record.value;
+        if (!encoder || (!payload && !rng)) continue;
+        auto encoded = payload ? encoder->encode(base::as_text(*payload)) : encoder->encode_sample(*rng);
+        if (!encoded)
+            return base::Error(
+                kafka::ErrorCode::invalid_record,
+                fmt::format("cannot encode the {}: {}", is_key ? "key" : "value", describe(encoded.error())));
+        payload = std::move(*encoded);
+        // Deserializers would prefer a copied header to the new prefix.
+        std::erase_if(record.headers,
+                      [part](const auto& header) { return header.key == schema_header_name(part); });
+    }
+    return record;
 }
 
 base::Result<client::ProducerRecord> parse_input_record(const ProduceOptions& options,
                                                         std::string_view text) {
     client::ProducerRecord record = options.prototype;
     if (options.as_json) {
-        if (const auto read = parse_json_record(text, record); !read) return read.error();
+        if (const auto read = parse_json_record(text, record, options.key_encoder.has_value(),
+                                                options.value_encoder.has_value());
+            !read)
+            return read.error();
         return record;
     }
     const auto at = options.separator.empty() ? std::string_view::npos : text.find(options.separator);
@@ -119,6 +153,7 @@ public:
             if (end == std::string_view::npos && !last) break;
             ++record_number_;
             auto record = parse_input_record(options_, rest.substr(0, end));
+            if (record) record = encode_record(options_, std::move(*record));
             if (!record) {
                 send(std::move(records));
                 return report_failure(
@@ -130,6 +165,20 @@ public:
         }
         text.erase(0, text.size() - rest.size());
         return send(std::move(records));
+    }
+
+    /// Sends copies of the prototype without reading any input. See encode_record() for `rng`.
+    bool send_generated(std::int64_t count, base::Rng* rng) {
+        constexpr std::size_t chunk_size = 1000;
+        std::vector<client::ProducerRecord> records;
+        for (; count > 0; --count) {
+            auto record = encode_record(options_, options_.prototype, rng);
+            if (!record) return report_failure(record.error().detail + '.' + written()), false;
+            records.push_back(std::move(*record));
+            if ((count == 1 || records.size() == chunk_size) && !send(std::exchange(records, {})))
+                return false;
+        }
+        return true;
     }
 
     bool send(std::vector<client::ProducerRecord> records) {
@@ -164,13 +213,18 @@ private:
 };
 
 int produce(const Invocation& call) {
-    const auto options = parse_produce_options(call);
+    auto options = parse_produce_options(call);
     if (!options) return exit_usage;
     auto client = connect_client(call, local::AccessMode::write);
     if (!client) return client.error();
+    if (const int code = read_encoder(call, "key", options->key_encoder)) return code;
+    if (const int code = read_encoder(call, "value", options->value_encoder)) return code;
     RecordSender sender(**client, *options);
     if (call.has("--tombstone"))
-        return sender.send({options->prototype}) ? sender.report_total() : exit_failed;
+        return sender.send_generated(1, nullptr) ? sender.report_total() : exit_failed;
+    base::Rng rng = base::Rng::from_system();
+    if (options->samples > 0)
+        return sender.send_generated(options->samples, &rng) ? sender.report_total() : exit_failed;
     if (::isatty(STDIN_FILENO)) std::cerr << "Type one record per line. Press Ctrl+D to finish.\n";
     StdinReader input;
     std::string text;
@@ -198,10 +252,18 @@ Commands produce_commands() {
           {"--acks", "all|1|0", "Acknowledgements required for each write (default: all)"},
           {"--compression", "none|gzip|snappy|lz4|zstd", "Compression codec for batches (default: none)"},
           {"--json", "", "Read one JSON object per line, in the format of `consume -o json`"},
+          {"--value-subject", "NAME", "Encode each value, given as JSON, with this subject's schema"},
+          {"--value-version", "N", "Use this version of the value's subject (default: latest)"},
+          {"--value-message", "NAME", "Use this Protobuf message for values (default: the first)"},
+          {"--key-subject", "NAME", "Encode each key, given as JSON, with this subject's schema"},
+          {"--key-version", "N", "Use this version of the key's subject (default: latest)"},
+          {"--key-message", "NAME", "Use this Protobuf message for keys (default: the first)"},
+          {"--sample", "N", "Generate N random records from the schemas, without reading input"},
           {"--null", "", "Delimit records with a NUL byte instead of a newline"},
           {"--whole", "", "Send the whole input as one record"},
           {"--tombstone", "", "Send one record with a null value for --key, without reading input"}},
          "  ripariumctl produce orders --key-separator : < orders.txt\n"
+         "  ripariumctl produce orders --value-subject orders-value --sample 100\n"
          "  ripariumctl consume orders -o json | ripariumctl produce copy --json"},
     };
 }

@@ -1,5 +1,7 @@
 // ripariumctl workload: runs load generators against any Kafka cluster.
 
+#include "api/commands/schema_commands.h"
+#include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
@@ -112,6 +114,7 @@ std::optional<std::vector<api::StartLoadGenerators>> parse_generator_plans(const
     api::ProducerPlan writes;
     writes.topic = call.arguments[0];
     writes.rate = rate;
+    writes.value_subject = call.value("--value-subject").value_or("");
     writes.size = static_cast<std::int32_t>(size);
     writes.keys = static_cast<std::int32_t>(keys);
     if (call.has("--transactional")) writes.delivery = api::Delivery::transactional;
@@ -155,6 +158,12 @@ int workload(const Invocation& call) {
     const auto connection = generator_connection(*access);
     if (!connection) return report_failure(connection.error().detail);
     const std::string& bootstrap = connection->bootstrap_servers;
+    std::optional<api::SchemaResponse> schema;
+    if (const auto subject = call.value("--value-subject")) {
+        auto found = BlockingSession(call).request<api::SchemaResponse>(api::GetSchema{.subject = *subject});
+        if (!found) return report_failure(found.error().detail);
+        schema = std::move(*found);
+    }
     sigset_t ends;
     sigemptyset(&ends);
     sigaddset(&ends, SIGINT);
@@ -167,7 +176,8 @@ int workload(const Invocation& call) {
         feed, [](const api::EventBody&) {}, 0);
     load_generators.set_security(connection->security);
     for (const api::StartLoadGenerators& plan : *plans)
-        if (const auto started = load_generators.start(plan, bootstrap); !started)
+        if (const auto started = load_generators.start(plan, bootstrap, schema ? &*schema : nullptr);
+            !started)
             return usage_error(started.error().detail);
     stats.take(feed);
     const Instant end = std::chrono::steady_clock::now() + std::chrono::milliseconds(std::llround(*lasts));
@@ -204,6 +214,7 @@ Commands workload_commands() {
         {section::kafka, "workload", "TOPIC", "Generate load with a producer and a consumer group", Target::brokers, workload,
          {{"--rate", "N", "Records per second, or 0 for unlimited (default: 100)"},
           {"--size", "N", "Record size in bytes (default: the size of a sample order)"},
+          {"--value-subject", "NAME", "Produce random records of this subject's latest schema instead of sample orders"},
           {"--keys", "N", "Number of distinct keys, or 0 for no keys (default: 1000)"},
           {"--transactional", "", "Produce in transactions"},
           {"--consumers", "N", "Number of consumers in the group (default: 1)"},

@@ -38,6 +38,8 @@ struct FrameInfo {
     SchemaId id;                   ///< Not for a single object.
     std::uint64_t fingerprint = 0; ///< Only for a single object.
     bool compressed = false;       ///< Only for Glue.
+    /// Probably not a frame: the data has the size of a 64-bit number, or an implausible ID.
+    bool doubtful = false;
 };
 
 /// Refers to the bytes that were passed to parse_frame().

@@ -1,5 +1,6 @@
 #include "services/workload/load_generators.h"
 
+#include "api/commands/schema_conversions.h"
 #include "base/niceness.h"
 #include "services/workload/consumer.h"
 #include "services/workload/producer.h"
@@ -29,6 +30,8 @@ std::string validate_plan(const api::ProducerPlan& plan) {
     if (plan.size != 0 && (plan.size < Plan::min_size || plan.size > Plan::max_size))
         return fmt::format("The record size must be between {} and {} bytes.", Plan::min_size,
                            Plan::max_size);
+    if (plan.size != 0 && !plan.value_subject.empty())
+        return "The record size cannot be set for records of a schema.";
     if (plan.keys < 0) return "The number of keys must not be negative.";
     if (plan.acks < -1 || plan.acks > 1) return "acks must be all, 1 or 0.";
     if (plan.timeout_ms < 1000) return "The delivery timeout must be at least one second.";
@@ -60,7 +63,8 @@ struct LoadGenerators::LoadGenerator {
         if (thread.joinable()) thread.join();
     }
 
-    const api::LoadGeneratorRow row; ///< The initial row.
+    const api::LoadGeneratorRow row;               ///< The initial row.
+    std::shared_ptr<const serde::Encoder> encoder; ///< Null for sample orders.
     std::atomic<LoadGeneratorState> state = LoadGeneratorState::starting;
     RunControl control;
     Report report; ///< Used only by its thread.
@@ -93,7 +97,8 @@ std::string LoadGenerators::unique_name(const std::string& wanted, bool numbered
         if (std::string name = fmt::format("{}-{}", wanted, number); !taken(name)) return name;
 }
 
-base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command, const std::string& bootstrap) {
+base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command, const std::string& bootstrap,
+                                     const api::SchemaResponse* value_schema) {
     const std::string error = std::visit([](const auto& plan) { return validate_plan(plan); }, command.plan);
     if (!error.empty()) return invalid_generator_error(error);
     if (command.name.empty()) return invalid_generator_error("A load generator needs a name.");
@@ -103,13 +108,19 @@ base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command, co
     if (generators_.size() + static_cast<std::size_t>(command.count) > max_generators)
         return invalid_generator_error(fmt::format(
             "There are already {} load generators. Remove some stopped ones.", generators_.size()));
+    std::shared_ptr<const serde::Encoder> encoder;
+    if (value_schema) {
+        auto created = api::to_encoder(*value_schema);
+        if (!created) return created.error();
+        encoder = std::make_shared<const serde::Encoder>(std::move(*created));
+    }
     for (std::int32_t i = 0; i < command.count; ++i)
-        launch(++last_id_, unique_name(command.name, command.count > 1), command.plan, bootstrap);
+        launch(++last_id_, unique_name(command.name, command.count > 1), command.plan, bootstrap, encoder);
     return {};
 }
 
 void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGeneratorPlan plan,
-                            const std::string& bootstrap) {
+                            const std::string& bootstrap, std::shared_ptr<const serde::Encoder> encoder) {
     api::LoadGeneratorRow row;
     row.id = id;
     row.name = std::move(name);
@@ -125,11 +136,12 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
     generator = std::make_unique<LoadGenerator>(row, publish);
     feed_.put(row);
     LoadGenerator& one = *generator;
+    one.encoder = std::move(encoder);
     one.thread = std::thread([this, &one, bootstrap, security = security_] {
         base::set_niceness(niceness_);
         const GeneratorContext context{one.control, one.report, audit_, bootstrap, security};
         if (const auto* producer = std::get_if<api::ProducerPlan>(&one.row.plan))
-            Producer(*producer, context).run();
+            Producer(*producer, context, one.encoder.get()).run();
         else
             Consumer(std::get<api::ConsumerPlan>(one.row.plan), context).run();
     });
@@ -145,7 +157,7 @@ base::Result<> LoadGenerators::apply_control(const api::ControlLoadGenerator& co
     case LoadGeneratorAction::start:
         if (!ended) return invalid_generator_error("The load generator is still running.");
         if (bootstrap.empty()) return invalid_generator_error("The cluster is not running. Start it first.");
-        launch(command.id, one.row.name, one.row.plan, bootstrap);
+        launch(command.id, one.row.name, one.row.plan, bootstrap, one.encoder);
         return {};
     case LoadGeneratorAction::forget:
         if (!ended) return invalid_generator_error("The load generator is still running. Stop it first.");

@@ -13,6 +13,13 @@
 #include <map>
 #include <memory>
 
+namespace api {
+struct SchemaResponse;
+}
+namespace serde {
+class Encoder;
+}
+
 namespace workload {
 
 class LoadGenerators {
@@ -29,8 +36,10 @@ public:
     using Security = std::vector<std::pair<std::string, std::string>>;
     void set_security(Security security) { security_ = std::move(security); }
 
-    /// `bootstrap` has the form "host:port,host:port".
-    base::Result<> start(const api::StartLoadGenerators& command, const std::string& bootstrap);
+    /// `bootstrap` has the form "host:port,host:port". `value_schema` is that of the plan's value_subject, if
+    /// it has one. A generator keeps it when it is restarted.
+    base::Result<> start(const api::StartLoadGenerators& command, const std::string& bootstrap,
+                         const api::SchemaResponse* value_schema = nullptr);
     base::Result<> apply_control(const api::ControlLoadGenerator& command, const std::string& bootstrap);
     /// Neither waits for them to exit.
     void stop_all();
@@ -39,7 +48,8 @@ public:
 private:
     struct LoadGenerator;
 
-    void launch(std::int32_t id, std::string name, api::LoadGeneratorPlan plan, const std::string& bootstrap);
+    void launch(std::int32_t id, std::string name, api::LoadGeneratorPlan plan, const std::string& bootstrap,
+                std::shared_ptr<const serde::Encoder> encoder);
     std::string unique_name(const std::string& wanted, bool numbered) const;
 
     api::Feed& feed_;

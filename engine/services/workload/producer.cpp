@@ -37,8 +37,9 @@ Settings settings_of(const api::ProducerPlan& plan, const std::string& name) {
 
 } // namespace
 
-Producer::Producer(const api::ProducerPlan& plan, const GeneratorContext& context)
-    : plan_(plan), context_(context), control_(context.control), report_(context.report),
+Producer::Producer(const api::ProducerPlan& plan, const GeneratorContext& context,
+                   const serde::Encoder* encoder)
+    : plan_(plan), context_(context), encoder_(encoder), control_(context.control), report_(context.report),
       rng_(base::Rng::from_system()), orders_(base::Rng::from_system()),
       rate_limiter_(plan.rate, clock_.now()), events_(context.report) {}
 
@@ -140,16 +141,25 @@ std::int32_t Producer::partition_of(const std::string& key) {
     return next_partition_;
 }
 
+std::optional<std::string> Producer::next_value(const std::string& customer) {
+    if (!encoder_) return orders_.order(customer, clock_.wall_ms(), plan_.size);
+    const auto sample = encoder_->encode_sample(rng_);
+    if (sample) return std::string(base::as_text(*sample));
+    report_.add_error("Cannot generate a record of the schema", serde::describe(sample.error()));
+    return {};
+}
+
 bool Producer::send_one() {
     const std::string customer = orders_.customer(plan_.keys > 0 ? plan_.keys : 1000);
     const std::string key = plan_.keys > 0 ? customer : std::string();
-    std::string value = orders_.order(customer, clock_.wall_ms(), plan_.size);
+    auto value = next_value(customer);
+    if (!value) return false;
     const std::int32_t partition = partition_of(key);
     std::int64_t& sequence = sequences_[static_cast<std::size_t>(partition)];
     std::unique_ptr<RdKafka::Headers> headers(RdKafka::Headers::create());
     headers->add(number_header, number_text({run_id_, sequence}));
     const RdKafka::ErrorCode error = client_->produce(
-        plan_.topic, partition, RdKafka::Producer::RK_MSG_COPY, value.data(), value.size(),
+        plan_.topic, partition, RdKafka::Producer::RK_MSG_COPY, value->data(), value->size(),
         key.empty() ? nullptr : key.data(), key.size(), 0, headers.get(), reinterpret_cast<void*>(sequence));
     if (error == RdKafka::ERR__QUEUE_FULL) return false;
     if (error == RdKafka::ERR__STATE || error == RdKafka::ERR__FATAL) {

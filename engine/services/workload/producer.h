@@ -3,6 +3,7 @@
 // thread.
 
 #include "base/rng.h"
+#include "serde/schema/encoder.h"
 #include "services/workload/audit.h"
 #include "services/workload/client.h"
 #include "services/workload/pace.h"
@@ -12,7 +13,8 @@ namespace workload {
 
 class Producer final : private RdKafka::DeliveryReportCb {
 public:
-    Producer(const api::ProducerPlan& plan, const GeneratorContext& context);
+    /// With an `encoder`, the values are samples of its schema instead of orders.
+    Producer(const api::ProducerPlan& plan, const GeneratorContext& context, const serde::Encoder* encoder);
     /// Runs until it is stopped or killed, or the client cannot be created.
     void run();
 
@@ -26,6 +28,7 @@ private:
     void produce_step();
     bool send_due();
     bool send_one();
+    std::optional<std::string> next_value(const std::string& customer);
     std::int32_t partition_of(const std::string& key);
     void dr_cb(RdKafka::Message& message) override;
     void record_delivery(std::int32_t partition, std::int64_t sequence, std::int64_t latency_us);
@@ -41,6 +44,7 @@ private:
 
     const api::ProducerPlan plan_;
     const GeneratorContext context_;
+    const serde::Encoder* encoder_;
     RunControl& control_;
     Report& report_;
     base::SystemClock clock_;

@@ -90,8 +90,9 @@ Awaitable<void> run_operation(ConnectionPtr connection, Operation operation, std
 
 } // namespace
 
-AdminService::AdminService(net::Loop& loop, const base::Clock& clock, router::Responder& responder)
-    : loop_(loop), clock_(clock), responder_(responder) {}
+AdminService::AdminService(net::Loop& loop, const base::Clock& clock, router::Responder& responder,
+                           router::CommandRouter& schema_commands)
+    : loop_(loop), clock_(clock), responder_(responder), schema_commands_(schema_commands) {}
 
 AdminService::~AdminService() {
     disconnect();
@@ -189,7 +190,8 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
 void AdminService::register_record_commands(router::CommandRouter& router) {
     add_handler<api::ProduceRecord>(router, produce_record);
     add_handler<api::ProduceRecords>(router, produce_records);
-    add_handler<api::ScanRecords>(router, scan_records);
+    add_handler<api::ScanRecords>(
+        router, std::bind_front(scan_records, router::SchemaFetcher{schema_commands_, responder_}));
     add_handler<api::CancelScan>(router, cancel_scan);
     add_handler<api::PauseScan>(router, pause_scan);
     add_query<api::CountByTime>(router, count_records_by_time);

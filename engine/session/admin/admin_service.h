@@ -18,7 +18,9 @@ using OperationCallback = std::function<void(const base::Result<>&)>;
 
 class AdminService final : public router::Service {
 public:
-    AdminService(net::Loop& loop, const base::Clock& clock, router::Responder& responder);
+    /// Scans send GetSchema to `schema_commands`.
+    AdminService(net::Loop& loop, const base::Clock& clock, router::Responder& responder,
+                 router::CommandRouter& schema_commands);
     ~AdminService() override;
 
     void register_commands(router::CommandRouter& router) override;
@@ -53,6 +55,7 @@ private:
     net::Loop& loop_;
     const base::Clock& clock_;
     router::Responder& responder_;
+    router::CommandRouter& schema_commands_;
     std::shared_ptr<ConnectionState> connection_; ///< Null while disconnected.
 };
 

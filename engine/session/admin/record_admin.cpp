@@ -1,6 +1,8 @@
 #include "session/admin/record_admin.h"
 
+#include "api/commands/schema_conversions.h"
 #include "kafka/client/scan/record_times.h"
+#include "kafka/client/scan/schema_resolver.h"
 
 namespace admin {
 
@@ -116,7 +118,7 @@ client::ScanQuery::Order to_client(api::RecordOrder order) {
     return order == api::RecordOrder::time ? Order::time : Order::written;
 }
 
-api::RecordsResponse to_api(client::ScanPage& page) {
+api::RecordsResponse to_api(client::ScanPage& page, client::SchemaResolver* schemas) {
     api::RecordsResponse response;
     for (client::ScanRecord& record : page.records) response.records.push_back(to_api(record));
     response.scanned = page.scanned;
@@ -128,6 +130,10 @@ api::RecordsResponse to_api(client::ScanPage& page) {
     if (page.failure) response.failure = api::Failed{page.failure->code, page.failure->detail};
     response.next = to_api(page.next);
     response.ends = to_api(page.ends);
+    if (!schemas) return response;
+    response.schemas = schemas->take_new();
+    response.undecodable = schemas->undecodable;
+    response.undecodable_reason = schemas->undecodable_reason;
     return response;
 }
 
@@ -174,16 +180,25 @@ void produce_records(const ConnectionPtr& connection, api::RequestId request_id,
     connection->spawn(produce_all(connection, request_id, std::move(command)));
 }
 
-void scan_records(const ConnectionPtr& connection, api::RequestId request_id,
-                  const api::ScanRecords& command) {
-    const auto on_page = [weak = std::weak_ptr(connection), request_id](client::ScanPage page) {
+void scan_records(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
+                  api::RequestId request_id, const api::ScanRecords& command) {
+    const auto fetch = [fetcher, weak = std::weak_ptr(connection)](const serde::SchemaId& id,
+                                                                   const auto& done) {
+        if (const auto state = weak.lock(); !state || state->closed)
+            return done(api::to_lookup(id, connection_closed()));
+        fetcher.fetch({.id = id}, [id, done](const auto& response) { done(api::to_lookup(id, response)); });
+    };
+    client::ScanQuery query = to_client(command);
+    if (command.resolve_schemas) query.schemas = std::make_shared<client::SchemaResolver>(fetch);
+    const auto on_page = [weak = std::weak_ptr(connection), request_id,
+                          schemas = query.schemas](client::ScanPage page) {
         const auto state = weak.lock();
         if (!state || !state->unfinished.contains(request_id)) return;
-        if (!page.finished) return state->responder.respond(request_id, to_api(page));
+        if (!page.finished) return state->responder.respond(request_id, to_api(page, schemas.get()));
         state->scans.erase(request_id);
-        state->finish(request_id, to_api(page));
+        state->finish(request_id, to_api(page, schemas.get()));
     };
-    connection->scans[request_id] = client::Scan::start(connection->client, to_client(command), on_page);
+    connection->scans[request_id] = client::Scan::start(connection->client, std::move(query), on_page);
 }
 
 void cancel_scan(const ConnectionPtr& connection, api::RequestId request_id, const api::CancelScan& command) {

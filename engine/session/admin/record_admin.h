@@ -4,13 +4,14 @@
 
 #include "api/commands/record_commands.h"
 #include "session/admin/admin_connection_state.h"
+#include "session/router/schema_fetcher.h"
 
 namespace admin {
 
 void produce_record(const ConnectionPtr& connection, api::RequestId request_id, api::ProduceRecord command);
 void produce_records(const ConnectionPtr& connection, api::RequestId request_id, api::ProduceRecords command);
-void scan_records(const ConnectionPtr& connection, api::RequestId request_id,
-                  const api::ScanRecords& command);
+void scan_records(const router::SchemaFetcher& fetcher, const ConnectionPtr& connection,
+                  api::RequestId request_id, const api::ScanRecords& command);
 void cancel_scan(const ConnectionPtr& connection, api::RequestId request_id, const api::CancelScan& command);
 void pause_scan(const ConnectionPtr& connection, api::RequestId request_id, const api::PauseScan& command);
 

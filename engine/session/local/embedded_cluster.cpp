@@ -38,7 +38,7 @@ struct EmbeddedCluster::Services {
 
     ClusterContext cluster;
     ClusterApprovals approvals{cluster};
-    admin::AdminService admin{cluster.control, cluster.clock, cluster.responder};
+    admin::AdminService admin{cluster.control, cluster.clock, cluster.responder, cluster.commands};
     EncryptionService encryption{cluster, approvals};
     AccountService account{cluster};
     SecurityService security{cluster, approvals, account, admin};

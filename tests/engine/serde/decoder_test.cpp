@@ -101,11 +101,11 @@ private slots:
     void schema_registry_framing_is_recognised_without_a_schema() {
         const Decoded json = Decoder().decode(base::as_bytes(bytes("0000000007") + "{\"a\":1}"));
         QCOMPARE(json.text, std::string("{\"a\":1}"));
-        QCOMPARE(json.schema_id.value_or(-1), 7);
+        QCOMPARE(std::get<std::int32_t>(json.frame.value().id), 7);
         const Decoded other = Decoder().decode(base::as_bytes(bytes("0000000107") + "\x06"
                                                                                     "foo"));
         QCOMPARE(other.format, Format::hex);
-        QCOMPARE(other.schema_id.value_or(-1), 263);
+        QCOMPARE(std::get<std::int32_t>(other.frame.value().id), 263);
         QVERIFY(other.tried.at(0).problem.why == Problem::Why::no_schema);
     }
     void avro_is_read_with_its_schema() {
@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(decoder(spec).decode(base::as_bytes(order)).text, expected);
         const Decoded framed = decoder(spec).decode(base::as_bytes(bytes("0000000009") + order));
         QCOMPARE(framed.text, expected);
-        QCOMPARE(framed.schema_id.value_or(-1), 9);
+        QCOMPARE(std::get<std::int32_t>(framed.frame.value().id), 9);
         QVERIFY(framed.tree().has_value());
         const Decoded broken = decoder(spec).decode(base::as_bytes(order.substr(0, 9)));
         QCOMPARE(broken.format, Format::hex);

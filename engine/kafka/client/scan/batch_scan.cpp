@@ -1,6 +1,7 @@
 #include "kafka/client/scan/batch_scan.h"
 
 #include "kafka/client/scan/aborted_txn_tracker.h"
+#include "kafka/client/scan/schema_resolver.h"
 #include "kafka/records/control.h"
 #include "kafka/records/reader.h"
 #include "serde/filter.h"
@@ -22,7 +23,31 @@ bool contains_text(base::Bytes bytes, std::string_view text) {
            memmem(bytes.data(), bytes.size(), text.data(), text.size()) != nullptr;
 }
 
-bool matches_where(const RecordView& record, const serde::Filter& where, std::int32_t partition) {
+bool needs_schemas(const RecordView& record, SchemaResolver& schemas) {
+    bool needed = false;
+    for (const auto part : {serde::RecordPart::value, serde::RecordPart::key})
+        if (const auto& bytes = part == serde::RecordPart::key ? record.key : record.value)
+            needed |= schemas.needs_lookup(part, *bytes, serde::find_schema_header(record.headers, part));
+    return needed;
+}
+
+bool decoded_text_contains(const RecordView& record, const ScanFilter& filter,
+                           std::optional<serde::Decoded>& undecodable) {
+    for (const auto part : {serde::RecordPart::key, serde::RecordPart::value}) {
+        const auto& bytes = part == serde::RecordPart::key ? record.key : record.value;
+        const auto header = serde::find_schema_header(record.headers, part);
+        if (!bytes || !serde::parse_frame(*bytes, header)) continue;
+        serde::Decoded decoded = serde::Decoder().decode(*bytes, {&filter.schemas->cache(), header});
+        if (decoded.frame && decoded.tried.empty() &&
+            contains_text(base::as_bytes(decoded.text), filter.contains))
+            return true;
+        if (decoded.is_undecodable_frame()) undecodable = std::move(decoded);
+    }
+    return false;
+}
+
+bool matches_where(const RecordView& record, const ScanFilter& filter, std::int32_t partition,
+                   std::optional<serde::Decoded>& undecodable) {
     serde::FilterInput parts;
     parts.key = record.key;
     parts.value = record.value;
@@ -31,20 +56,35 @@ bool matches_where(const RecordView& record, const serde::Filter& where, std::in
     parts.partition = partition;
     parts.offset = record.offset;
     parts.timestamp_ms = record.timestamp;
-    return where.matches(parts);
+    if (filter.schemas) parts.schemas = &filter.schemas->cache();
+    return filter.where->matches(parts, &undecodable);
 }
 
-bool matches(const RecordView& record, const ScanFilter& filter, std::int32_t partition) {
+bool matches(const RecordView& record, const ScanFilter& filter, std::int32_t partition,
+             std::optional<serde::Decoded>& undecodable) {
     if (filter.key && !(record.key && std::ranges::equal(*record.key, *filter.key))) return false;
-    if (filter.where && !matches_where(record, *filter.where, partition)) return false;
+    if (filter.where && !matches_where(record, filter, partition, undecodable)) return false;
     const std::string_view text = filter.contains;
     if (text.empty()) return true;
     if (record.key && contains_text(*record.key, text)) return true;
     if (record.value && contains_text(*record.value, text)) return true;
+    if (filter.schemas && decoded_text_contains(record, filter, undecodable)) return true;
     return std::any_of(record.headers.begin(), record.headers.end(), [&](const records::HeaderView& header) {
         return contains_text(base::as_bytes(header.key), text) ||
                (header.value && contains_text(*header.value, text));
     });
+}
+
+/// Like matches(), but notes in `result` what the record needs from the schema registry.
+bool matches_with_schemas(const RecordView& record, const ScanFilter& filter, std::int32_t partition,
+                          BatchScan& result) {
+    if (filter.schemas && needs_schemas(record, *filter.schemas)) result.needs_schemas = true;
+    if (result.needs_schemas) return false;
+    std::optional<serde::Decoded> undecodable;
+    if (matches(record, filter, partition, undecodable)) return true;
+    if (filter.schemas && undecodable && ++result.undecodable == 1)
+        result.undecodable_reason = filter.schemas->explain(*undecodable);
+    return false;
 }
 
 /// Copies the bytes, so that a small record in the GUI does not keep a large batch alive.
@@ -136,7 +176,7 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
         if (view.offset < position.next || view.offset >= position.end) return;
         ++result.scanned;
         const std::int64_t rank = rank_of(view, filter, position);
-        if (!matches(view, filter, position.partition)) return;
+        if (!matches_with_schemas(view, filter, position.partition, result)) return;
         ++result.matched;
         if (view.timestamp < filter.from_ms || view.timestamp > filter.to_ms) return;
         ScanRecord& record = result.found.emplace_back(record_of(view, header, position.partition, rank));

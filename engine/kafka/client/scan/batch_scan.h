@@ -37,6 +37,7 @@ struct ScanFilter {
     std::string_view contains;
     std::optional<base::Bytes> key;
     std::shared_ptr<const serde::Filter> where;
+    SchemaResolver* schemas = nullptr;
     std::int64_t from_ms = min_time_ms, to_ms = max_time_ms; ///< Inclusive timestamp range.
     bool by_time = false;                                    ///< Sort by timestamp instead of write order.
     bool read_committed = false;
@@ -53,6 +54,10 @@ struct BatchScan {
     std::vector<ScanRecord> found;  ///< in offset order
     std::int64_t scanned = 0;
     std::int64_t matched = 0; ///< Matches before the timestamp filter.
+    /// Lookups were queued. Discard this result, and scan from the same position when they have finished.
+    bool needs_schemas = false;
+    std::int64_t undecodable = 0; ///< As in SchemaResolver.
+    std::string undecodable_reason;
 
     BatchScan() = default;
 };

@@ -29,6 +29,7 @@ Scan::State::State(std::shared_ptr<ClusterClient::State> c, ScanQuery q, OnPage 
     filter.contains = query.contains;
     if (query.key) filter.key = base::Bytes(*query.key);
     filter.where = query.where;
+    filter.schemas = query.schemas.get();
     filter.read_committed = query.read_committed;
     filter.control = query.control;
     filter.mark_aborted = query.mark_aborted;

@@ -2,6 +2,7 @@
 
 #include "io/net/completion_token.h"
 #include "kafka/client/scan/scan_state.h"
+#include "kafka/client/scan/schema_resolver.h"
 
 #include <boost/asio/co_spawn.hpp>
 
@@ -262,7 +263,9 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
                 collect_records(*at, BatchScan(), live);
                 continue;
             }
-            auto scan = scan_partition(*at, data);
+            bytes_read += static_cast<std::int64_t>(data.records.size());
+            auto scan = co_await scan_with_schemas(*at, data);
+            if (stopping) continue;
             if (scan) expanded_bytes += scan->expanded_bytes;
             if (scan)
                 collect_records(*at, std::move(*scan), live);
@@ -297,7 +300,6 @@ Awaitable<base::Result<>> Scan::State::skip_to_start(ScanPosition& position) {
 base::Result<BatchScan> Scan::State::scan_partition(ScanPosition& position,
                                                     const wire::FetchResponse::PartitionData& data) {
     if (data.error_code != 0) return broker_error(data.error_code);
-    bytes_read += static_cast<std::int64_t>(data.records.size());
     const bool at_end = data.high_watermark <= position.next;
     const bool at_stable_end = uses_read_committed(position) && data.last_stable_offset <= position.next;
     const bool goes_beyond = at_stable_end && !at_end && !query.read_committed;
@@ -309,6 +311,34 @@ base::Result<BatchScan> Scan::State::scan_partition(ScanPosition& position,
     position.beyond_stable =
         (data.records.size() == 0 && goes_beyond) || (position.beyond_stable && query.start != Start::live);
     return scan;
+}
+
+Awaitable<base::Result<BatchScan>>
+Scan::State::scan_with_schemas(ScanPosition& position, const wire::FetchResponse::PartitionData& data) {
+    if (!query.schemas) co_return scan_partition(position, data);
+    SchemaResolver& schemas = *query.schemas;
+    schemas.expire_failures(std::chrono::steady_clock::now());
+    const ScanPosition start = position;
+    auto scan = scan_partition(position, data);
+    while (scan && scan->needs_schemas) {
+        position = start;
+        schemas.resolve([weak = weak_from_this()] {
+            if (const auto self = weak.lock()) self->wake.cancel();
+        });
+        while (!stopping && schemas.is_busy()) co_await wake.async_wait(net::awaiting);
+        if (stopping) co_return BatchScan();
+        scan = scan_partition(position, data);
+    }
+    if (!scan || scan->undecodable == 0) co_return std::move(scan);
+    if (query.where && schemas.is_unavailable()) {
+        failure = base::Error(kafka::ErrorCode::resource_not_found,
+                              "The filter needs the schema registry. " + scan->undecodable_reason);
+        stop_reading();
+        co_return BatchScan();
+    }
+    if (schemas.undecodable == 0) schemas.undecodable_reason = scan->undecodable_reason;
+    schemas.undecodable += scan->undecodable;
+    co_return std::move(scan);
 }
 
 /// Whether the previous by-time page included this record. Breaks ties within one millisecond.

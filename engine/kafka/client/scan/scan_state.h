@@ -70,6 +70,9 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     wire::FetchRequest request_for(const Reader& reader, std::size_t group) const;
     base::Result<BatchScan> scan_partition(ScanPosition& position,
                                            const wire::FetchResponse::PartitionData& data);
+    /// Like scan_partition(), but waits for the schemas that the records name.
+    Awaitable<base::Result<BatchScan>> scan_with_schemas(ScanPosition& position,
+                                                         const wire::FetchResponse::PartitionData& data);
     void collect_records(ScanPosition& position, BatchScan scan, std::vector<ScanRecord>& live);
     bool was_on_previous_page(const ScanRecord& record) const;
     /// Stops all readers and cancels pending fetches.

@@ -1,6 +1,7 @@
 #include "session/local/services/workload_service.h"
 
 #include "base/log.h"
+#include "session/router/schema_fetcher.h"
 
 namespace local {
 
@@ -11,10 +12,17 @@ WorkloadService::WorkloadService(ClusterContext& cluster, SecurityService& secur
           cluster.options.load_generator_niceness) {}
 
 void WorkloadService::register_commands(router::CommandRouter& router) {
-    router.add_immediate<api::StartLoadGenerators>(cluster_.when_running(),
-                                                   [this](const api::StartLoadGenerators& command) {
-                                                       return load_generators_.start(command, bootstrap_);
-                                                   });
+    const router::SchemaFetcher schemas{router, cluster_.responder};
+    router.add<api::StartLoadGenerators>(
+        cluster_.when_running(),
+        [this, schemas](api::RequestId request_id, const api::StartLoadGenerators& command) {
+            schemas.start_with_schema(request_id, command.plan,
+                                      [this, command](const api::SchemaResponse* schema) {
+                                          if (auto running = cluster_.when_running()(); !running)
+                                              return running;
+                                          return load_generators_.start(command, bootstrap_, schema);
+                                      });
+        });
     router.add_immediate<api::ControlLoadGenerator>({}, [this](const api::ControlLoadGenerator& command) {
         return load_generators_.apply_control(command, bootstrap_);
     });

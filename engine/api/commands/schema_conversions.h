@@ -1,0 +1,28 @@
+#pragma once
+// Converts the response to GetSchema for the decoders and encoders. Any thread. The functions are inline, so
+// that this library does not link serde.
+
+#include "api/commands/schema_commands.h"
+#include "serde/schema/encoder.h"
+#include "serde/schema/schema_cache.h"
+
+namespace api {
+
+inline serde::SchemaLookup to_lookup(const serde::SchemaId& id,
+                                     const base::Result<SchemaResponse>& response) {
+    using Status = serde::SchemaLookup::Status;
+    if (response)
+        return {id, Status::found, {}, response->schema.subject, response->schema.version, response->source};
+    serde::SchemaLookup lookup{.id = id, .status = Status::unavailable, .error = response.error().detail};
+    if (response.error().code == kafka::ErrorCode::resource_not_found) lookup.status = Status::not_found;
+    if (response.error().code == kafka::ErrorCode::unsupported_version) lookup.status = Status::no_registry;
+    if (response.error().code == kafka::ErrorCode::invalid_request) lookup.status = Status::unusable;
+    return lookup;
+}
+
+inline base::Result<serde::Encoder> to_encoder(const SchemaResponse& response) {
+    return serde::Encoder::create(response.source, response.glue ? serde::SchemaId(response.schema.guid)
+                                                                 : serde::SchemaId(response.schema.id));
+}
+
+} // namespace api
