@@ -13,6 +13,11 @@ target_link_libraries(riparium_net_echo PRIVATE riparium_net)
 add_executable(riparium_compaction_bench EXCLUDE_FROM_ALL compaction.cpp)
 target_link_libraries(riparium_compaction_bench PRIVATE riparium_storage)
 
+# The speed at which the record browser decodes Avro.
+add_executable(riparium_decoding_bench EXCLUDE_FROM_ALL decoding.cpp)
+target_include_directories(riparium_decoding_bench PRIVATE "${CMAKE_SOURCE_DIR}")
+target_link_libraries(riparium_decoding_bench PRIVATE riparium_api riparium_serde)
+
 # The CPU cost of TLS handshakes and bulk encryption.
 add_executable(riparium_tls_bench EXCLUDE_FROM_ALL tls.cpp)
 target_link_libraries(riparium_tls_bench PRIVATE riparium_net)

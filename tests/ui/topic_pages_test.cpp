@@ -406,7 +406,8 @@ private slots:
         QCOMPARE(context.sent<api::CreateTopic>().at(0).second.configs.at("segment.ms"), "60000");
     }
     void null_can_be_selected_and_differs_from_an_empty_value() {
-        ui::PayloadEdit edit(QStringLiteral("Value"), 3);
+        rig::Context context;
+        ui::PayloadEdit edit(context.cluster->bridge(), QStringLiteral("Value"), 3);
         QVERIFY(edit.payload().has_value());
         QVERIFY(edit.payload()->empty());
         edit.field()->setPlainText(QStringLiteral("kept"));

@@ -1,0 +1,83 @@
+// The framings of schema registries. The expected bytes follow the sources named in serde/schema/framing.h.
+
+#include "samples.h"
+#include "serde/decoder.h"
+#include "support/test_program.h"
+
+class FramingTest : public QObject {
+    Q_OBJECT
+
+    using Framing = serde::Framing;
+    const std::string guid = "00000000000000000000000000000001";
+    const serde::SchemaSource strings{.text = R"("string")"};
+    const serde::SchemaSource proto{serde::SchemaType::protobuf,
+                                    "syntax = 'proto3'; message Z { int32 z = 1; } message A { map<string, "
+                                    "int32> m = 1; message In { int32 n = 1; } }"};
+
+    /// Decodes with a cache that has `source` under the ID 7 and under `guid`.
+    static serde::Decoded read(const serde::SchemaSource& source, const std::string& hex,
+                               const std::string& header_hex = {}) {
+        serde::SchemaCache cache;
+        for (const serde::SchemaId id : {serde::SchemaId(7), serde::SchemaId(base::Uuid::metadata_topic())})
+            cache.insert(
+                std::make_shared<serde::ResolvedSchema>(serde::SchemaLookup{.id = id, .source = source}));
+        return serde::Decoder().decode(base::as_bytes(samples::bytes(hex.c_str())),
+                                       {&cache, base::as_bytes(samples::bytes(header_hex.c_str()))});
+    }
+
+private slots:
+    void avro_is_read_in_each_framing() {
+        QCOMPARE(read(strings, "0000000007046869").text, "\"hi\"");
+        QCOMPARE(read(strings, "046869", "01" + guid).text, "\"hi\"");
+        QCOMPARE(read(strings, "0300" + guid + "046869").text, "\"hi\"");
+        QCOMPARE(read(strings, "0305" + guid + "789c63c9c80400014800d6").text, "\"hi\"");
+        QCOMPARE(read({.text = R"("bytes")"}, "00000000076869").text, "\"hi\"");
+    }
+    void the_frame_selects_the_protobuf_message() {
+        QCOMPARE(read(proto, "0000000007000805").text, "{\"z\":5}");
+        QCOMPARE(read(proto, "00000000070402020805").text, "{\"n\":5}"); // The map entry counts.
+        QCOMPARE(read(proto, "0805", "01" + guid + "040202").text, "{\"n\":5}");
+        QCOMPARE(read(proto, "0300" + guid + "010805").text, "{\"n\":5}");
+        QVERIFY(read(proto, "0000000007027e0805").is_undecodable_frame());
+    }
+    void a_single_object_needs_its_own_schema() {
+        const std::string record = samples::bytes("c301c70345637248018f046869");
+        const serde::Frame frame = serde::parse_frame(base::as_bytes(record)).value();
+        const serde::SchemaPtr schema = parse_schema(strings).value();
+        QCOMPARE(decode_frame(frame, *schema).text, "\"hi\"");
+        QCOMPARE(base::as_text(write_frame(frame, *schema, {frame.body}).bytes), record);
+        QVERIFY(!decode_frame(frame, *serde::parse_schema({.text = R"("bytes")"}).value()).tried.empty());
+    }
+    void written_frames_are_read_back() {
+        const serde::SchemaPtr schema = parse_schema(proto).value();
+        const auto payload = schema->encode("{\"n\":5}", 2).value();
+        for (const serde::FrameInfo& info : {serde::FrameInfo{Framing::confluent, 7},
+                                             {Framing::confluent_header, base::Uuid()},
+                                             {Framing::glue, base::Uuid()},
+                                             {Framing::glue, base::Uuid(), 0, true}}) {
+            const auto written = write_frame(info, *schema, {payload, 2});
+            const auto frame = serde::parse_frame(written.bytes, written.schema_header).value();
+            QVERIFY(frame.framing == info.framing && frame.id == info.id &&
+                    frame.compressed == info.compressed);
+            QCOMPARE(decode_frame(frame, *schema).text, "{\"n\":5}");
+        }
+    }
+    void a_zlib_bomb_is_rejected() {
+        const serde::SchemaPtr schema = parse_schema(strings).value();
+        const std::string zeros(serde::max_inflated_bytes + 1, '\0');
+        const auto bomb =
+            serde::write_frame({Framing::glue, base::Uuid(), 0, true}, *schema, {base::as_bytes(zeros)});
+        QCOMPARE(decode_frame(serde::parse_frame(bomb.bytes).value(), *schema).tried.at(0).problem.why,
+                 serde::Problem::Why::too_many_values);
+    }
+    void a_number_that_starts_like_a_frame_stays_a_number() {
+        QCOMPARE(read(strings, "0000000007000001").text, "117440513");
+    }
+    void framed_json_needs_no_registry() {
+        const std::string record = samples::bytes("0000000009") + "true";
+        QCOMPARE(serde::Decoder(serde::Format::json).decode(base::as_bytes(record)).text, "true");
+    }
+};
+
+RIPARIUM_TEST(FramingTest)
+#include "framing_test.moc"

@@ -1,0 +1,69 @@
+#!/usr/bin/env python3
+"""Filters, copies, samples and load generation with ripariumctl, on records of confluent-kafka's serializers."""
+import json
+import subprocess
+import unittest
+
+import serializers
+from serializers import ORDER, TYPES
+from server import CTL, serve
+
+
+class SchemaRecords(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        serve(cls, '--preset', 'single', '--schema-registry')
+        cls.python = serializers.Python(cls.server)
+        cls.records = [cls.python.write(kind, kind, ORDER) for kind in TYPES]
+
+    def ctl(self, *arguments, stdin=b'', code=0):
+        done = subprocess.run([CTL, *arguments, '--data-dir', self.data_dir], input=stdin, capture_output=True, timeout=120)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done
+
+    def create(self, topic, records=()):
+        self.ctl('topic', 'create', topic, '--partitions', '1')
+        for record in records:
+            self.ctl('produce', topic, '--whole', stdin=record)
+
+    def test_filters_and_text_search_see_decoded_values(self):
+        self.create('mixed', self.records)
+        for search in ('--where', '$.total.cents == -250'), ('--grep', '"state":"PAID"'), ('--grep', 'PAID', '--tail', '3'):
+            self.assertEqual(self.ctl('consume', 'mixed', *search, '--format', '%o').stdout, b'012')
+
+    def test_a_json_export_is_readable_and_imports_as_the_same_bytes(self):
+        self.create('source', self.records)
+        self.create('copy')
+        exported = self.ctl('consume', 'source', '-o', 'json').stdout
+        self.assertEqual([json.loads(line)['value'] for line in exported.splitlines()], [ORDER] * 3)
+        self.ctl('produce', 'copy', '--json', stdin=exported)
+        self.assertEqual(self.ctl('consume', 'copy', '--raw', '--format', '%s').stdout, b''.join(self.records))
+
+    def test_an_unknown_id_is_explained(self):
+        record = b'\0\0\0\x03\xe7\x06abc'
+        self.create('unknown', [record])
+        self.assertEqual(self.ctl('consume', 'unknown').stdout, record + b'\n')
+        self.assertIn(b'Schema 999', self.ctl('consume', 'unknown', '--where', '$.id', code=1).stderr)
+
+    def test_an_invalid_value_names_its_field(self):
+        self.create('invalid')
+        wrong = json.dumps({**ORDER, 'total': {'currency': 'VND', 'cents': True}}).encode()
+        for kind in TYPES:
+            self.assertIn(b'$.total.cents', self.ctl('produce', 'invalid', '--value-subject', f'{kind}-value', stdin=wrong, code=1).stderr)
+        self.assertEqual(self.ctl('consume', 'invalid').stdout, b'')
+
+    def test_python_reads_samples(self):
+        for kind in TYPES:
+            self.create(kind)
+            self.ctl('produce', kind, '--value-subject', f'{kind}-value', '--sample', '1')
+            self.assertIsInstance(self.python.read(kind, kind, self.ctl('consume', kind, '--raw', '--format', '%s').stdout), dict)
+
+    def test_a_load_generator_writes_records_of_the_subject(self):
+        self.create('load')
+        self.ctl('workload', 'load', '--value-subject', 'AVRO-value', '--duration', '2s', '--consumers', '0')
+        record = self.ctl('consume', 'load', '--raw', '--tail', '1', '--format', '%s').stdout
+        self.assertEqual(self.python.read('AVRO', 'AVRO', record).keys(), ORDER.keys())
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
