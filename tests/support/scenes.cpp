@@ -6,6 +6,7 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/configuration/config_editor.h"
+#include "ui/features/records/payload_edit.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/records/scan_bar.h"
 #include "ui/features/records/send_many_dialog.h"
@@ -68,6 +69,23 @@ ui::ClusterContext& busyCluster(Fixture& f) {
     simulateSeconds(f, cluster, 60);
     refresh(f, cluster);
     return cluster;
+}
+
+ui::ClusterContext& avroTopic(Fixture& f) {
+    ui::ClusterContext& cluster = busyCluster(f);
+    f.session().schemas.add_samples();
+    f.session().set_schema_registry();
+    cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
+    settle(f);
+    return cluster;
+}
+
+void produceWithSchema(Fixture& f) {
+    avroTopic(f).run(u"produce.show"_s);
+    settle(f);
+    for (auto* edit : f.window().findChildren<ui::PayloadEdit*>())
+        edit->restore({ui::PayloadEdit::Form::schema, uR"({"id": true})"_s, edit->schemaPicker().choice()});
+    settle(f);
 }
 
 /// A producer, a group with one killed member, and an isolated AZ.
@@ -279,6 +297,8 @@ std::vector<Scene> topicScenes() {
          [](Fixture& f) {
              busyCluster(f).go(u"topic"_s, {u"orders"_s, u"records"_s});
          }},
+        {"topic-avro", [](Fixture& f) { avroTopic(f); }},
+        {"topic-avro-produce", produceWithSchema},
         {"topic-fields",
          [](Fixture& f) {
              ui::ClusterContext& cluster = busyCluster(f);

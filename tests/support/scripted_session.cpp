@@ -1,6 +1,7 @@
 #include "support/scripted_session.h"
 
 #include "api/commands/monitoring_commands.h"
+#include "api/commands/schema_conversions.h"
 #include "api/commands/topic_commands.h"
 #include "serde/filter.h"
 
@@ -27,6 +28,18 @@ bool is_wanted(const api::Record& record, const api::ScanRecords& scan) {
     parts.partition = record.partition;
     parts.offset = record.offset;
     return scan.where->matches(parts);
+}
+
+/// Replaces the values with samples of the topic's schema.
+void encode_sample_values(const api::ResponseBody& response, api::RecordsResponse& page) {
+    const auto* schema = response.get_if<api::SchemaResponse>();
+    if (!schema) return;
+    const auto encoder = api::to_encoder(*schema);
+    if (!encoder) return;
+    base::Rng rng(1);
+    for (api::Record& record : page.records)
+        if (auto value = encoder->encode_sample(rng)) record.value = base::Buffer::of(std::move(*value));
+    page.schemas = {std::make_shared<serde::ResolvedSchema>(api::to_lookup(schema->schema.id, *schema))};
 }
 
 } // namespace
@@ -478,6 +491,9 @@ void ScriptedSession::scan(api::RequestId request_id, const api::ScanRecords& sc
         page.records.push_back(std::move(record));
         ++page.matched;
     }
+    if (const std::string subject = scan.topic + "-value";
+        scan.resolve_schemas && schemas.subjects.contains(subject))
+        encode_sample_values(schemas.run(api::GetSchema{.subject = subject}), page);
     if (newest) std::reverse(page.records.begin(), page.records.end());
     if (page.matched == scan.limit) page.next = at;
     for (std::int32_t p = 0; p < topic->second.partitions; ++p) page.ends.push_back({p, each, now_ms()});
