@@ -6,7 +6,7 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/configuration/config_editor.h"
-#include "ui/features/records/payload_edit.h"
+#include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/records/scan_bar.h"
 #include "ui/features/records/send_many_dialog.h"

@@ -6,7 +6,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/canvas/load_generator_chips.h"
-#include "ui/features/records/payload_edit.h"
+#include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_dock.h"
 #include "ui/features/records/records_tab.h"
 #include "ui/features/topics/create_topic_dialog.h"

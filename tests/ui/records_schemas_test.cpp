@@ -5,7 +5,7 @@
 #include "support/test_program.h"
 #include "support/window_fixture.h"
 #include "ui/core/models/record_text.h"
-#include "ui/features/records/payload_edit.h"
+#include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/record_detail.h"
 #include "ui/features/records/records_tab.h"
 

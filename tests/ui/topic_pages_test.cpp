@@ -8,7 +8,7 @@
 #include "ui/core/widgets/pair_table.h"
 #include "ui/core/widgets/time_edit.h"
 #include "ui/features/configuration/config_editor.h"
-#include "ui/features/records/payload_edit.h"
+#include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_dock.h"
 #include "ui/features/records/produce_draft.h"
 #include "ui/features/records/record_detail.h"

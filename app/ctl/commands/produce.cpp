@@ -3,8 +3,8 @@
 #include "app/ctl/kafka_client.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
-#include "app/ctl/record_schemas.h"
-#include "app/ctl/record_text.h"
+#include "app/ctl/records/record_schemas.h"
+#include "app/ctl/records/record_text.h"
 #include "app/ctl/table.h"
 
 #include <cerrno>

@@ -4,7 +4,7 @@
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/features/load_generators/start_dialog.h"
-#include "ui/features/records/schema_picker.h"
+#include "ui/features/records/editor/schema_picker.h"
 
 #include <QComboBox>
 #include <QFormLayout>

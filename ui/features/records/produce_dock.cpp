@@ -11,7 +11,7 @@
 #include "ui/core/widgets/open_editors.h"
 #include "ui/core/widgets/pair_table.h"
 #include "ui/core/widgets/time_edit.h"
-#include "ui/features/records/payload_edit.h"
+#include "ui/features/records/editor/payload_edit.h"
 #include "ui/features/records/produce_draft.h"
 
 #include <QCheckBox>

@@ -1,4 +1,4 @@
-#include "app/ctl/record_schemas.h"
+#include "app/ctl/records/record_schemas.h"
 
 #include "api/commands/schema_conversions.h"
 #include "app/ctl/blocking_session.h"

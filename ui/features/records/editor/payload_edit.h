@@ -3,7 +3,7 @@
 // null. UI thread.
 
 #include "base/bytes.h"
-#include "ui/features/records/schema_picker.h"
+#include "ui/features/records/editor/schema_picker.h"
 
 #include <QWidget>
 #include <optional>

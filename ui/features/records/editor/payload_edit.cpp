@@ -1,4 +1,4 @@
-#include "ui/features/records/payload_edit.h"
+#include "ui/features/records/editor/payload_edit.h"
 
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"

@@ -1,4 +1,4 @@
-#include "app/ctl/record_text.h"
+#include "app/ctl/records/record_text.h"
 #include "app/ctl/quantities.h"
 #include "base/utf8.h"
 #include "kafka/wire/json.h"

@@ -1,4 +1,4 @@
-#include "ui/features/records/schema_picker.h"
+#include "ui/features/records/editor/schema_picker.h"
 
 #include "api/commands/schema_conversions.h"
 #include "ui/core/bridge/run_in_pool.h"
