@@ -1,6 +1,7 @@
 // A cluster as another process sees it over the control socket, including request capture.
 #include "api/commands/fault_commands.h"
 #include "api/commands/lifecycle_commands.h"
+#include "api/commands/schema_commands.h"
 #include "api/commands/wire_commands.h"
 #include "serde/filter.h"
 #include "session/ipc/codec.h"
@@ -64,6 +65,26 @@ private slots:
         QVERIFY(is<api::Failed>(remote.watch.ask(topic("late", 1))));
         host.watch.ask(api::StartCluster{});
         QVERIFY(remote.watch.wait_for_state(api::ClusterState::running));
+    }
+
+    void a_remote_filter_decodes_what_a_load_generator_wrote_with_a_schema() {
+        HostCluster host;
+        QVERIFY(is<api::Done>(host.watch.ask(api::EnableSchemaRegistry{})));
+        const std::string schema = R"({"type":"enum","name":"State","symbols":["PAID"]})";
+        QVERIFY(is<api::RegisteredSchemaResponse>(
+            host.watch.ask(api::RegisterSchema{"states", {.text = schema}})));
+        RemoteSession remote(host.folder);
+        const auto start = [&](const char* subject) {
+            return remote.watch.ask(api::StartLoadGenerators{
+                "writer", api::ProducerPlan{.topic = "orders", .value_subject = subject}});
+        };
+        QVERIFY(is<api::Failed>(start("missing")));
+        QVERIFY(is<api::Done>(start("states")));
+        const auto filter =
+            std::make_shared<serde::Filter>(std::get<0>(serde::Filter::parse("$ == \"PAID\"")));
+        remote.session.submit(api::ScanRecords{
+            .topic = "orders", .start = api::LiveTail{}, .where = filter, .resolve_schemas = true});
+        QVERIFY(remote.watch.wait_for([&] { return !remote.watch.records.empty(); }));
     }
 
     void a_crashed_host_is_distinguished_from_a_stopped_one() {
