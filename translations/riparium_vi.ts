@@ -6657,6 +6657,42 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::FormatText</name>
     <message>
+        <source>An Avro single object needs the schema file that it was written with.</source>
+        <translation>Avro single object cần đúng tệp schema đã dùng để ghi nó.</translation>
+    </message>
+    <message>
+        <source>The data starts like a record of schema %1, which was not looked up.</source>
+        <translation>Dữ liệu bắt đầu giống bản ghi của schema %1, nhưng schema này chưa được tra cứu.</translation>
+    </message>
+    <message>
+        <source>The registry has no schema %1. It was deleted, or the producer uses another registry.</source>
+        <translation>Registry không có schema %1. Schema đã bị xóa, hoặc producer dùng registry khác.</translation>
+    </message>
+    <message>
+        <source>Schema %1 is not available: %2</source>
+        <translation>Không lấy được schema %1: %2</translation>
+    </message>
+    <message>
+        <source>Confluent framing · ID %1</source>
+        <translation>Khung Confluent · ID %1</translation>
+    </message>
+    <message>
+        <source>Confluent header · ID %1</source>
+        <translation>Header Confluent · ID %1</translation>
+    </message>
+    <message>
+        <source>AWS Glue framing · ID %1</source>
+        <translation>Khung AWS Glue · ID %1</translation>
+    </message>
+    <message>
+        <source>Avro single object · fingerprint %1</source>
+        <translation>Avro single object · dấu vân tay %1</translation>
+    </message>
+    <message>
+        <source>Records that could not be decoded and may match: %1. %2</source>
+        <translation>Số bản ghi không giải mã được và có thể khớp: %1. %2</translation>
+    </message>
+    <message>
         <source>Text</source>
         <translation>Văn bản</translation>
     </message>
@@ -6775,10 +6811,6 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>unterminated string.</source>
         <translation>chuỗi chưa đóng.</translation>
-    </message>
-    <message>
-        <source>Encoded with Schema Registry schema %1. Choose the schema file to decode it.</source>
-        <translation>Được mã hóa bằng schema %1 của Schema Registry. Hãy chọn tệp schema để giải mã.</translation>
     </message>
     <message>
         <source>Not %1: %2</source>
@@ -11026,6 +11058,14 @@ và không thể giảm số lượng. Số partition mới:</translation>
 <context>
     <name>ui::PayloadEdit</name>
     <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Enter JSON, or click Sample.</source>
+        <translation>Nhập JSON, hoặc bấm Mẫu.</translation>
+    </message>
+    <message>
         <source>Text</source>
         <translation>Văn bản</translation>
     </message>
@@ -11950,6 +11990,14 @@ và không thể giảm số lượng. Số partition mới:</translation>
 <context>
     <name>ui::ProduceDock</name>
     <message>
+        <source>Key: %1</source>
+        <translation>Khóa: %1</translation>
+    </message>
+    <message>
+        <source>Value: %1</source>
+        <translation>Giá trị: %1</translation>
+    </message>
+    <message>
         <source>topic</source>
         <translation>topic</translation>
     </message>
@@ -12156,6 +12204,22 @@ và không thể giảm số lượng. Số partition mới:</translation>
 </context>
 <context>
     <name>ui::ProducerDialog</name>
+    <message>
+        <source>Value subject</source>
+        <translation>Subject của giá trị</translation>
+    </message>
+    <message>
+        <source>none: sample orders</source>
+        <translation>không có: đơn hàng mẫu</translation>
+    </message>
+    <message>
+        <source>Produce random records of this subject&apos;s latest schema</source>
+        <translation>Ghi các bản ghi ngẫu nhiên theo schema mới nhất của subject này</translation>
+    </message>
+    <message>
+        <source>The schema determines the size.</source>
+        <translation>Schema quyết định kích thước.</translation>
+    </message>
     <message>
         <source>Start a producer</source>
         <translation>Khởi động producer</translation>
@@ -12848,6 +12912,14 @@ và không thể giảm số lượng. Số partition mới:</translation>
 <context>
     <name>ui::RecordDetail</name>
     <message>
+        <source>Open %1 on the Schemas page</source>
+        <translation>Mở %1 trong trang Schema</translation>
+    </message>
+    <message>
+        <source>Schema not available</source>
+        <translation>Không lấy được schema</translation>
+    </message>
+    <message>
         <source>The selected record</source>
         <translation>Bản ghi được chọn</translation>
     </message>
@@ -12978,10 +13050,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Headers %1</source>
         <translation>Header %1</translation>
-    </message>
-    <message>
-        <source>%1, schema %2</source>
-        <translation>%1, schema %2</translation>
     </message>
     <message>
         <source>Copy value</source>
@@ -13273,6 +13341,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
 <context>
     <name>ui::RecordsTab</name>
     <message>
+        <source>Text search matches raw bytes and values that have a registered schema. For other formats, use a filter such as $.total &gt; 10.</source>
+        <translation>Tìm văn bản so khớp byte thô và các giá trị có schema đã đăng ký. Với định dạng khác, dùng bộ lọc như $.total &gt; 10.</translation>
+    </message>
+    <message>
         <source>Resend…</source>
         <translation>Gửi lại…</translation>
     </message>
@@ -13483,10 +13555,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Reading was stopped. Read again to continue.</source>
         <translation>Đã dừng đọc. Hãy đọc lại để tiếp tục.</translation>
-    </message>
-    <message>
-        <source>Text search matches raw bytes. To match decoded fields, use a filter such as $.total &gt; 10.</source>
-        <translation>Tìm văn bản so khớp byte thô. Để khớp trường đã giải mã, dùng bộ lọc như $.total &gt; 10.</translation>
     </message>
     <message>
         <source>The topic has records, but none after this position in the selected partitions.</source>
@@ -14439,6 +14507,41 @@ phút vừa qua</translation>
     <message>
         <source>The topic “orders” already exists. Start a producer for it instead.</source>
         <translation>Topic “orders” đã tồn tại. Hãy chạy một producer cho nó.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SchemaPicker</name>
+    <message>
+        <source>Sample</source>
+        <translation>Mẫu</translation>
+    </message>
+    <message>
+        <source>Subject of %1</source>
+        <translation>Subject của %1</translation>
+    </message>
+    <message>
+        <source>Choose the version and the Protobuf message</source>
+        <translation>Chọn phiên bản và message Protobuf</translation>
+    </message>
+    <message>
+        <source>Choose a subject first.</source>
+        <translation>Hãy chọn subject trước.</translation>
+    </message>
+    <message>
+        <source>Loading the schema…</source>
+        <translation>Đang tải schema…</translation>
+    </message>
+    <message>
+        <source>Generate a random value from the schema</source>
+        <translation>Tạo giá trị ngẫu nhiên từ schema</translation>
+    </message>
+    <message>
+        <source>Latest version</source>
+        <translation>Phiên bản mới nhất</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Phiên bản %1</translation>
     </message>
 </context>
 <context>

@@ -77,7 +77,7 @@ void SchemaPicker::choose(Choice choice) {
     ++generation_;
     if (const QSignalBlocker quiet(subject_); subject_->currentText() != choice_.subject)
         subject_->setEditText(choice_.subject);
-    version_->setText(tr("Version"));
+    version_->setText(u"v…"_s);
     setResult({}, choice_.subject.isEmpty() ? tr("Choose a subject first.") : tr("Loading the schema…"));
     loadTimer_->start();
 }
