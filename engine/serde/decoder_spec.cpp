@@ -1,6 +1,7 @@
 // Parses decoder specs of the form FORMAT[:SCHEMA_FILE].
 
 #include "serde/avro/avro_schema.h"
+#include "serde/avro/sibling_files.h"
 #include "serde/decoder.h"
 #include "serde/protobuf/protobuf_schema.h"
 
@@ -81,7 +82,8 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
     if (*format == Format::avro) {
         auto text = read_file(file);
         if (!text) return spec_error(std::string(file) + ": " + text.error().detail + ".");
-        auto schema = AvroSchema::parse({.text = std::move(*text)}, avro::Validation::lenient);
+        auto schema =
+            AvroSchema::parse(avro::with_sibling_files(file, std::move(*text)), avro::Validation::lenient);
         if (!schema) return spec_error(std::string(file) + ": " + describe(schema.error()) + ".");
         decoder.schema_ = std::move(*schema);
     }

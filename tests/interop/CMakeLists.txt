@@ -50,3 +50,8 @@ add_library(riparium_interop STATIC response_comparison.cpp server_process.cpp s
 target_include_directories(riparium_interop PUBLIC "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
 target_link_libraries(riparium_interop PUBLIC riparium_records riparium_test_support Qt6::Core)
 riparium_tests(CLUSTERS LABEL interop LINKS riparium_interop ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin")
+
+add_executable(avro_peer peers/avro_peer.cpp)
+target_link_libraries(avro_peer PRIVATE riparium_serde)
+set_target_properties(avro_peer PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+riparium_cold(avro_peer -O0)

@@ -106,16 +106,23 @@ private:
 
     bool union_reads(const Type& reader, TypeIndex writer_index) {
         const Type& writer = writers_[writer_index];
-        std::vector<TypeIndex> candidates;
+        std::size_t candidates = 0;
         for (const Member& branch : reader.members)
-            if (matches(readers_[branch.type], writer)) candidates.push_back(branch.type);
-        // The cause inside the only candidate helps more than "a branch is missing".
-        if (candidates.size() == 1) return reads(candidates.front(), writer_index);
-        const bool was_probing = std::exchange(probing_, true);
-        bool any = false;
-        for (const TypeIndex candidate : candidates) any = any || reads(candidate, writer_index);
-        probing_ = was_probing;
-        if (any) return true;
+            if (matches(readers_[branch.type], writer)) ++candidates;
+        for (const Member& branch : reader.members) {
+            const Type& type = readers_[branch.type];
+            if (matches(type, writer)) {
+                // The cause inside the only candidate helps more than "a branch is missing".
+                if (candidates == 1) return reads(branch.type, writer_index);
+                const bool was_probing = std::exchange(probing_, true);
+                const bool readable = reads(branch.type, writer_index);
+                probing_ = was_probing;
+                if (readable) return true;
+            } else if (type.has_field_aliases && writer.kind == Kind::record) {
+                // Java rejects an ambiguous alias even in a branch with another name.
+                for (const Member& field : type.members) find_source(field, writer);
+            }
+        }
         return report("MISSING_UNION_BRANCH",
                       fmt::format("No branch of the {} union {} can read the {} type {}.", reader_age_,
                                   list_members(reader), writer_age_, writer.name()),
@@ -127,7 +134,6 @@ private:
         bool all = true;
         const std::size_t path_size = path_.size();
         for (const Member& field : reader.members) {
-            steps_ += 1 + field.aliases.size();
             if (steps_ > max_steps) break;
             path_.append(".").append(field.name);
             all = field_reads(field, writer) && all;
@@ -136,21 +142,31 @@ private:
         return all;
     }
 
-    bool field_reads(const Member& field, const Type& writer) {
+    /// Finds the writer's field by name or alias. For several matches Java throws an exception, so
+    /// Confluent's registry rejects the schema whatever later union branches could read.
+    std::optional<std::uint32_t> find_source(const Member& field, const Type& writer) {
+        steps_ += 1 + field.aliases.size();
         auto source = writer.find_member(field.name);
         for (const std::string& alias : field.aliases) {
             const auto aliased = writer.find_member(alias);
-            // Java throws an exception here, which Confluent's registry reports as incompatible.
-            if (aliased && source)
-                return report("AMBIGUOUS_FIELD_ALIAS",
-                              fmt::format("The {} field {} matches both {} and {} in the {} schema.",
-                                          reader_age_, field.name, writer.members[*source].name, alias,
-                                          writer_age_),
-                              fmt::format("Remove the {} {}.", backward_ ? "alias" : "field", alias));
+            if (aliased && source && found_.size() < max_reports) {
+                const bool was_probing = std::exchange(probing_, false);
+                report("AMBIGUOUS_FIELD_ALIAS",
+                       fmt::format("The {} field {} matches both {} and {} in the {} schema.", reader_age_,
+                                   field.name, writer.members[*source].name, alias, writer_age_),
+                       fmt::format("Remove the {} {}.", backward_ ? "alias" : "field", alias));
+                probing_ = was_probing;
+            }
             if (aliased) source = aliased;
         }
-        if (source) return reads(field.type, writer.members[*source].type);
+        return source;
+    }
+
+    bool field_reads(const Member& field, const Type& writer) {
+        if (const auto source = find_source(field, writer))
+            return reads(field.type, writer.members[*source].type);
         if (field.default_value) return true;
+        if (probing_ || found_.size() >= max_reports) return false; // Saves formatting a message per field.
         return report(
             "READER_FIELD_MISSING_DEFAULT_VALUE",
             fmt::format("The field {} has no default in the {} schema and is missing from the {} one.",

@@ -53,10 +53,12 @@ private:
         if (type.kind != Kind::reference && !is_named(type.kind)) return;
         auto found = definitions_.find(type.full_name);
         if (found == definitions_.end()) {
-            // A simple name may also mean a type without a namespace.
+            // A simple name may also mean a type without a namespace, unless that is defined later.
             const std::string written = graph_.json_of(type).value(type.node);
             found = definitions_.find(written);
-            if (found == definitions_.end()) return fail(type, type.node, describe_unknown(type, written));
+            if (found == definitions_.end() ||
+                (found->second > index && graph_[found->second].document == type.document))
+                return fail(type, type.node, describe_unknown(type, written));
         }
         index = found->second;
     }
@@ -102,12 +104,28 @@ private:
         }
     }
 
+    /// Whether a definition uses a name before that type is complete. Its parts directly precede it in the
+    /// graph.
+    bool has_forward_reference(TypeIndex index) const {
+        const Type& outer = graph_[index];
+        while (index-- > 0 && graph_[index].document == outer.document && graph_[index].node > outer.node) {
+            const auto found = definitions_.find(graph_[index].full_name);
+            if (found != definitions_.end() && found->second > index &&
+                graph_[found->second].document == outer.document)
+                return true;
+        }
+        return false;
+    }
+
     void check_redefinitions() {
         std::map<std::string, std::string> first_texts;
         for (TypeIndex i = 0; i < graph_.types.size() && !error_; ++i) {
             const Type& type = graph_[i];
             if (!is_named(type.kind) || definitions_[type.full_name] == i) continue;
             std::string& first = first_texts[type.full_name];
+            if (first.empty() && !graph_.is_imported(graph_[definitions_[type.full_name]]) &&
+                has_forward_reference(definitions_[type.full_name]))
+                fail(type, type.node, type.full_name + " is already defined: refer to it by its name");
             if (first.empty()) first = print(graph_, definitions_[type.full_name], Form::definition);
             if (first != print(graph_, i, Form::definition))
                 fail(type, type.node, type.full_name + " has two different definitions");

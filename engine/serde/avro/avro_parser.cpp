@@ -146,6 +146,7 @@ private:
         if (kind == Kind::record) {
             for (const NodeIndex field : read_array(require(type.node, "fields")))
                 type.members.push_back(parse_field(field, namespace_of(type.full_name)));
+            for (const Member& field : type.members) type.has_field_aliases |= !field.aliases.empty();
         } else if (kind == Kind::enumeration) {
             parse_symbols(type);
         } else if (kind == Kind::fixed) {

@@ -69,6 +69,7 @@ struct Type {
     TypeIndex element = 0;                      ///< The type of an array's items or a map's values.
     std::uint32_t size = 0;                     ///< The size of a fixed, in bytes.
     bool has_default_symbol = false;
+    bool has_field_aliases = false;
     bool has_alternatives = false; ///< Whether a union has several branches besides null.
     /// The nesting of the flattest value, from 1. It is 0 for a type that has no finite value.
     std::uint32_t min_depth = 0;
