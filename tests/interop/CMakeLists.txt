@@ -45,6 +45,11 @@ foreach(name faults kill transactions)
                          ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin;FAULT_ROUNDS=40;KILL_CYCLES=200;COPY_RUNS=20")
 endforeach()
 
+add_executable(protobuf_peer peers/protobuf_peer.cpp)
+target_link_libraries(protobuf_peer PRIVATE riparium_serde)
+set_target_properties(protobuf_peer PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
+riparium_cold(protobuf_peer -O0)
+
 # Replays edge-case requests and compares the responses with those recorded from Apache Kafka.
 add_library(riparium_interop STATIC response_comparison.cpp server_process.cpp server_process.h)
 target_include_directories(riparium_interop PUBLIC "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
