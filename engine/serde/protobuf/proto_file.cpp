@@ -88,13 +88,12 @@ void ProtoFile::parse_text() {
     source_ = lower(text_);
     pb::io::ArrayInputStream stream(source_.text.data(), static_cast<int>(source_.text.size()));
     SyntaxErrors errors;
+    errors.fail = [this](int line, int, const std::string& message) { fail(line, message); };
     pb::io::Tokenizer tokenizer(&stream, &errors);
     pb::compiler::Parser parser;
     parser.RecordErrorsTo(&errors);
     parser.RecordSourceLocationsTo(&locations_);
-    const bool parsed = parser.Parse(&tokenizer, &proto);
-    if (errors.first) fail(errors.first->line, errors.first->message);
-    if (!parsed) fail(0, "invalid syntax");
+    if (!parser.Parse(&tokenizer, &proto)) fail(0, "invalid syntax");
 }
 
 void ProtoFile::parse_binary(const std::string& bytes) {

@@ -118,17 +118,19 @@ SchemaError error_at_position(std::string_view text, int line, int column, std::
     for (; line > 0; --line) offset = text.find('\n', offset) + 1;
     for (int at = 0; at < column && offset < text.size(); ++offset)
         at += text[offset] == '\t' ? 8 - at % 8 : 1;
+    if (message.ends_with('.')) message.pop_back();
     return error_at(text, offset, std::move(message));
 }
 
 std::vector<Token> tokenize(std::string_view text) {
     pb::io::ArrayInputStream stream(text.data(), static_cast<int>(text.size()));
     SyntaxErrors errors;
+    errors.fail = [text](int line, int column, const std::string& message) {
+        throw error_at_position(text, line, column, message);
+    };
     pb::io::Tokenizer tokenizer(&stream, &errors);
     std::vector<Token> tokens;
-    while (tokenizer.Next() && !errors.first) tokens.push_back(tokenizer.current());
-    if (errors.first)
-        throw error_at_position(text, errors.first->line, errors.first->column, errors.first->message);
+    while (tokenizer.Next()) tokens.push_back(tokenizer.current());
     tokens.push_back(tokenizer.current());
     return tokens;
 }

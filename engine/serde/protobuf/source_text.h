@@ -4,8 +4,8 @@
 
 #include "serde/schema/schema.h"
 
+#include <functional>
 #include <google/protobuf/io/tokenizer.h>
-#include <optional>
 #include <set>
 
 namespace serde::protobuf {
@@ -16,21 +16,19 @@ namespace pb = google::protobuf;
 enum class Edition { proto2 = 998, proto3, edition_2023, edition_2024 };
 enum class Visibility { unset, local, exported };
 
-/// Keeps the first error of the tokenizer or the parser, with their zero-based line and column.
+/// Ends the tokenizer or the parser at the first error, because the limits do not cover their error recovery.
 struct SyntaxErrors : pb::io::ErrorCollector {
-    std::optional<SchemaError> first;
+    /// Gets the zero-based position, and must throw.
+    std::function<void(int line, int column, const std::string& message)> fail;
 #if GOOGLE_PROTOBUF_VERSION < 4022000
     void AddError(int line, int column, const std::string& message) override {
-        add(line, column, message);
+        fail(line, column, message);
     }
 #else
     void RecordError(int line, int column, absl::string_view message) override {
-        add(line, column, std::string(message));
+        fail(line, column, std::string(message));
     }
 #endif
-    void add(int line, int column, const std::string& message) {
-        if (!first) first = SchemaError{message, line, column};
-    }
 };
 
 using Token = pb::io::Tokenizer::Token;

@@ -137,10 +137,9 @@ private slots:
         QVERIFY(error_of(spec("avro:", "b.avsc", "{\"type\":\"array\",\"items\":\"Order\"}"))
                     .find("unknown type Order") != std::string::npos);
         QVERIFY(error_of(spec("protobuf:", "a.proto", "message A {\n string x 1;\n}"))
-                    .find("a.proto, line 2: \"=\" is") != std::string::npos);
-        QVERIFY(
-            error_of(spec("protobuf:", "b.proto", "message A { Missing x = 1; }")).find("no type Missing") !=
-            std::string::npos);
+                    .find("a.proto: line 2, column 2: Expected") != std::string::npos);
+        QVERIFY(error_of(spec("protobuf:", "b.proto", "message A { optional Missing x = 1; }"))
+                    .find("\"Missing\" is not defined") != std::string::npos);
         QVERIFY(error_of(spec("protobuf:", "c.proto", "import \"shop/x.proto\";")).find("shop/x.proto") !=
                 std::string::npos);
     }

@@ -95,6 +95,7 @@ private slots:
              {repeated_text("message M {", 50'000), "option (a) = " + repeated_text("{a", 50'000),
               "package " + repeated_text("a.", 50'000) + "a;",
               proto3 + "message M {" + repeated_text("optional M a=1;", 20'000) + '}',
+              proto3 + "message M {" + repeated_text("optional;", 50'000) + '}',
               "message M { extensions " + repeated_text("1,", 20'000) + "1 [" +
                   repeated_text("a=1,", 20'000) + "a=1]; }"}) {
             QString error;
