@@ -70,7 +70,7 @@ def fill(rng, message, depth=0):
     special = {'Timestamp': ['0001-01-01T00:00:00Z', '1969-12-31T23:59:59.5Z', '2026-02-28T01:02:03.000000004Z'],
                'Duration': ['0s', '-0.25s', '-315576000000s'], 'Struct': [{}, {'a': [None, {'b': 1.5}]}],
                'Value': [None, 0, '', False, [], {}], 'ListValue': [[], [1, 'a']], 'FieldMask': ['a.b,c'],
-               'Any': [{'@type': 'x/google.protobuf.Duration', 'value': '1s'}]}
+               'Any': [{}, {'@type': 'x/google.protobuf.Duration', 'value': '1s'}]}
     if kind.name in special:
         json_format.ParseDict(rng.choice(special[kind.name]), message, descriptor_pool=kind.file.pool)
         return message

@@ -97,8 +97,8 @@ private:
     /// Returns false if the value has no special form, so that it must be written as an object.
     bool write_well_known(const MessageType& type, WireFields fields, int depth) {
         if (type.well_known == WellKnown::none) return false;
-        if (type.well_known == WellKnown::value && fields.empty()) {
-            out_.raw("null");
+        if (fields.empty() && (type.well_known == WellKnown::value || type.well_known == WellKnown::any)) {
+            out_.raw(type.well_known == WellKnown::value ? "null" : "{}");
             return true;
         }
         const Field* field = type.well_known == WellKnown::value ? fields[0].field : type.fields.data();
