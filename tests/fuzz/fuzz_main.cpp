@@ -6,6 +6,7 @@
 #include "fuzz/decoder_fuzz.h"
 #include "fuzz/formats_fuzz.h"
 #include "fuzz/login_fuzz.h"
+#include "fuzz/schema_fuzz.h"
 #include "fuzz/secrets_fuzz.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

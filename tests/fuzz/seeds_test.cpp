@@ -1,13 +1,14 @@
-// Runs the entries of aws_fuzz.h over mutations of their seed files, with any compiler.
+// Runs the entry points that have seed files over mutations of those files, with any compiler.
 
 #include "base/rng.h"
 #include "fuzz/aws_fuzz.h"
+#include "fuzz/schema_fuzz.h"
 #include "support/test_program.h"
 
 #include <QDir>
 #include <QFile>
 
-class AwsFuzzTest : public QObject {
+class SeedsFuzzTest : public QObject {
     Q_OBJECT
 
     static void mutate_seeds(const char* folder, void (*entry)(const std::uint8_t*, std::size_t)) {
@@ -33,7 +34,8 @@ private slots:
     void mutated_requests_keep_the_invariants() { mutate_seeds("request_fuzz", fuzz::read_aws_request); }
     void mutated_policies_keep_the_invariants() { mutate_seeds("policy_fuzz", fuzz::read_policy); }
     void mutated_templates_keep_the_invariants() { mutate_seeds("import_fuzz", fuzz::import_template); }
+    void mutated_schemas_keep_the_invariants() { mutate_seeds("schema_fuzz", fuzz::use_any_schema); }
 };
 
-RIPARIUM_TEST(AwsFuzzTest)
-#include "aws_test.moc"
+RIPARIUM_TEST(SeedsFuzzTest)
+#include "seeds_test.moc"
