@@ -176,7 +176,8 @@ Pattern::Pattern(std::string source, int& instructions_left) : source_(std::move
     instructions_left -= 100 + 20 * expansions;
     switch (program->error_code()) {
     case RE2::NoError:
-        instructions_left -= program->ProgramSize();
+        // Large programs count more, because the time to compile them can be quadratic.
+        instructions_left -= program->ProgramSize() * (1 + program->ProgramSize() / 2500);
         program_ = std::move(program);
         break;
     case RE2::ErrorPatternTooLarge:
