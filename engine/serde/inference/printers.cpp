@@ -141,12 +141,13 @@ private:
         int number = 0;
         for (const Shape& member : shape.members) {
             const std::string field = fields.take(identifier(member.name));
+            // By default, the JSON name of "user_id" is "userId".
+            const bool same_in_json = field == member.name && field.find('_') == std::string::npos;
             const bool scalar = single_kind(member) > JsonKind::array;
             const bool optional = scalar && (shape.is_optional(member) || member.has(JsonKind::null));
             body += fmt::format(
                 "  {}{} {} = {}{};\n", optional ? "optional " : "", type(member, member.name, false), field,
-                ++number,
-                field == member.name ? "" : fmt::format(" [json_name = {}]", json_string(member.name)));
+                ++number, same_in_json ? "" : fmt::format(" [json_name = {}]", json_string(member.name)));
         }
         messages_[index] = fmt::format("\nmessage {} {{\n{}}}\n", name, body);
         return name;
