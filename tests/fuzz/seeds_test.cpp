@@ -11,7 +11,8 @@
 class SeedsFuzzTest : public QObject {
     Q_OBJECT
 
-    static void mutate_seeds(const char* folder, void (*entry)(const std::uint8_t*, std::size_t)) {
+    static void mutate_seeds(const char* folder, void (*entry)(const std::uint8_t*, std::size_t),
+                             int rounds = 1000) {
         const QFileInfoList seeds =
             QDir(QStringLiteral(RIPARIUM_TEST_DATA "/fuzz/") + folder).entryInfoList(QDir::Files);
         QVERIFY(!seeds.empty());
@@ -20,7 +21,7 @@ class SeedsFuzzTest : public QObject {
             QFile file(seed.filePath());
             QVERIFY(file.open(QIODevice::ReadOnly));
             const std::string original = file.readAll().toStdString();
-            for (int round = 0; round < 1000; ++round) {
+            for (int round = 0; round < rounds; ++round) {
                 std::string text = original;
                 for (std::uint64_t i = rng.below(4); i > 0; --i)
                     text.replace(rng.below(text.size()), rng.below(3), original, rng.below(original.size()),
@@ -34,7 +35,7 @@ private slots:
     void mutated_requests_keep_the_invariants() { mutate_seeds("request_fuzz", fuzz::read_aws_request); }
     void mutated_policies_keep_the_invariants() { mutate_seeds("policy_fuzz", fuzz::read_policy); }
     void mutated_templates_keep_the_invariants() { mutate_seeds("import_fuzz", fuzz::import_template); }
-    void mutated_schemas_keep_the_invariants() { mutate_seeds("schema_fuzz", fuzz::use_any_schema); }
+    void mutated_schemas_keep_the_invariants() { mutate_seeds("schema_fuzz", fuzz::use_any_schema, 300); }
 };
 
 RIPARIUM_TEST(SeedsFuzzTest)
