@@ -192,21 +192,7 @@ std::string go_client_config(const ClientAccess& access) {
         imports, quoted_list(access.bootstrap), body);
 }
 
-} // namespace
-
-const std::vector<std::string_view>& client_languages() {
-    static const std::vector<std::string_view> words{"java",      "librdkafka", "kcat", "python",
-                                                     "confluent", "node",       "go"};
-    return words;
-}
-
-std::optional<ClientLanguage> client_language(std::string_view word) {
-    const auto at = std::ranges::find(client_languages(), word);
-    if (at == client_languages().end()) return std::nullopt;
-    return static_cast<ClientLanguage>(at - client_languages().begin());
-}
-
-ClientConfig client_config(ClientLanguage language, const ClientAccess& access) {
+ClientConfig broker_client_config(ClientLanguage language, const ClientAccess& access) {
     if (access.iam) return {client_config(language, {}).file, iam_client_text(language, access)};
     switch (language) {
     case ClientLanguage::java:
@@ -226,6 +212,26 @@ ClientConfig client_config(ClientLanguage language, const ClientAccess& access) 
         return {"kafka.go", go_client_config(access)};
     }
     return {};
+}
+
+} // namespace
+
+const std::vector<std::string_view>& client_languages() {
+    static const std::vector<std::string_view> words{"java",      "librdkafka", "kcat", "python",
+                                                     "confluent", "node",       "go"};
+    return words;
+}
+
+std::optional<ClientLanguage> client_language(std::string_view word) {
+    const auto at = std::ranges::find(client_languages(), word);
+    if (at == client_languages().end()) return std::nullopt;
+    return static_cast<ClientLanguage>(at - client_languages().begin());
+}
+
+ClientConfig client_config(ClientLanguage language, const ClientAccess& access) {
+    ClientConfig config = broker_client_config(language, access);
+    config.text += registry_client_text(language, access.registry);
+    return config;
 }
 
 } // namespace api

@@ -24,6 +24,14 @@ std::optional<ClientLanguage> client_language(std::string_view word);
 /// The names of all languages, in enum order.
 const std::vector<std::string_view>& client_languages();
 
+struct ClusterRow;
+
+/// How a client reaches a Confluent-compatible schema registry. The other members are as in ClientAccess.
+struct RegistryAccess {
+    std::string url; ///< Empty: there is no registry.
+    std::string authority, certificate, user, password;
+};
+
 struct ClientAccess {
     std::string bootstrap; ///< "127.10.1.1:9094,..."
     bool encrypted = false;
@@ -33,7 +41,13 @@ struct ClientAccess {
     std::string password;
     std::string mechanism = "SCRAM-SHA-512";
     bool iam = false; ///< Authenticate with the AWS credentials from the client's environment.
+    RegistryAccess registry{};
 };
+
+/// Reuses the client's credentials for the cluster's registry. A missing user becomes a placeholder.
+RegistryAccess registry_access(const ClusterRow& cluster, const ClientAccess& access);
+/// The text that client_config() appends for the registry.
+std::string registry_client_text(ClientLanguage language, const RegistryAccess& registry);
 
 struct ClientConfig {
     std::string file; ///< The suggested file name, such as "client.properties".

@@ -105,6 +105,7 @@ int write_config(const fs::path& folder, api::ClientLanguage language, api::Clie
         access.authority = absolute((folder / "ca.pem").string());
         if (const auto done = local::write_trusted_file(folder, *text); !done)
             return report_failure(done.error().detail);
+        if (!access.registry.authority.empty()) access.registry.authority = access.authority;
         written = access.authority + '\n';
     }
     const api::ClientConfig config = api::client_config(language, access);
@@ -126,7 +127,7 @@ int client_config(const Invocation& call) {
     auto access = select_client_listener(call, cluster.rows().cluster.security);
     if (!access) return report_failure(access.error().detail);
     static const base::SystemClock clock;
-    if (access->encrypted)
+    if (access->encrypted || cluster.rows().cluster.schema_registry.url.starts_with("https:"))
         access->authority = absolute(local::Secrets(*data_dir_of(call), clock).trusted().string());
     if (const auto certificate = call.value("--certificate")) access->certificate = absolute(*certificate);
     if (const auto user = call.value("--user")) {
@@ -134,6 +135,7 @@ int client_config(const Invocation& call) {
         access->password = password_to_write(call);
         access->mechanism = mechanism_of(call, cluster, *user).value_or(access->mechanism);
     }
+    access->registry = api::registry_access(cluster.rows().cluster, *access);
     if (const auto folder = call.value("--out")) return write_config(*folder, *language, std::move(*access));
     return print(api::client_config(*language, *access).text);
 }

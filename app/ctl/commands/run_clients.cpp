@@ -67,6 +67,7 @@ base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterRes
             access.user = default_client_name;
             access.password = password;
         }
+        access.registry = api::registry_access(row, access);
         if (done) done = write_configs_for_all_languages(folder / std::string(word), access);
     }
     return done;

@@ -21,6 +21,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTabWidget>
+#include <QUrl>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
@@ -62,6 +63,15 @@ QString titleOf(api::ClientLanguage language) {
     return {};
 }
 
+/// Prefers the registry's URL on a host of `bootstrap`, which a client in a container can also reach.
+api::RegistryAccess registryBeside(const QString& bootstrap, const api::ClusterRow& cluster,
+                                   const api::ClientAccess& access = {}) {
+    api::RegistryAccess registry = api::registry_access(cluster, access);
+    for (const std::string& url : cluster.schema_registry.other_urls)
+        if (bootstrap.startsWith(QUrl(qt(url)).host() + u':')) registry.url = url;
+    return registry;
+}
+
 QWidget* makeTab(const QString& note, CopyField* code, QWidget* parent) {
     auto* page = new QWidget(parent);
     auto* words = new QLabel(note, page);
@@ -91,6 +101,9 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     style::styleLabel(caption, style::Text::caption, style::Tone::muted);
     servers_ = new CopyField(tr("bootstrap servers"), CopyField::Lines::one, this);
     servers_->setObjectName(u"bootstrap"_s);
+    registryCaption_ = new QLabel(u"Schema Registry"_s, this);
+    style::styleLabel(registryCaption_, style::Text::caption, style::Tone::muted);
+    registryUrl_ = new CopyField(u"schema.registry.url"_s, CopyField::Lines::one, this);
     const bool network = cluster.bridge().cluster().security.plan.reach == api::ListenerReach::network;
     fromOutside_ = new QCheckBox(
         network ? tr("The client runs on another machine") : tr("The client runs in a container"), this);
@@ -109,6 +122,8 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     column->addWidget(caption);
     column->addWidget(servers_);
     column->addWidget(makeDefaultPortLabel(cluster, this));
+    column->addWidget(registryCaption_);
+    column->addWidget(registryUrl_);
     column->addWidget(fromOutside_);
     column->addWidget(buildIdentity(as));
     column->addSpacing(8);
@@ -271,7 +286,8 @@ std::vector<ConnectDialog::Text> ConnectDialog::texts() const {
     std::vector<Text> texts;
     const api::ListenerKind kind = listener();
     if (kind == api::ListenerKind::plaintext) {
-        for (const Snippet& it : connectSnippets(bootstrap(), topic_))
+        for (const Snippet& it :
+             connectSnippets(bootstrap(), topic_, registryBeside(bootstrap(), cluster_.bridge().cluster())))
             texts.push_back({it.client, it.note, {}, it.code});
         return texts;
     }
@@ -286,6 +302,7 @@ std::vector<ConnectDialog::Text> ConnectDialog::texts() const {
         access.user = user_->text().isEmpty() ? "USER" : user_->text().toStdString();
         access.password = password_->text().isEmpty() ? "PASSWORD" : password_->text().toStdString();
     }
+    access.registry = registryBeside(bootstrap(), cluster_.bridge().cluster(), access);
     for (const std::string_view word : api::client_languages()) {
         const api::ClientLanguage language = *api::client_language(word);
         const api::ClientConfig config = api::client_config(language, access);
@@ -313,6 +330,9 @@ void ConnectDialog::refresh() {
                                        : tr("This listener is reachable only from this machine. Change that "
                                             "under Security, Listeners."));
     servers_->setText(bootstrap());
+    registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));
+    for (QWidget* widget : QWidgetList{registryCaption_, registryUrl_})
+        widget->setVisible(!registryUrl_->text().isEmpty());
     saveButton_->setVisible(!examples);
     testButton_->setVisible(listener() != api::ListenerKind::iam); // Only the client has the AWS credentials.
     showSnippets();

@@ -1,5 +1,4 @@
 #include "ui/features/home/connect_snippets.h"
-#include "api/client_config.h"
 
 #include <QCoreApplication>
 
@@ -139,20 +138,28 @@ QString fillPlaceholders(const char* text, const QString& bootstrap, const QStri
 
 } // namespace
 
-std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& topic) {
+std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& topic,
+                                     const api::RegistryAccess& registry) {
+    const auto registryText = [&](api::ClientLanguage language) {
+        return QString::fromStdString(api::registry_client_text(language, registry));
+    };
     return {
         {u"kcat"_s, ConnectSnippets::tr("apt install kcat, brew install kcat"),
-         fillPlaceholders(kcat, bootstrap, topic, u'"')},
+         fillPlaceholders(kcat, bootstrap, topic, u'"') + registryText(api::ClientLanguage::kcat)},
         {ConnectSnippets::tr("Java properties"),
          ConnectSnippets::tr("for kafka-clients, Kafka's own tools, Spring and the rest of the JVM"),
-         fillPlaceholders(properties, bootstrap, topic, u'"')},
+         fillPlaceholders(properties, bootstrap, topic, u'"') + registryText(api::ClientLanguage::java)},
         {u"kafka-python"_s, u"pip install kafka-python"_s,
-         fillPlaceholders(kafka_python, bootstrap, topic, u'"')},
+         fillPlaceholders(kafka_python, bootstrap, topic, u'"') + registryText(api::ClientLanguage::python)},
         {u"confluent-kafka"_s, u"pip install confluent-kafka"_s,
-         fillPlaceholders(confluent, bootstrap, topic, u'"')},
-        {u"Node"_s, u"npm install kafkajs"_s, fillPlaceholders(node_snippet, bootstrap, topic, u'\'')},
+         fillPlaceholders(confluent, bootstrap, topic, u'"') + registryText(api::ClientLanguage::confluent)},
+        {u"Node"_s, u"npm install kafkajs"_s,
+         fillPlaceholders(node_snippet, bootstrap, topic, u'\'') + registryText(api::ClientLanguage::node)},
         {u"Go"_s, u"go get github.com/twmb/franz-go"_s,
-         QString::fromStdString(api::client_config(api::ClientLanguage::go, {bootstrap.toStdString()}).text)},
+         QString::fromStdString(
+             api::client_config(api::ClientLanguage::go,
+                                {.bootstrap = bootstrap.toStdString(), .registry = registry})
+                 .text)},
         {u"librdkafka C++"_s, ConnectSnippets::tr("apt install librdkafka-dev"),
          fillPlaceholders(librdkafka, bootstrap, topic, u'"')},
     };

@@ -1,6 +1,8 @@
 #pragma once
 // Working client configurations for a cluster's bootstrap servers. Pure; any thread.
 
+#include "api/client_config.h"
+
 #include <QString>
 #include <vector>
 
@@ -13,6 +15,7 @@ struct Snippet {
 };
 
 /// `bootstrap` is "127.10.1.1:9092,..."; `topic` is the one the examples use.
-std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& topic);
+std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& topic,
+                                     const api::RegistryAccess& registry = {});
 
 } // namespace ui

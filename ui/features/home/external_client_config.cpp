@@ -32,10 +32,12 @@ ClientTexts oauthClientTexts(const api::ClusterRow& cluster) {
                            "sasl.oauthbearer.token.endpoint.url=TOKEN_ENDPOINT\n"_s.arg(
                                qt(cluster.bootstrap), qt(cluster.external->security_protocol));
     return {{ExternalClientConfig::tr("Java properties"),
-             common + u"sasl.login.callback.handler.class="
-                      "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\n"
-                      "sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule "
-                      "required clientId=\"CLIENT_ID\" clientSecret=\"CLIENT_SECRET\";\n"_s},
+             common +
+                 u"sasl.login.callback.handler.class="
+                 "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler\n"
+                 "sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule "
+                 "required clientId=\"CLIENT_ID\" clientSecret=\"CLIENT_SECRET\";\n"_s +
+                 qt(api::registry_client_text(api::ClientLanguage::java, api::registry_access(cluster, {})))},
             {u"librdkafka"_s, common + u"sasl.oauthbearer.method=oidc\nsasl.oauthbearer.client.id=CLIENT_ID\n"
                                        "sasl.oauthbearer.client.secret=CLIENT_SECRET\n"_s}};
 }
@@ -52,6 +54,7 @@ ClientTexts externalClientTexts(const api::ClusterRow& cluster) {
         access.user = "USER";
         access.password = "PASSWORD";
     }
+    access.registry = api::registry_access(cluster, access);
     ClientTexts texts;
     const auto add = [&](const QString& title, api::ClientLanguage language) {
         texts.emplace_back(title, qt(api::client_config(language, access).text));
