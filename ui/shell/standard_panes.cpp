@@ -12,6 +12,7 @@
 #include "ui/features/pipelines/pipelines_page.h"
 #include "ui/features/quotas/quota_panes.h"
 #include "ui/features/records/record_panes.h"
+#include "ui/features/schemas/schema_panes.h"
 #include "ui/features/search/search_panes.h"
 #include "ui/features/security/security_panes.h"
 #include "ui/features/timeline/timeline_panes.h"
@@ -30,6 +31,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addPartitionPanes(registry);
     addRecordPanes(registry);
     addSearchPanes(registry);
+    addSchemaPanes(registry);
     addGroupPanes(registry);
     addLoadGeneratorPanes(registry);
     addTransactionPanes(registry);

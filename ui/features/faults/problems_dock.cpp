@@ -62,12 +62,16 @@ ProblemText pipelineProblemText(const Pipeline& pipeline) {
             {{.text = ProblemsDock::tr("Show pipeline"), .remedy = {}}}};
 }
 
+std::size_t registryProblemCount(const ClusterContext& cluster) {
+    return cluster.isRunning() && !cluster.bridge().cluster().schema_registry.problem.empty() ? 1 : 0;
+}
+
 } // namespace
 
 int currentProblemCount(const ClusterContext& cluster) {
     const Health* health = Health::find(cluster.bridge());
     const PipelineMonitor* pipelines = PipelineMonitor::find(cluster);
-    return static_cast<int>((health ? health->problems().size() : 0) +
+    return static_cast<int>((health ? health->problems().size() : 0) + registryProblemCount(cluster) +
                             (pipelines ? pipelines->withProblems().size() : 0));
 }
 
@@ -315,7 +319,7 @@ void ProblemsDock::refresh() {
     updateAutoHide();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
-    const std::size_t count = problems.size() + pipelines.size();
+    const std::size_t count = problems.size() + pipelines.size() + registryProblemCount(cluster_);
     while (cards_.size() > count) {
         delete cards_.back();
         cards_.pop_back();
@@ -331,6 +335,10 @@ void ProblemsDock::refresh() {
         cards_[i]->set(problems[i].severity, textOf(problems[i], cluster_.bridge().rows(), now));
     for (std::size_t i = 0; i < pipelines.size(); ++i)
         cards_[problems.size() + i]->set(api::Severity::warning, pipelineProblemText(*pipelines[i]));
+    if (registryProblemCount(cluster_) > 0)
+        cards_.back()->set(api::Severity::warning, {u"Schema Registry"_s,
+                                                    qt(cluster_.bridge().cluster().schema_registry.problem),
+                                                    {{.text = tr("Show schemas"), .remedy = {}}}});
     const bool running = cluster_.isRunning();
     title_->setText(tr("%n found, root causes first", nullptr, static_cast<int>(count)));
     title_->setVisible(count > 0);
@@ -362,6 +370,8 @@ void ProblemsDock::onLinkClicked(std::size_t card, int link) {
         const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
         if (const std::size_t index = card - problems.size(); index < pipelines.size())
             cluster_.navigator().open({cluster_.key(), u"pipelines"_s, {pipelines[index]->arn}});
+        else
+            cluster_.go(u"schemas"_s);
         return;
     }
     const api::Problem problem = problems[card];

@@ -58,6 +58,7 @@ constexpr PaneTopic pane_topics[] = {
     {"log", "monitoring.md#read-broker-logs"},
     {"wire", "monitoring.md#capture-requests"},
     {"xray", "monitoring.md#inspect-log-segments"},
+    {"schemas", "schemas.md#browse-and-edit-schemas"},
     {"quotas", "quotas.md"},
     {"configuration", "configuration.md"},
     {"msk", "export.md#export-to-amazon-msk", "export"},

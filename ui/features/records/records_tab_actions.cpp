@@ -11,6 +11,8 @@
 #include "ui/features/records/records_tab.h"
 #include "ui/features/records/result_line.h"
 #include "ui/features/records/send_many_dialog.h"
+#include "ui/features/schemas/infer_dialog.h"
+#include "ui/features/schemas/registry_access.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -162,6 +164,16 @@ void RecordsTab::showMenu(const QPoint& at) {
                                  : tr("This record has no key."));
     const qsizetype chosen = table_->selectionModel()->selectedRows().size();
     menu->addAction(chosen > 1 ? tr("Resend %1…").arg(chosen) : tr("Resend…"), this, &RecordsTab::resend);
+    QAction* infer = menu->addAction(tr("Infer a schema from these records…"), this, [this] {
+        const QList<int> rows = selectedRows();
+        const qsizetype count = rows.size() > 1 ? rows.size() : model_.rowCount();
+        std::vector<api::Record> samples;
+        for (int i = 0; i < count && i < maxRecordsToInfer; ++i)
+            samples.push_back(model_.record(rows.size() > 1 ? rows[i] : i));
+        openInferDialog(cluster_, window(), topic_, std::move(samples));
+    });
+    infer->setToolTip(schemaReadDisabledReason(cluster_));
+    infer->setEnabled(schemaReadDisabledReason(cluster_).isEmpty());
     popUp(menu, table_->viewport()->mapToGlobal(at));
 }
 

@@ -1,8 +1,10 @@
 #include "ui/shell/palette/command_palette.h"
 
+#include "api/commands/schema_commands.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/features/schemas/registry_access.h"
 #include "ui/shell/navigation_row_delegate.h"
 #include "ui/shell/palette/match.h"
 
@@ -111,8 +113,8 @@ void CommandPalette::addPanes(const PaneRegistry& registry, ClusterContext& clus
 }
 
 void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
-    const auto add = [&](const std::string& id, const QString& kind, const QString& page,
-                         const QString& icon) {
+    const auto add = [this, &cluster, window](const std::string& id, const QString& kind, const QString& page,
+                                              const QString& icon) {
         const QString name = QString::fromStdString(id);
         entries_.push_back({.title = name,
                             .kind = kind,
@@ -126,6 +128,13 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
     for (const auto& [key, row] : topics) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);
     for (const auto& [key, row] : cluster.bridge().groups())
         add(key.id, tr("Group"), u"group"_s, u"groups"_s);
+    if (schemaReadDisabledReason(cluster).isEmpty())
+        cluster.bridge().submit(api::ListSubjects{}, this, [this, add](const api::ResponseBody& response) {
+            if (const auto* listed = response.get_if<api::SubjectsResponse>())
+                for (const api::SubjectSummary& it : listed->subjects)
+                    add(it.name, tr("Subject"), u"schemas"_s, u"document"_s);
+            showLoadedEntries();
+        });
     if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
@@ -154,14 +163,17 @@ void CommandPalette::loadConfigKeys(ClusterContext& cluster, const api::ConfigRe
                                 .icon = u"settings"_s,
                                 .penalty = config_key_penalty});
         }
-        // The response must not change what Enter runs if the user has already moved the selection.
-        const QVariant selected =
-            list_->currentRow() > 0 ? list_->currentItem()->data(Qt::UserRole) : QVariant();
-        filter(queryEdit_->text());
-        for (int row = 0; selected.isValid() && row < list_->count(); ++row)
-            if (list_->item(row)->data(Qt::UserRole) == selected) list_->setCurrentRow(row);
+        showLoadedEntries();
     };
     cluster.bridge().submit(api::DescribeConfig{resource}, this, onResponse);
+}
+
+void CommandPalette::showLoadedEntries() {
+    // The response must not change what Enter runs if the user has already moved the selection.
+    const QVariant selected = list_->currentRow() > 0 ? list_->currentItem()->data(Qt::UserRole) : QVariant();
+    filter(queryEdit_->text());
+    for (int row = 0; selected.isValid() && row < list_->count(); ++row)
+        if (list_->item(row)->data(Qt::UserRole) == selected) list_->setCurrentRow(row);
 }
 
 void CommandPalette::addActionEntry(const ActionInfo& action, ClusterContext* cluster, QWidget* window) {

@@ -1,0 +1,79 @@
+#include "ui/features/schemas/reference_table.h"
+
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QSignalBlocker>
+#include <QTableWidget>
+#include <QTableWidgetItem>
+#include <QVBoxLayout>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+ReferenceTable::ReferenceTable(QWidget* parent) : QWidget(parent), table_(new QTableWidget(0, 3, this)) {
+    table_->setAccessibleName(tr("References"));
+    table_->setHorizontalHeaderLabels({tr("Type name, import path or $ref"), tr("Subject"), tr("Version")});
+    table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    table_->horizontalHeader()->setSectionResizeMode(2, QHeaderView::Fixed);
+    table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    table_->verticalHeader()->hide();
+    table_->setTabKeyNavigation(false);
+    table_->setFixedHeight(fontMetrics().height() * 6);
+    QPushButton* add = makeButton(tr("Add reference"), "addReference", this, [this] {
+        appendRow({});
+        emit changed();
+        table_->setCurrentCell(table_->rowCount() - 1, 0);
+        table_->editItem(table_->currentItem());
+    });
+    QPushButton* remove = makeButton(tr("Remove reference"), "removeReference", this, [this] {
+        table_->removeRow(table_->currentRow() < 0 ? table_->rowCount() - 1 : table_->currentRow());
+        emit changed();
+    });
+    for (QPushButton* button : {add, remove}) style::setKind(button, "link"_L1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addLayout(lineOf({add}, {remove}));
+    column->addWidget(table_);
+    connect(table_, &QTableWidget::itemChanged, this, &ReferenceTable::changed);
+    connect(this, &ReferenceTable::changed, this, [this, remove] {
+        table_->setVisible(table_->rowCount() > 0);
+        remove->setVisible(table_->rowCount() > 0);
+    });
+}
+
+void ReferenceTable::appendRow(const serde::SchemaReference& reference) {
+    const QSignalBlocker blocker(table_);
+    const int row = table_->rowCount();
+    table_->insertRow(row);
+    table_->setItem(row, 0, new QTableWidgetItem(qt(reference.name)));
+    table_->setItem(row, 1, new QTableWidgetItem(qt(reference.subject)));
+    table_->setItem(row, 2,
+                    new QTableWidgetItem(reference.version == serde::latest_version
+                                             ? u"latest"_s
+                                             : format::id(reference.version)));
+}
+
+void ReferenceTable::setReferences(const std::vector<serde::SchemaReference>& references) {
+    table_->setRowCount(0);
+    for (const serde::SchemaReference& reference : references) appendRow(reference);
+    emit changed();
+}
+
+std::vector<serde::SchemaReference> ReferenceTable::references() const {
+    std::vector<serde::SchemaReference> all;
+    for (int row = 0; row < table_->rowCount(); ++row) {
+        const auto cell = [&](int column) { return table_->item(row, column)->text().trimmed(); };
+        if (cell(0).isEmpty() && cell(1).isEmpty()) continue;
+        all.push_back({cell(0).toStdString(), cell(1).toStdString(),
+                       cell(2) == "latest"_L1 ? serde::latest_version : cell(2).toInt()});
+    }
+    return all;
+}
+
+} // namespace ui

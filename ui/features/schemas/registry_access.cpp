@@ -1,0 +1,48 @@
+#include "ui/features/schemas/registry_access.h"
+
+#include "api/commands/schema_commands.h"
+#include "ui/core/panes/reasons.h"
+
+#include <QCoreApplication>
+
+namespace ui {
+
+namespace {
+struct RegistryAccess {
+    Q_DECLARE_TR_FUNCTIONS(ui::RegistryAccess)
+};
+} // namespace
+
+bool usesGlue(const ClusterContext& cluster) {
+    return cluster.bridge().cluster().schema_registry.kind == api::SchemaRegistryRow::Kind::glue;
+}
+
+QString schemaReadDisabledReason(const ClusterContext& cluster) {
+    if (!cluster.isRunning()) return notRunningReason(cluster);
+    if (cluster.bridge().cluster().schema_registry.kind != api::SchemaRegistryRow::Kind::none) return {};
+    return cluster.isExternal()
+               ? RegistryAccess::tr("Add a schema registry to this cluster's connection first.")
+               : RegistryAccess::tr("Enable Schema Registry on the Schemas page first.");
+}
+
+QString schemaWriteDisabledReason(const ClusterContext& cluster) {
+    const QString reason = schemaReadDisabledReason(cluster);
+    return reason.isEmpty() ? readOnlyReason(cluster) : reason;
+}
+
+QString schemasTopicWarning(std::string_view topic) {
+    if (topic != api::schemas_topic) return {};
+    return RegistryAccess::tr("Schema Registry stores all schemas in this topic. If its records are deleted, "
+                              "consumers cannot decode the data that was written with those schemas.");
+}
+
+void LatestRequest::submit(ClusterContext& cluster, api::Command command,
+                           SessionBridge::ResponseCallback onResponse) {
+    cluster.bridge().submit(
+        std::move(command), &context_,
+        [this, sequence = ++sequence_, then = std::move(onResponse)](const api::ResponseBody& response) {
+            if (sequence == sequence_) then(response);
+        });
+}
+
+} // namespace ui

@@ -1,0 +1,28 @@
+#pragma once
+// What the window may do with a cluster's schema registry, and how it queries it. UI thread.
+
+#include "ui/core/panes/cluster_context.h"
+
+#include <QString>
+
+namespace ui {
+
+bool usesGlue(const ClusterContext& cluster);
+/// Each returns why the operation is unavailable, or an empty string.
+QString schemaReadDisabledReason(const ClusterContext& cluster);
+QString schemaWriteDisabledReason(const ClusterContext& cluster);
+/// For the topic `_schemas`, returns what losing its records means. Empty for any other topic.
+QString schemasTopicWarning(std::string_view topic);
+
+/// Submits commands, and drops the responses of all but the last one.
+class LatestRequest {
+public:
+    void submit(ClusterContext& cluster, api::Command command, SessionBridge::ResponseCallback onResponse);
+    void discard() { ++sequence_; }
+
+private:
+    QObject context_;
+    std::uint64_t sequence_ = 0;
+};
+
+} // namespace ui

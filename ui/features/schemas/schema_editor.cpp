@@ -1,0 +1,262 @@
+#include "ui/features/schemas/schema_editor.h"
+
+#include "api/commands/schema_commands.h"
+#include "serde/schema/schema.h"
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/choice.h"
+#include "ui/core/widgets/open_editors.h"
+#include "ui/features/schemas/reference_table.h"
+#include "ui/features/schemas/registry_access.h"
+#include "ui/features/schemas/schema_code_edit.h"
+#include "ui/features/schemas/schema_text.h"
+
+#include <QCheckBox>
+#include <QCompleter>
+#include <QFile>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QIODevice>
+#include <QKeySequence>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSize>
+#include <QStringList>
+#include <QTextCursor>
+#include <QTextDocument>
+#include <QVBoxLayout>
+#include <QWindow>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the cluster's drafts, by the schema from which each was started.
+std::map<SchemaDraft, SchemaDraft>& schemaDraftsOf(ClusterContext& cluster) {
+    struct Store : QObject {
+        using QObject::QObject;
+        std::map<SchemaDraft, SchemaDraft> drafts;
+    };
+    for (QObject* child : cluster.children())
+        if (auto* store = dynamic_cast<Store*>(child)) return store->drafts;
+    return (new Store(&cluster))->drafts;
+}
+
+} // namespace
+
+void SchemaEditor::start(ClusterContext& cluster, QWidget* window, SchemaDraft original,
+                         const QString& note) {
+    original.definition.text = prettySchema(original.definition).toStdString();
+    for (SchemaEditor* editor : window->findChildren<SchemaEditor*>())
+        if (editor->isVisible() && &editor->cluster_ == &cluster && editor->original_ == original)
+            return editor->activateWindow();
+    showDialog(cluster, new SchemaEditor(cluster, std::move(original), note, window));
+}
+
+SchemaEditor::SchemaEditor(ClusterContext& cluster, SchemaDraft original, const QString& note,
+                           QWidget* parent)
+    : QDialog(parent), cluster_(cluster), original_(std::move(original)) {
+    setObjectName(u"schemaEditor"_s);
+    setWindowTitle(tr("Register a schema in %1").arg(cluster.name()));
+    QVBoxLayout* column = beginDialog(this, windowTitle(), note);
+    buildFields(column);
+    buildVerdict(column);
+    for (QPushButton* button : findChildren<QPushButton*>()) button->setAutoDefault(false);
+    addSubmitShortcut(*this, [this] { register_->click(); });
+    resize(QSize(fontMetrics().averageCharWidth() * 120, fontMetrics().height() * 44)
+               .boundedTo(parent->size() - QSize(24, 24)));
+
+    const auto& drafts = schemaDraftsOf(cluster);
+    load(drafts.contains(original_) ? drafts.at(original_) : original_);
+    checkTimer_.setSingleShot(true);
+    checkTimer_.setInterval(300);
+    connect(&checkTimer_, &QTimer::timeout, this, &SchemaEditor::check);
+    connect(subject_, &QLineEdit::textChanged, this, &SchemaEditor::onEdited);
+    connect(type_, &Choice::changed, this, &SchemaEditor::onEdited);
+    connect(code_->document(), &QTextDocument::contentsChange, this, &SchemaEditor::onEdited);
+    connect(references_, &ReferenceTable::changed, this, &SchemaEditor::onEdited);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SchemaEditor::refreshButton);
+    // The user may have changed the compatibility level in the main window.
+    connect(qGuiApp, &QGuiApplication::focusWindowChanged, &checkTimer_, [this] {
+        if (isActiveWindow()) checkTimer_.start();
+    });
+    onEdited();
+    check();
+    if (!original_.subject.empty()) code_->setFocus();
+}
+
+void SchemaEditor::buildFields(QVBoxLayout* column) {
+    subject_ = new QLineEdit(this);
+    subject_->setObjectName(u"schemaSubject"_s);
+    subject_->setAccessibleName(tr("Subject"));
+    subject_->setPlaceholderText(usesGlue(cluster_) ? u"orders"_s : u"orders-value"_s);
+    QStringList proposals;
+    for (const auto& [key, topic] : cluster_.bridge().topics())
+        if (!topic.internal) proposals << qt(usesGlue(cluster_) ? key.name : key.name + "-value");
+    subject_->setCompleter(new QCompleter(proposals, this));
+    type_ = new Choice(tr("Format"), schemaTypeItems(), this);
+    QPushButton* file = makeButton(tr("Open file…"), "openSchemaFile", this, [this] {
+        promptOpenPath(this, tr("Open a schema"),
+                       {tr("Schemas (*.avsc *.proto *.json)"), tr("All files (*)")},
+                       [this](const QString& path) { openFile(path); });
+    });
+    file->setShortcut(QKeySequence::Open);
+    QHBoxLayout* row = lineOf({new QLabel(tr("Subject"), this), subject_}, {type_, file});
+    row->setStretchFactor(subject_, 1);
+    code_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::edit, tr("Schema"), this);
+    code_->setObjectName(u"schemaInput"_s);
+    references_ = new ReferenceTable(this);
+    references_->setVisible(!usesGlue(cluster_));
+    column->addLayout(row);
+    column->addWidget(code_, 1);
+    column->addWidget(references_);
+}
+
+void SchemaEditor::buildVerdict(QVBoxLayout* column) {
+    verdict_ = new QLabel(this);
+    verdict_->setObjectName(u"schemaVerdict"_s);
+    style::styleLabel(verdict_, style::Text::strong);
+    goToError_ = makeButton(tr("Go to error (F8)"), "goToSchemaError", this, [this] { code_->goToError(); });
+    goToError_->setShortcut(Qt::Key_F8);
+    style::setKind(goToError_, "link"_L1);
+    details_ = new QPlainTextEdit(this);
+    details_->setObjectName(u"schemaProblems"_s);
+    details_->setAccessibleName(tr("Problems"));
+    details_->setReadOnly(true);
+    details_->setFixedHeight(fontMetrics().height() * 5);
+    normalize_ = new QCheckBox(tr("Normalize"), this);
+    normalize_->setToolTip(tr("Treat schemas that differ only in insignificant order as the same"));
+    normalize_->setVisible(!usesGlue(cluster_));
+    discard_ = makeButton(tr("Discard draft"), "discardSchemaDraft", this, [this] { load(original_); });
+    QPushButton* dismiss = makeButton(tr("Close"), "closeSchemaEditor", this, [this] { reject(); });
+    dismiss->setToolTip(tr("The draft is kept until you close the cluster"));
+    register_ = makeButton(tr("Register"), "submitSchema", this, [this] { submit(); });
+    style::setKind(register_, "primary"_L1);
+    column->addLayout(lineOf({verdict_}, {goToError_}));
+    column->addWidget(details_);
+    column->addLayout(lineOf({normalize_}, {discard_, dismiss, register_}));
+}
+
+SchemaDraft SchemaEditor::draft() const {
+    return {subject_->text().trimmed().toStdString(),
+            {static_cast<serde::SchemaType>(type_->number()), code_->code().toStdString(),
+             references_->references()}};
+}
+
+void SchemaEditor::load(const SchemaDraft& shown) {
+    subject_->setText(qt(shown.subject));
+    type_->choose(static_cast<int>(shown.definition.type));
+    code_->setCode(qt(shown.definition.text));
+    references_->setReferences(shown.definition.references);
+}
+
+void SchemaEditor::openFile(const QString& path) {
+    constexpr auto limit = static_cast<qint64>(serde::max_schema_bytes);
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || file.size() > limit)
+        return showVerdict(tr("Could not open the file"),
+                           tr("Choose a regular file of at most %1.").arg(format::bytes(limit)));
+    if (!file.open(QIODevice::ReadOnly))
+        return showVerdict(tr("Could not open the file"), file.errorString());
+    for (int type = 0; type < type_->count(); ++type)
+        if (path.endsWith(schemaFileSuffix(static_cast<serde::SchemaType>(type)))) type_->choose(type);
+    code_->selectAll(); // Unlike setCode(), this can be undone.
+    code_->insertPlainText(QString::fromUtf8(file.read(limit)));
+    code_->moveCursor(QTextCursor::Start);
+}
+
+void SchemaEditor::onEdited() {
+    const SchemaDraft& kept = schemaDraftsOf(cluster_)[original_] = draft();
+    discard_->setEnabled(kept != original_);
+    refused_ = false;
+    verdict_->setText(tr("Checking…"));
+    style::setTone(verdict_, style::Tone::muted);
+    refreshButton();
+    checkTimer_.start();
+}
+
+void SchemaEditor::check() {
+    checkTimer_.stop();
+    if (checking_) return;
+    const SchemaDraft sent = draft();
+    if (sent.subject.empty() || sent.definition.text.empty())
+        return showVerdict(tr("Enter a subject and a schema."));
+    checking_ = true;
+    cluster_.bridge().submit(api::CheckSchema{sent.subject, sent.definition}, this,
+                             [this, sent](const api::ResponseBody& response) {
+                                 checking_ = false;
+                                 if (sent == draft())
+                                     onChecked(response);
+                                 else
+                                     checkTimer_.start();
+                             });
+}
+
+void SchemaEditor::onChecked(const api::ResponseBody& response) {
+    const auto* checked = response.get_if<api::SchemaCheckResponse>();
+    refused_ = checked && (checked->invalid || !checked->incompatibilities.empty());
+    if (const auto* failed = response.get_if<api::Failed>())
+        showVerdict(tr("Could not check the schema"), failureMessage(*failed));
+    if (!checked) return;
+    if (const auto& error = checked->invalid) {
+        showVerdict(tr("The schema is invalid"), qt(serde::describe(*error)));
+        code_->markError(error->line, error->column);
+        goToError_->setVisible(error->line > 0);
+    } else if (refused_) {
+        QStringList reasons;
+        for (const std::string& reason : checked->incompatibilities) reasons << qt(reason);
+        showVerdict(tr("The schema is incompatible"), reasons.join(u'\n'));
+    } else {
+        showVerdict(tr("The schema is valid and compatible"));
+        style::setTone(verdict_, style::Tone::ok);
+    }
+}
+
+void SchemaEditor::showVerdict(const QString& verdict, const QString& details) {
+    verdict_->setText(verdict);
+    style::setTone(verdict_, details.isEmpty() ? style::Tone::muted : style::Tone::bad);
+    details_->setPlainText(details);
+    details_->setVisible(!details.isEmpty());
+    code_->markError(0, 0);
+    goToError_->hide();
+    refreshButton();
+}
+
+void SchemaEditor::refreshButton() {
+    QString reason = schemaWriteDisabledReason(cluster_);
+    const bool incomplete = subject_->text().trimmed().isEmpty() || code_->document()->isEmpty();
+    if (reason.isEmpty() && (incomplete || refused_ || submitting_)) reason = verdict_->text();
+    enableUnless(register_, reason, u"Ctrl+Enter"_s);
+}
+
+void SchemaEditor::submit() {
+    const SchemaDraft sent = draft();
+    submitting_ = true;
+    checkTimer_.stop();
+    showVerdict(tr("Registering…"));
+    const auto onResponse = [this, sent](const api::ResponseBody& response) {
+        submitting_ = false;
+        if (const auto* failed = response.get_if<api::Failed>())
+            showVerdict(tr("Could not register the schema"), failureMessage(*failed));
+        const auto* registered = response.get_if<api::RegisteredSchemaResponse>();
+        if (!registered) return;
+        cluster_.navigator().open(
+            {cluster_.key(), u"schemas"_s, {qt(sent.subject), format::id(registered->version)}});
+        if (sent != draft()) return onEdited(); // The user has typed more in the meantime.
+        schemaDraftsOf(cluster_).erase(original_);
+        accept();
+    };
+    cluster_.bridge().submit(api::RegisterSchema{sent.subject, sent.definition, normalize_->isChecked()},
+                             this, onResponse);
+}
+
+} // namespace ui

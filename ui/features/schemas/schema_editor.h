@@ -1,0 +1,71 @@
+#pragma once
+// A modeless dialog that registers a schema. The registry checks the text while the user types. Unregistered
+// changes are kept in memory until the cluster closes, and return when the editor is opened with the same
+// schema. UI thread.
+
+#include "serde/schema/definition.h"
+#include "ui/core/panes/cluster_context.h"
+
+#include <QDialog>
+#include <QString>
+#include <QTimer>
+#include <QWidget>
+
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QPlainTextEdit;
+class QPushButton;
+class QVBoxLayout;
+
+namespace ui {
+
+class Choice;
+class ReferenceTable;
+class SchemaCodeEdit;
+
+struct SchemaDraft {
+    std::string subject;
+    serde::SchemaDefinition definition;
+    auto operator<=>(const SchemaDraft&) const = default;
+};
+
+class SchemaEditor : public QDialog {
+    Q_OBJECT
+public:
+    /// `note` is shown below the title.
+    static void start(ClusterContext& cluster, QWidget* window, SchemaDraft original,
+                      const QString& note = {});
+
+private:
+    SchemaEditor(ClusterContext& cluster, SchemaDraft original, const QString& note, QWidget* parent);
+    void buildFields(QVBoxLayout* column);
+    void buildVerdict(QVBoxLayout* column);
+    SchemaDraft draft() const;
+    void load(const SchemaDraft& shown);
+    void openFile(const QString& path);
+    void onEdited();
+    void check();
+    void onChecked(const api::ResponseBody& response);
+    /// `details` are the reasons for a refusal or a failure.
+    void showVerdict(const QString& verdict, const QString& details = {});
+    void refreshButton();
+    void submit();
+
+    ClusterContext& cluster_;
+    SchemaDraft original_;
+    QTimer checkTimer_;
+    bool checking_ = false, submitting_ = false, refused_ = false;
+    QLineEdit* subject_ = nullptr;
+    Choice* type_ = nullptr;
+    SchemaCodeEdit* code_ = nullptr;
+    ReferenceTable* references_ = nullptr;
+    QLabel* verdict_ = nullptr;
+    QPlainTextEdit* details_ = nullptr;
+    QCheckBox* normalize_ = nullptr;
+    QPushButton* goToError_ = nullptr;
+    QPushButton* discard_ = nullptr;
+    QPushButton* register_ = nullptr;
+};
+
+} // namespace ui

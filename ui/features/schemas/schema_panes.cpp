@@ -1,0 +1,52 @@
+#include "ui/features/schemas/schema_panes.h"
+
+#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/pane_registry.h"
+#include "ui/features/schemas/infer_dialog.h"
+#include "ui/features/schemas/registry_access.h"
+#include "ui/features/schemas/schemas_page.h"
+
+#include <QString>
+#include <QWidget>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+void addSchemaPanes(PaneRegistry& registry) {
+    registry.add(PaneInfo{.id = u"schemas"_s,
+                          .title = SchemasPage::tr("Schemas"),
+                          .area = PaneArea::page,
+                          .order = 23,
+                          .icon = u"document"_s,
+                          .create = makePage<SchemasPage>,
+                          .section = PaneSection::data,
+                          .keywords = u"Schema Registry, subjects, Avro, Protobuf, JSON Schema, Glue"_s,
+                          .data = {}});
+    const auto addButton = [&](const QString& id, const QString& title, const QString& button) {
+        ActionInfo action = pageAction(id, title, u"Schema Registry"_s, {u"schemas"_s, {}, button});
+        action.disabledReason = [](const ClusterContext* cluster) {
+            return schemaWriteDisabledReason(*cluster);
+        };
+        registry.add(std::move(action));
+    };
+    addButton(u"schema.register"_s, SchemasPage::tr("Register schema…"), u"registerSchema"_s);
+    addButton(u"schema.settings"_s, SchemasPage::tr("Change schema compatibility or mode…"),
+              u"globalSchemaSettings"_s);
+
+    ActionInfo infer{.id = u"schema.infer"_s, .title = SchemasPage::tr("Infer a schema from records…")};
+    infer.disabledReason = [](const ClusterContext* cluster) { return schemaReadDisabledReason(*cluster); };
+    infer.run = [](ClusterContext* cluster, QWidget* window) {
+        const Location& here = cluster->navigator().current();
+        openInferDialog(*cluster, window, here.page == "topic"_L1 ? here.path.value(0) : QString());
+    };
+    registry.add(std::move(infer));
+
+    ActionInfo toggle = pageAction(u"schema.enable"_s, SchemasPage::tr("Enable or disable Schema Registry"),
+                                   {}, {u"schemas"_s, {}, u"enableSchemaRegistry"_s});
+    toggle.offeredFor = OfferedFor::local;
+    registry.add(std::move(toggle));
+}
+
+} // namespace ui

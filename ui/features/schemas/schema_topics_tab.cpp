@@ -1,0 +1,149 @@
+#include "ui/features/schemas/schema_topics_tab.h"
+
+#include "api/commands/record_commands.h"
+#include "serde/schema/framing.h"
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/data_table.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/schemas/schema_text.h"
+
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QModelIndex>
+#include <QPushButton>
+#include <QStringList>
+#include <QVBoxLayout>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+SchemaTopicsTab::SchemaTopicsTab(ClusterContext& cluster, QWidget* parent)
+    : QWidget(parent), cluster_(cluster),
+      table_(new TableCard(u"schemaTopics"_s, tr("Topics"),
+                           {{tr("Topic")}, {tr("Naming strategy")}, {tr("In records")}}, {-120, 170, 90},
+                           this)),
+      status_(new QLabel(this)),
+      scanButton_(
+          makeButton({}, "scanSchemaTopics", this, [this] { pending_.empty() ? startScan() : stopScan(); })) {
+    status_->setWordWrap(true);
+    style::styleLabel(status_, style::Text::caption, style::Tone::muted);
+    table_->empty().set(
+        u"topics"_s, tr("No topics found"),
+        tr("A topic is listed if its name matches the subject, or if its newest records use the schema."),
+        {});
+    auto* row = new QHBoxLayout;
+    row->addWidget(status_, 1);
+    row->addWidget(scanButton_);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 8, 0, 0);
+    column->addLayout(row);
+    column->addWidget(table_, 1);
+    connect(&table_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        cluster_.go(u"topic"_s, {index.data(LinesModel::keyRole).toString()});
+    });
+}
+
+void SchemaTopicsTab::setVersions(const std::vector<api::SchemaVersion>& versions) {
+    versionsById_.clear();
+    for (const api::SchemaVersion& it : versions) {
+        subject_ = it.subject;
+        if (it.id != 0) versionsById_[it.id] = it.version;
+        if (!it.guid.is_zero()) versionsById_[it.guid] = it.version;
+    }
+    refreshTable();
+}
+
+void SchemaTopicsTab::showEvent(QShowEvent*) {
+    if (!cluster_.isExternal() && cluster_.isRunning()) startScan();
+    refreshTable();
+    refreshStatus();
+}
+
+void SchemaTopicsTab::hideEvent(QHideEvent*) {
+    request_.discard();
+    pending_.clear();
+}
+
+void SchemaTopicsTab::startScan() {
+    pending_.clear();
+    idsByTopic_.clear();
+    failure_.clear();
+    for (const auto& [key, row] : cluster_.bridge().topics())
+        if (!row.internal && key.name != api::schemas_topic) pending_.push_back(key.name);
+    topicsRead_ = 0;
+    topicCount_ = static_cast<int>(pending_.size());
+    refreshTable();
+    scanNextTopic();
+}
+
+void SchemaTopicsTab::stopScan() {
+    request_.discard();
+    pending_.clear();
+    refreshStatus();
+}
+
+void SchemaTopicsTab::scanNextTopic() {
+    constexpr int records_per_topic = 50;
+    refreshStatus();
+    if (pending_.empty()) return;
+    request_.submit(cluster_, api::ScanRecords{.topic = pending_.back(), .limit = records_per_topic},
+                    [this](const api::ResponseBody& response) { onRecords(response); });
+}
+
+void SchemaTopicsTab::onRecords(const api::ResponseBody& response) {
+    const std::string& topic = pending_.back();
+    const api::Failed* failed = response.get_if<api::Failed>();
+    if (const auto* page = response.get_if<api::RecordsResponse>()) {
+        const auto note = [&](const api::Record& record, const auto& payload, serde::RecordPart part) {
+            if (!payload) return;
+            if (const auto frame =
+                    serde::parse_frame(payload->bytes(), serde::find_schema_header(record.headers, part)))
+                idsByTopic_[topic].insert(frame->id);
+        };
+        for (const api::Record& record : page->records) {
+            note(record, record.key, serde::RecordPart::key);
+            note(record, record.value, serde::RecordPart::value);
+        }
+        if (!page->finished) return;
+        if (page->failure) failed = &*page->failure;
+    }
+    if (failed)
+        failure_ = tr("Could not read %1: %2").arg(qt(topic), failureMessage(*failed));
+    else
+        ++topicsRead_;
+    if (idsByTopic_.contains(topic)) refreshTable();
+    pending_.pop_back();
+    scanNextTopic();
+}
+
+void SchemaTopicsTab::refreshTable() {
+    std::vector<Line> lines;
+    for (const auto& [key, row] : cluster_.bridge().topics()) {
+        QStringList versions;
+        if (const auto seen = idsByTopic_.find(key.name); seen != idsByTopic_.end())
+            for (const serde::SchemaId& id : seen->second)
+                if (versionsById_.contains(id)) versions << u"v%1"_s.arg(versionsById_.at(id));
+        versions.removeDuplicates();
+        const QString strategy = namingStrategy(subject_, key.name, usesGlue(cluster_));
+        if (!strategy.isEmpty() || !versions.isEmpty())
+            lines.push_back({qt(key.name), {{qt(key.name)}, {strategy}, {versions.join(u", "_s)}}});
+    }
+    table_->set(std::move(lines));
+}
+
+void SchemaTopicsTab::refreshStatus() {
+    scanButton_->setText(pending_.empty() ? tr("Scan records") : tr("Stop"));
+    enableUnless(scanButton_, consumeDisabledReason(cluster_));
+    status_->setText(
+        topicCount_ == 0
+            ? tr("No records have been read.")
+            : tr("Read the newest records of %1 of %2 topics.").arg(topicsRead_).arg(topicCount_) + u' ' +
+                  failure_);
+}
+
+} // namespace ui

@@ -1,0 +1,234 @@
+#include "ui/features/schemas/schemas_page.h"
+
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/poller.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/card.h"
+#include "ui/core/widgets/copy_field.h"
+#include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/filter_bar.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/schemas/infer_dialog.h"
+#include "ui/features/schemas/registry_access.h"
+#include "ui/features/schemas/schema_editor.h"
+#include "ui/features/schemas/schema_settings_button.h"
+#include "ui/features/schemas/schema_text.h"
+#include "ui/features/schemas/subject_view.h"
+
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QKeySequence>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScopedValueRollback>
+#include <QShortcut>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
+    : Page(parent), cluster_(cluster), registry_(cluster.bridge().cluster().schema_registry) {
+    buildBody(buildHeader());
+    poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
+        if (!schemaReadDisabledReason(cluster_).isEmpty()) return std::nullopt;
+        return api::ListSubjects{showDeleted_->isChecked()};
+    });
+    poller_->pollWhileStopped(); // This also omits the warning about brokers that do not respond.
+    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        poller_->setInterval(std::chrono::minutes(1));
+        if (const auto* listed = response.get_if<api::SubjectsResponse>()) onSubjects(listed->subjects);
+    });
+    connect(poller_, &Poller::failed, this, [this] {
+        poller_->setInterval(std::chrono::seconds(5));
+        refresh();
+    });
+    reloadTimer_.setSingleShot(true);
+    reloadTimer_.setInterval(500);
+    connect(&reloadTimer_, &QTimer::timeout, poller_, &Poller::poll);
+    connect(showDeleted_, &QCheckBox::toggled, poller_, &Poller::poll);
+    connect(showDeleted_, &QCheckBox::toggled, view_, &SubjectView::setShowDeleted);
+    connect(settings_, &SchemaSettingsButton::saved, poller_, &Poller::poll);
+    connect(view_, &SubjectView::registryChanged, poller_, &Poller::poll);
+    connect(view_, &SubjectView::versionChosen, this,
+            [this](int version) { choose(view_->subject(), version); });
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SchemasPage::onClusterChanged);
+    refresh();
+}
+
+QVBoxLayout* SchemasPage::buildHeader() {
+    filter_ = makeFilterLine(tr("Filter subjects"), tr("Filter subjects"), this);
+    filter_->setObjectName(u"subjectFilter"_s);
+    showDeleted_ = new QCheckBox(tr("Show deleted"), this);
+    showDeleted_->setObjectName(u"showDeletedSchemas"_s);
+    infer_ = makeButton(tr("Infer from records…"), "inferSchema", this,
+                        [this] { openInferDialog(cluster_, window()); });
+    register_ = makeButton(tr("Register schema…"), "registerSchema", this,
+                           [this] { SchemaEditor::start(cluster_, window(), {}); });
+    style::setKind(register_, "primary"_L1);
+    QVBoxLayout* column = beginPage(this, tr("Schemas"), {filter_, showDeleted_}, {infer_, register_});
+
+    enabled_ = new QCheckBox(tr("Enable Schema Registry"), this);
+    enabled_->setObjectName(u"enableSchemaRegistry"_s);
+    enabled_->setToolTip(tr("The schemas are kept while the registry is off"));
+    connect(enabled_, &QCheckBox::clicked, this, [this](bool on) {
+        enabled_->setChecked(!on); // It follows the cluster's state.
+        submitOrShowError(cluster_, api::EnableSchemaRegistry{on}, banner_);
+    });
+    url_ = new CopyField(u"schema.registry.url"_s, CopyField::Lines::one, this);
+    url_->setObjectName(u"schemaRegistryUrl"_s);
+    settings_ = new SchemaSettingsButton(cluster_, this);
+    settings_->setObjectName(u"globalSchemaSettings"_s);
+    QHBoxLayout* row = lineOf({enabled_, url_}, {settings_});
+    row->setStretchFactor(url_, 1);
+    column->addLayout(row);
+    column->addWidget(banner_ = new Banner(this));
+    column->addWidget(problemBanner_ = new Banner(this));
+    problemBanner_->setObjectName(u"schemaRegistryProblem"_s);
+    return column;
+}
+
+void SchemasPage::buildBody(QVBoxLayout* column) {
+    column->addWidget(stack_ = new QStackedWidget(this), 1);
+    auto* card = new Card(this);
+    card->body()->addWidget(empty_ = new EmptyState(card));
+    connect(empty_, &EmptyState::triggered, this, [this] { emptyAction_(); });
+    auto* splitter = new QSplitter(this);
+    table_ =
+        new TableCard(u"subjects"_s, tr("Subjects"), {{tr("Subject")}, {tr("Format")}, {tr("Version"), true}},
+                      {-130, 104, 70}, splitter);
+    table_->empty().set(u"search"_s, tr("No subject matches the filter"), {}, {});
+    view_ = new SubjectView(cluster_, splitter);
+    splitter->setChildrenCollapsible(false);
+    splitter->setSizes({2000, 3000});
+    stack_->addWidget(card);
+    stack_->addWidget(splitter);
+    connect(filter_, &QLineEdit::textChanged, table_, &TableCard::filter);
+    connect(table_, &TableCard::selectionChanged, this, [this] {
+        if (!table_->key().isEmpty() && table_->key() != view_->subject()) choose(table_->key());
+    });
+    auto* remove = new QShortcut(QKeySequence::Delete, &table_->table());
+    remove->setContext(Qt::WidgetShortcut);
+    connect(remove, &QShortcut::activated, view_->findChild<QPushButton*>(u"deleteSchema"_s),
+            &QPushButton::click);
+}
+
+void SchemasPage::open(const QStringList& path) {
+    if (choosing_) return;
+    const QString subject = path.value(0, view_->subject());
+    if (!subject.contains(filter_->text(), Qt::CaseInsensitive)) filter_->clear();
+    view_->open(subject, path.value(1).toInt());
+    table_->select(subject);
+    poller_->poll();
+}
+
+bool SchemasPage::find() {
+    filter_->setFocus();
+    filter_->selectAll();
+    return true;
+}
+
+void SchemasPage::choose(const QString& subject, int version) {
+    const QScopedValueRollback guard(choosing_, true);
+    view_->open(subject, version);
+    QStringList path;
+    if (!subject.isEmpty()) path << subject;
+    if (version > 0) path << format::id(version);
+    if (isVisible()) cluster_.navigator().replace({cluster_.key(), u"schemas"_s, path});
+}
+
+void SchemasPage::onClusterChanged() {
+    const api::SchemaRegistryRow before =
+        std::exchange(registry_, cluster_.bridge().cluster().schema_registry);
+    if (before.kind != registry_.kind || before.url != registry_.url)
+        poller_->restart();
+    else if (before != registry_ && !reloadTimer_.isActive())
+        reloadTimer_.start();
+    refresh();
+}
+
+void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
+    const auto listsShown = [shown = view_->subject().toStdString()](const auto& list) {
+        return std::ranges::find(list, shown, &api::SubjectSummary::name) != list.end();
+    };
+    if (view_->subject().isEmpty() || (listsShown(subjects_) && !listsShown(subjects)))
+        choose(subjects.empty() ? QString() : qt(subjects.front().name));
+    else
+        view_->reload();
+    if (subjects != subjects_) {
+        // A reset is much faster than thousands of single insertions.
+        if (std::abs(std::ssize(subjects) - std::ssize(subjects_)) > 100) table_->set({});
+        subjects_ = subjects;
+        std::vector<Line> lines;
+        for (const api::SubjectSummary& it : subjects)
+            lines.push_back({qt(it.name),
+                             {{qt(it.name)},
+                              {it.type ? schemaTypeTitle(*it.type) : QString(format::none)},
+                              it.deleted ? LineCell{tr("deleted"), 0, {}, true}
+                                         : idCell(it.latest_version > 0 ? it.latest_version : -1)}});
+        table_->set(std::move(lines));
+    }
+    if (table_->key() != view_->subject()) table_->select(view_->subject());
+    if (!usesGlue(cluster_)) settings_->load({});
+    refresh();
+}
+
+void SchemasPage::refresh() {
+    const QString unreadable = schemaReadDisabledReason(cluster_);
+    const bool hasSubjects = unreadable.isEmpty() && poller_->hasResponse() && !subjects_.empty();
+    enabled_->setVisible(!cluster_.isExternal());
+    enabled_->setChecked(cluster_.layout().schema_registry);
+    if (url_->text() != qt(registry_.url)) url_->setText(qt(registry_.url));
+    url_->setVisible(!registry_.url.empty());
+    settings_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
+    showDeleted_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
+    enableUnless(infer_, unreadable);
+    enableUnless(register_, schemaWriteDisabledReason(cluster_));
+    const QString problem =
+        registry_.problem.empty() && hasSubjects ? poller_->failure() : qt(registry_.problem);
+    if (std::exchange(shownProblem_, problem) != problem)
+        problemBanner_->showMessage(Banner::Kind::warning, problem);
+    if (problem.isEmpty()) problemBanner_->hide();
+    stack_->setCurrentIndex(hasSubjects ? 1 : 0);
+    if (!hasSubjects) refreshEmptyState();
+}
+
+void SchemasPage::refreshEmptyState() {
+    const auto offer = [this](const QString& title, const QString& message, const QString& action,
+                              std::function<void()> run) {
+        empty_->set(u"document"_s, title, message, action);
+        emptyAction_ = std::move(run);
+    };
+    const QString unreadable = schemaReadDisabledReason(cluster_);
+    if (!cluster_.isExternal() && !cluster_.layout().schema_registry)
+        offer(tr("Schema Registry is off"),
+              tr("It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent's "
+                 "serializers."),
+              tr("Enable Schema Registry"), [this] { enabled_->click(); });
+    else if (!cluster_.isRunning())
+        offer(tr("No schemas to show"), unreadable,
+              cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString(),
+              [this] { cluster_.run(u"cluster.start"_s); });
+    else if (cluster_.isExternal() && !unreadable.isEmpty())
+        offer(tr("No schemas to show"), unreadable, tr("Edit connection…"),
+              [this] { cluster_.run(u"context.edit"_s); });
+    else if (!poller_->failure().isEmpty())
+        offer(tr("Could not load the schemas"), poller_->failure(), tr("Retry"),
+              [this] { poller_->restart(); });
+    else if (!poller_->hasResponse())
+        offer(tr("Loading…"), {}, {}, [] {});
+    else
+        offer(tr("No schemas"),
+              tr("Serializers register their schemas when they first produce. You can also write one, or "
+                 "infer it from JSON records."),
+              cluster_.isReadOnly() ? QString() : tr("Register schema…"), [this] { register_->click(); });
+}
+
+} // namespace ui

@@ -1,0 +1,72 @@
+#pragma once
+// The Schemas page: the registry's switch, address and subjects. Its path is {subject, version}, and both are
+// optional. UI thread.
+
+#include "api/commands/schema_commands.h"
+#include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/page.h"
+
+#include <QString>
+#include <QStringList>
+#include <QTimer>
+#include <QWidget>
+#include <functional>
+
+class QCheckBox;
+class QLineEdit;
+class QPushButton;
+class QStackedWidget;
+class QVBoxLayout;
+
+namespace ui {
+
+class Banner;
+class CopyField;
+class EmptyState;
+class Poller;
+class SchemaSettingsButton;
+class SubjectView;
+class TableCard;
+
+class SchemasPage : public Page {
+    Q_OBJECT
+public:
+    explicit SchemasPage(ClusterContext& cluster, QWidget* parent = nullptr);
+
+    void open(const QStringList& path) override;
+    bool find() override;
+
+private:
+    QVBoxLayout* buildHeader();
+    void buildBody(QVBoxLayout* column);
+    void onClusterChanged();
+    void onSubjects(const std::vector<api::SubjectSummary>& subjects);
+    /// Shows a version and puts it in the window's location, without a history entry.
+    void choose(const QString& subject, int version = 0);
+    void refresh();
+    void refreshEmptyState();
+
+    ClusterContext& cluster_;
+    api::SchemaRegistryRow registry_;
+    std::vector<api::SubjectSummary> subjects_;
+    Poller* poller_ = nullptr;
+    QTimer reloadTimer_; ///< Limits the reloads while clients register many schemas.
+    bool choosing_ = false;
+    QLineEdit* filter_ = nullptr;
+    QCheckBox* showDeleted_ = nullptr;
+    QPushButton* infer_ = nullptr;
+    QPushButton* register_ = nullptr;
+    QCheckBox* enabled_ = nullptr;
+    CopyField* url_ = nullptr;
+    SchemaSettingsButton* settings_ = nullptr;
+    Banner* banner_ = nullptr;
+    Banner* problemBanner_ = nullptr;
+    QString shownProblem_;
+    QStackedWidget* stack_ = nullptr;
+    EmptyState* empty_ = nullptr;
+    std::function<void()> emptyAction_;
+    TableCard* table_ = nullptr;
+    SubjectView* view_ = nullptr;
+};
+
+} // namespace ui

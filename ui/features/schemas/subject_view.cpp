@@ -1,0 +1,279 @@
+#include "ui/features/schemas/subject_view.h"
+
+#include "serde/schema/definition.h"
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/choice.h"
+#include "ui/core/widgets/data_table.h"
+#include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/empty_state.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/schemas/schema_code_edit.h"
+#include "ui/features/schemas/schema_editor.h"
+#include "ui/features/schemas/schema_settings_button.h"
+#include "ui/features/schemas/schema_text.h"
+#include "ui/features/schemas/schema_topics_tab.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QModelIndex>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QStringList>
+#include <QTabWidget>
+#include <QTextCursor>
+#include <QVBoxLayout>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+enum SubjectTab { schema_tab, compare_tab, references_tab };
+} // namespace
+
+SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent)
+    : QStackedWidget(parent), cluster_(cluster) {
+    addWidget(placeholder_ = new EmptyState(this));
+    auto* content = new QWidget(this);
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(6, 0, 0, 0);
+    buildHeader(column);
+    buildTabs(column);
+    addWidget(content);
+    connect(tabs_, &QTabWidget::currentChanged, this, &SubjectView::showTab);
+    connect(baseVersion_, &QComboBox::activated, this, &SubjectView::showTab);
+    connect(version_, &QComboBox::activated, this, [this] { emit versionChosen(version_->number()); });
+    connect(settings_, &SchemaSettingsButton::saved, this, &SubjectView::registryChanged);
+    connect(&references_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        cluster_.go(u"schemas"_s,
+                    {index.siblingAtColumn(1).data().toString(), index.siblingAtColumn(2).data().toString()});
+    });
+}
+
+void SubjectView::buildHeader(QVBoxLayout* column) {
+    title_ = new ElidedLabel(Qt::ElideMiddle, this);
+    style::styleLabel(title_, style::Text::title);
+    QPushButton* edit = makeButton(tr("New version…"), "newSchemaVersion", this, [this] {
+        if (const auto* shown = chosen(version_))
+            SchemaEditor::start(cluster_, window(), {subject_.toStdString(), shown->definition},
+                                readOnlyReason(cluster_));
+    });
+    QPushButton* deleteButton = makeButton(tr("Delete"), "deleteSchema", this, {});
+    auto* menu = new QMenu(deleteButton);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillDeleteMenu(menu); });
+    connect(deleteButton, &QPushButton::clicked, menu,
+            [=] { menu->popup(deleteButton->mapToGlobal(deleteButton->rect().bottomLeft())); });
+    const auto refresh = [this, deleteButton] {
+        enableUnless(deleteButton, schemaWriteDisabledReason(cluster_));
+    };
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, refresh);
+    refresh();
+    version_ = new Choice(tr("Version"), {}, this);
+    version_->setObjectName(u"schemaVersion"_s);
+    settings_ = new SchemaSettingsButton(cluster_, this);
+    settings_->setObjectName(u"subjectSettings"_s);
+    column->addLayout(lineOf({title_}, {edit, deleteButton}));
+    column->addLayout(lineOf({version_}, {settings_}));
+    column->addWidget(banner_ = new Banner(this));
+}
+
+void SubjectView::buildTabs(QVBoxLayout* column) {
+    column->addWidget(tabs_ = new QTabWidget(this), 1);
+    tabs_->setObjectName(u"subjectTabs"_s);
+    tabs_->setDocumentMode(true);
+    const auto addTab = [this](const QString& title, QHBoxLayout* tools, QWidget* body) {
+        auto* tab = new QWidget(tabs_);
+        auto* rows = new QVBoxLayout(tab);
+        rows->setContentsMargins(0, 8, 0, 0);
+        rows->addLayout(tools);
+        rows->addWidget(body, 1);
+        tabs_->addTab(tab, title);
+    };
+    identity_ = new ElidedLabel(Qt::ElideRight, this);
+    QPushButton* copy = makeButton(tr("Copy"), "copySchema", this,
+                                   [this] { QGuiApplication::clipboard()->setText(code_->code()); });
+    QPushButton* save = makeButton(tr("Save as file…"), "saveSchema", this, [this] {
+        if (const auto* shown = chosen(version_))
+            saveAs(this, subject_ + schemaFileSuffix(shown->definition.type), code_->code().toUtf8());
+    });
+    for (QPushButton* button : {copy, save}) style::setKind(button, "link"_L1);
+    code_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Schema"), this);
+    code_->setObjectName(u"schemaText"_s);
+    addTab(tr("Schema"), lineOf({identity_}, {copy, save}), code_);
+
+    baseVersion_ = new Choice(tr("Changes from"), {}, this);
+    diffSummary_ = new QLabel(this);
+    diff_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::diff, tr("Compare"), this);
+    diff_->setObjectName(u"schemaDiff"_s);
+    addTab(tr("Compare"), lineOf({new QLabel(tr("Changes from"), this), baseVersion_}, {diffSummary_}),
+           diff_);
+
+    auto* hint = new QLabel(tr("Double-click a row to open that version."), this);
+    for (QLabel* label : {identity_, diffSummary_, hint}) style::setTone(label, style::Tone::muted);
+    references_ = new TableCard(u"schemaReferences"_s, tr("References"),
+                                {{tr("Relation")}, {tr("Subject")}, {tr("Version"), true}, {tr("Name")}},
+                                {120, -110, 60, 110}, this);
+    addTab(tr("References"), lineOf({hint}, {}), references_);
+    tabs_->addTab(topics_ = new SchemaTopicsTab(cluster_, this), tr("Topics"));
+}
+
+void SubjectView::open(const QString& subject, int version) {
+    if (subject != subject_ || subject.isEmpty()) {
+        versions_.clear();
+        versionsRequest_.discard();
+        banner_->hide();
+        placeholder_->set(u"document"_s, subject.isEmpty() ? tr("Select a subject") : tr("Loading…"), {}, {});
+    }
+    subject_ = subject;
+    wantedVersion_ = version;
+    title_->setText(subject);
+    showVersions();
+    if (versions_.empty()) reload();
+}
+
+void SubjectView::reload() {
+    if (subject_.isEmpty() || !schemaReadDisabledReason(cluster_).isEmpty()) return;
+    settings_->load(subject_.toStdString());
+    versionsRequest_.submit(cluster_, api::DescribeSubject{subject_.toStdString()},
+                            [this](const api::ResponseBody& response) {
+                                versions_.clear();
+                                if (const auto* found = response.get_if<api::SubjectResponse>())
+                                    versions_ = found->versions;
+                                const auto* failed = response.get_if<api::Failed>();
+                                placeholder_->set(u"warning"_s, tr("No versions to show"),
+                                                  failed ? failureMessage(*failed) : QString(), {});
+                                topics_->setVersions(versions_);
+                                showVersions();
+                            });
+}
+
+void SubjectView::setShowDeleted(bool shown) {
+    showDeleted_ = shown;
+    showVersions();
+}
+
+const api::SchemaVersion* SubjectView::chosen(const Choice* choice) const {
+    const auto found = std::ranges::find(versions_, choice->number(), &api::SchemaVersion::version);
+    return found == versions_.end() ? nullptr : &*found;
+}
+
+void SubjectView::showVersions() {
+    int latest = 0;
+    for (const api::SchemaVersion& it : versions_)
+        if (!it.deleted) latest = it.version;
+    Choice::Items items;
+    for (const api::SchemaVersion& it : versions_) {
+        if (it.deleted && !showDeleted_ && latest != 0 && it.version != wantedVersion_) continue;
+        const QString text = it.deleted             ? tr("Version %1 (deleted)")
+                             : it.version == latest ? tr("Version %1 (latest)")
+                                                    : tr("Version %1");
+        items.emplaceFront(text.arg(it.version), it.version);
+    }
+    const bool keepsBase = baseVersion_->count() > 1;
+    for (Choice* choice : {version_, baseVersion_}) choice->setItems(items);
+    version_->choose(latest);
+    version_->choose(wantedVersion_);
+    if (!keepsBase || baseVersion_->number() == version_->number())
+        baseVersion_->setCurrentIndex(std::min(version_->currentIndex() + 1, version_->count() - 1));
+    tabs_->setTabVisible(references_tab, !usesGlue(cluster_));
+    setCurrentIndex(items.isEmpty() ? 0 : 1);
+    showTab();
+}
+
+void SubjectView::showTab() {
+    referrersRequest_.discard();
+    const api::SchemaVersion* shown = chosen(version_);
+    if (!shown) return references_->set({});
+    identity_->setText(schemaTypeTitle(shown->definition.type) + u" · ID "_s +
+                       (shown->id != 0 ? format::id(shown->id) : qt(shown->guid.canonical_text())));
+    if (tabs_->currentIndex() == schema_tab) code_->setCode(prettySchema(shown->definition));
+    if (tabs_->currentIndex() == compare_tab) showDiff(*shown);
+    if (tabs_->currentIndex() == references_tab) loadReferences(*shown);
+}
+
+void SubjectView::showDiff(const api::SchemaVersion& shown) {
+    const QStringList lines = diffSchemas(chosen(baseVersion_)->definition, shown.definition);
+    const auto sign = [](const QString& line) { return line.front().unicode(); };
+    const auto added = std::ranges::count(lines, u'+', sign), removed = std::ranges::count(lines, u'-', sign);
+    diffSummary_->setText(added + removed == 0 ? tr("No differences")
+                                               : u"+%1  −%2"_s.arg(added).arg(removed));
+    const QString text = lines.join(u'\n');
+    if (text == diff_->code()) return;
+    diff_->setCode(text);
+    if (!diff_->find(QRegularExpression(u"^[+-]"_s))) return;
+    diff_->moveCursor(QTextCursor::StartOfBlock);
+    diff_->centerCursor();
+}
+
+void SubjectView::loadReferences(const api::SchemaVersion& shown) {
+    references_->empty().set(u"document"_s, tr("Loading…"), {}, {});
+    const auto onResponse = [this,
+                             outgoing = shown.definition.references](const api::ResponseBody& response) {
+        std::vector<Line> lines;
+        const auto add = [&](const QString& relation, const serde::SchemaReference& it) {
+            lines.push_back({QString::number(lines.size()),
+                             {{relation}, {qt(it.subject)}, idCell(it.version), {qt(it.name)}}});
+        };
+        for (const serde::SchemaReference& it : outgoing) add(tr("Refers to"), it);
+        if (const auto* found = response.get_if<api::ReferrersResponse>())
+            for (const api::SubjectVersion& it : found->referrers)
+                add(tr("Referenced by"), {{}, it.subject, it.version});
+        if (const auto* failed = response.get_if<api::Failed>())
+            banner_->showMessage(Banner::Kind::warning, failureMessage(*failed));
+        references_->empty().set(u"document"_s, tr("No references"),
+                                 tr("A reference lets a schema use the types of another subject."), {});
+        references_->set(std::move(lines));
+    };
+    if (shown.deleted) return onResponse(api::ReferrersResponse()); // A referenced version cannot be deleted.
+    referrersRequest_.submit(cluster_, api::ListSchemaReferrers{{subject_.toStdString(), shown.version}},
+                             onResponse);
+}
+
+void SubjectView::fillDeleteMenu(QMenu* menu) {
+    menu->clear();
+    const api::SchemaVersion* shown = chosen(version_);
+    if (!shown) return;
+    const auto add = [&](const QString& text, std::optional<std::int32_t> version, bool permanent) {
+        const api::DeleteSchema command{subject_.toStdString(), version, permanent};
+        if (permanent || !usesGlue(cluster_))
+            menu->addAction(text, this, [this, command] { remove(command); });
+    };
+    if (!shown->deleted) add(tr("Soft-delete version %1…").arg(shown->version), shown->version, false);
+    add(tr("Permanently delete version %1…").arg(shown->version), shown->version, true);
+    menu->addSeparator();
+    if (!std::ranges::all_of(versions_, &api::SchemaVersion::deleted))
+        add(tr("Soft-delete the subject…"), {}, false);
+    add(tr("Permanently delete the subject…"), {}, true);
+}
+
+void SubjectView::remove(const api::DeleteSchema& command) {
+    const QString name = fontMetrics().elidedText(qt(command.subject), Qt::ElideMiddle, 400);
+    const Deletion deletion{qt(command.subject),
+                            command.version ? tr("Delete version %1 of %2?").arg(*command.version).arg(name)
+                                            : tr("Delete all versions of %1?").arg(name),
+                            command.permanent
+                                ? tr("Consumers cannot decode records whose schema is permanently deleted. "
+                                     "This cannot be undone.")
+                                : tr("A soft-deleted version is hidden from lists and compatibility checks. "
+                                     "Consumers can still fetch it by its ID."),
+                            command.permanent ? tr("Delete permanently") : tr("Soft-delete")};
+    confirmDeletion(cluster_, this, deletion, [this, command] {
+        submitOrShowError(cluster_, command, banner_, [this] {
+            emit versionChosen(0);
+            emit registryChanged();
+        });
+    });
+}
+
+} // namespace ui

@@ -1,0 +1,77 @@
+#pragma once
+// Shows one subject: a version's text, its differences from another version, its references and its topics.
+// UI thread.
+
+#include "api/commands/schema_commands.h"
+#include "ui/core/panes/cluster_context.h"
+#include "ui/features/schemas/registry_access.h"
+
+#include <QStackedWidget>
+#include <QString>
+#include <QWidget>
+
+class QLabel;
+class QMenu;
+class QTabWidget;
+class QVBoxLayout;
+
+namespace ui {
+
+class Banner;
+class Choice;
+class EmptyState;
+class SchemaCodeEdit;
+class SchemaSettingsButton;
+class SchemaTopicsTab;
+class TableCard;
+
+class SubjectView : public QStackedWidget {
+    Q_OBJECT
+public:
+    SubjectView(ClusterContext& cluster, QWidget* parent);
+
+    /// Version 0 means the latest. An empty subject shows a placeholder.
+    void open(const QString& subject, int version);
+    void reload();
+    void setShowDeleted(bool shown);
+    const QString& subject() const { return subject_; }
+
+signals:
+    void versionChosen(int version);
+    /// The user has deleted something or changed a setting.
+    void registryChanged();
+
+private:
+    void buildHeader(QVBoxLayout* column);
+    void buildTabs(QVBoxLayout* column);
+    /// Returns null if `choice` is empty.
+    const api::SchemaVersion* chosen(const Choice* choice) const;
+    void showVersions();
+    void showTab();
+    void showDiff(const api::SchemaVersion& shown);
+    void loadReferences(const api::SchemaVersion& shown);
+    void fillDeleteMenu(QMenu* menu);
+    void remove(const api::DeleteSchema& command);
+
+    ClusterContext& cluster_;
+    QString subject_;
+    int wantedVersion_ = 0;
+    bool showDeleted_ = false;
+    std::vector<api::SchemaVersion> versions_;
+    LatestRequest versionsRequest_, referrersRequest_;
+    EmptyState* placeholder_ = nullptr;
+    QLabel* title_ = nullptr;
+    QLabel* identity_ = nullptr;
+    Banner* banner_ = nullptr;
+    Choice* version_ = nullptr;
+    Choice* baseVersion_ = nullptr;
+    SchemaSettingsButton* settings_ = nullptr;
+    QTabWidget* tabs_ = nullptr;
+    SchemaCodeEdit* code_ = nullptr;
+    SchemaCodeEdit* diff_ = nullptr;
+    QLabel* diffSummary_ = nullptr;
+    TableCard* references_ = nullptr;
+    SchemaTopicsTab* topics_ = nullptr;
+};
+
+} // namespace ui
