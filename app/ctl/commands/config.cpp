@@ -2,6 +2,7 @@
 
 #include "api/analysis/destructive_configs.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/commands/schemas_topic_guard.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress_text.h"
 #include "app/ctl/quantities.h"
@@ -81,6 +82,7 @@ bool check_dynamic(BlockingSession& cluster, const api::AlterConfig& command) {
 }
 
 int alter_configs(const Invocation& call, const ConfigTarget& target, const api::AlterConfig& command) {
+    if (!confirm_schemas_policy(call, command)) return exit_failed;
     // Kafka accepts any key here because plugins define their own, so only warn.
     for (const auto& [key, value] : command.changes)
         if (!(command.owner.kind == ConfigResource::topic && value) && !admin::is_setting(key))

@@ -5,6 +5,7 @@
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/commands/schemas_topic_guard.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
@@ -249,6 +250,7 @@ int topic_alter(const Invocation& call) {
         !confirm_in_production(
             call, fmt::format("Change the retention of {}? This can delete records.", subject), {name}))
         return exit_failed;
+    if (!confirm_schemas_policy(call, alter)) return exit_failed;
     if (!alter.changes.empty())
         if (const int code =
                 cluster.execute(alter, fmt::format("Updated the configs of {}.", subject), subject))
@@ -262,6 +264,7 @@ int topic_alter(const Invocation& call) {
 int topic_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+    if (std::ranges::count(call.arguments, api::schemas_topic) > 0) warn_about_schemas_topic();
     if (!confirm(call, fmt::format("Delete {} with all records?", fmt::join(call.arguments, ", ")),
                  call.arguments))
         return exit_failed;

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "api/commands/config_commands.h"
+#include "api/commands/schema_commands.h"
+
 #include <string_view>
 
 namespace api {
@@ -13,6 +16,13 @@ constexpr bool can_delete_records(std::string_view config_key) {
     return config_key == "cleanup.policy" || config_key == "retention.ms" ||
            config_key == "retention.bytes" || config_key == "retention.minutes" ||
            config_key == "retention.hours";
+}
+
+/// Whether the change lets retention delete the records in which a schema registry stores its schemas.
+inline bool endangers_schemas(const AlterConfig& change) {
+    if (change.owner.kind != ConfigResource::topic || change.owner.name != schemas_topic) return false;
+    const auto policy = change.changes.find("cleanup.policy");
+    return policy != change.changes.end() && policy->second != "compact";
 }
 
 } // namespace api

@@ -19,6 +19,7 @@
 #include "ui/features/configuration/config_delegate.h"
 #include "ui/features/configuration/config_rules.h"
 #include "ui/features/configuration/config_value_editor.h"
+#include "ui/features/schemas/registry_access.h"
 
 #include <QClipboard>
 #include <QDateTime>
@@ -92,7 +93,7 @@ QWidget* ConfigEditor::buildBar() {
     style::setKind(undoButton_, "link"_L1);
     connect(undoButton_, &QPushButton::clicked, this, [this] {
         if (!undoChanges_) return;
-        confirmInProduction(*undoChanges_, [this] {
+        confirmIfDestructive(*undoChanges_, [this] {
             if (undoChanges_) send(*std::exchange(undoChanges_, std::nullopt), std::nullopt);
         });
     });
@@ -321,14 +322,14 @@ void ConfigEditor::review() {
     column->addWidget(table, 1);
     endDialog(dialog, tr("Save"), "primary"_L1, [this, dialog] {
         dialog->accept();
-        confirmInProduction(model_.changes(), [this] {
+        confirmIfDestructive(model_.changes(), [this] {
             if (saveDisabledReason().isEmpty()) send(model_.changes(), model_.inverseChanges());
         });
     });
     openDialog(cluster_, dialog);
 }
 
-void ConfigEditor::confirmInProduction(const ConfigModel::Changes& changes, std::function<void()> then) {
+void ConfigEditor::confirmIfDestructive(const ConfigModel::Changes& changes, std::function<void()> then) {
     QStringList destructiveKeys;
     for (const auto& [key, value] : changes)
         if (api::can_delete_records(key)) destructiveKeys << qt(key);
@@ -342,6 +343,10 @@ void ConfigEditor::confirmInProduction(const ConfigModel::Changes& changes, std:
         deletion.title = tr("Change the retention of %1?").arg(name);
         deletion.consequences =
             tr("Changing %1 can delete records permanently.").arg(destructiveKeys.join(u", "_s));
+    }
+    if (api::endangers_schemas({resource_, changes})) {
+        deletion.consequences += u' ' + schemasTopicWarning(resource_.name);
+        return confirmDeletion(cluster_, this, deletion, std::move(then));
     }
     confirmDeletionInProduction(cluster_, this, deletion, std::move(then));
 }

@@ -49,7 +49,8 @@ private:
     /// Asks the broker to validate the changes without applying them.
     void check();
     /// Calls `then`. In production, deleting an override or changing retention first needs the typed name.
-    void confirmInProduction(const ConfigModel::Changes& changes, std::function<void()> then);
+    /// A change that endangers the schemas in `_schemas` is confirmed on every cluster.
+    void confirmIfDestructive(const ConfigModel::Changes& changes, std::function<void()> then);
     void send(const ConfigModel::Changes& changes, std::optional<ConfigModel::Changes> back);
     void onEvents(const std::vector<api::Event>& events);
     void onAvailabilityChanged();

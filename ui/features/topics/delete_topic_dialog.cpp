@@ -4,6 +4,7 @@
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/schemas/registry_access.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -42,6 +43,11 @@ void DestructiveDialog::build(const QString& title, const QString& message, cons
     what->setMinimumWidth(420);
     column_->insertWidget(0, head);
     column_->insertWidget(1, what);
+    if (const QString warning = schemasTopicWarning(topic_.name); !warning.isEmpty()) {
+        what->setText(message + u"\n\n"_s + warning);
+        style::setTone(what, style::Tone::bad);
+        mustTypeName_ = true;
+    }
     if (mustTypeName_) {
         const QString topic = QString::fromStdString(topic_.name);
         auto* ask = new QLabel(tr("Type “%1” to confirm:").arg(topic), this);

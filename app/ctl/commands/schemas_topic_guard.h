@@ -1,0 +1,25 @@
+#pragma once
+// Warns before a command deletes the records of the topic `_schemas`. Main thread.
+
+#include "api/analysis/destructive_configs.h"
+#include "app/ctl/output.h"
+
+#include <iostream>
+
+namespace ctl {
+
+inline void warn_about_schemas_topic() {
+    std::cerr
+        << "Warning: Schema Registry stores all schemas in the topic _schemas. If its records are deleted, "
+           "consumers cannot decode the data that was written with those schemas.\n";
+}
+
+/// Returns false if the change endangers the schemas and the user declines it.
+inline bool confirm_schemas_policy(const Invocation& call, const api::AlterConfig& change) {
+    if (!api::endangers_schemas(change)) return true;
+    warn_about_schemas_topic();
+    return confirm(call, "Without cleanup.policy=compact, retention can delete schemas. Continue?",
+                   {change.owner.name});
+}
+
+} // namespace ctl
