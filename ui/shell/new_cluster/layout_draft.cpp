@@ -34,6 +34,7 @@ void LayoutDraft::usePreset(const QString& name) {
     made->name = layout_.name;
     made->address_range = layout_.address_range;
     made->listeners = layout_.listeners;
+    made->schema_registry = layout_.schema_registry;
     layout_ = std::move(*made);
     for (api::AzLayout& az : layout_.azs)
         for (api::BrokerLayout& broker : az.brokers) broker.storage_bytes = storage;
@@ -147,9 +148,10 @@ int LayoutDraft::azOf(int id) const {
 
 void LayoutDraft::undo() {
     if (undoHistory_.empty()) return;
-    // Undo does not affect the name or the listeners.
+    // Undo does not affect the name, the listeners or the schema registry.
     undoHistory_.back().layout.name = layout_.name;
     undoHistory_.back().layout.listeners = layout_.listeners;
+    undoHistory_.back().layout.schema_registry = layout_.schema_registry;
     layout_ = std::move(undoHistory_.back().layout);
     undoHistory_.pop_back();
     emit changed();

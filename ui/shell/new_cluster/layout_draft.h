@@ -30,6 +30,8 @@ public:
     int storageGib() const;
     /// Selects TLS with SCRAM or client certificates instead of plaintext. Not recorded in the undo history.
     void setSecure(bool secure);
+    /// Not recorded in the undo history.
+    void setSchemaRegistry(bool enabled) { layout_.schema_registry = enabled; }
 
     /// Adds a broker with the lowest free id and returns the id, or 0 if there are already 30 brokers.
     int addBroker(int az);

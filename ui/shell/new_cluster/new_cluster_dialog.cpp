@@ -190,14 +190,30 @@ QWidget* NewClusterDialog::buildForm() {
     storageRow->addWidget(storage_);
     storageRow->addWidget(storageNote, 1);
     grid->addLayout(storageRow, 4, 1, 1, 2);
-    requireTlsCheckBox_ = new QCheckBox(tr("Require TLS and client authentication"), form);
+    grid->addWidget(buildOptions(), 5, 0, 1, 3);
+    grid->setColumnStretch(2, 1);
+    return form;
+}
+
+QWidget* NewClusterDialog::buildOptions() {
+    auto* options = new QWidget(this);
+    requireTlsCheckBox_ = new QCheckBox(tr("Require TLS and client authentication"), options);
     requireTlsCheckBox_->setObjectName(u"secure"_s);
     requireTlsCheckBox_->setToolTip(
         tr("You can change listeners, users and ACLs later on the Security page."));
     connect(requireTlsCheckBox_, &QCheckBox::toggled, &draft_, &LayoutDraft::setSecure);
-    grid->addWidget(requireTlsCheckBox_, 5, 0, 1, 3);
-    grid->setColumnStretch(2, 1);
-    return form;
+    auto* registry = new QCheckBox(tr("Enable Schema Registry"), options);
+    registry->setObjectName(u"schemaRegistry"_s);
+    registry->setToolTip(
+        tr("Serves Confluent's API on port 8081. You can change this later on the Schemas page."));
+    connect(registry, &QCheckBox::toggled, &draft_, &LayoutDraft::setSchemaRegistry);
+    auto* row = new QHBoxLayout(options);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(24);
+    row->addWidget(requireTlsCheckBox_);
+    row->addWidget(registry);
+    row->addStretch(1);
+    return options;
 }
 
 QWidget* NewClusterDialog::buildBody() {

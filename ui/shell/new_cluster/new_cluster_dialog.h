@@ -41,6 +41,7 @@ signals:
 private:
     QWidget* buildHeader();
     QWidget* buildForm();
+    QWidget* buildOptions();
     QWidget* buildBody();
     QWidget* buildFooter();
     void refresh();
