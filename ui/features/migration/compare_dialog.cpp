@@ -30,9 +30,10 @@ constexpr int allResourceTypes = 100;
 CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidget* parent)
     : QDialog(parent), host_(std::move(host)) {
     setWindowTitle(tr("Compare"));
-    QVBoxLayout* column = beginDialog(this, tr("Compare clusters and documents"),
-                                      tr("Brokers, topics with their configuration, users, ACLs and quotas "
-                                         "are compared. Records and passwords are not."));
+    QVBoxLayout* column =
+        beginDialog(this, tr("Compare clusters and documents"),
+                    tr("Brokers, topics with their configuration, users, ACLs, quotas and schemas "
+                       "are compared. Records and passwords are not."));
     column->addLayout(makePickerRow());
     column->addLayout(makeFilterRow());
     column->addWidget(table_ = new ChangeTable(ChangeMode::comparison, this), 1);
@@ -88,7 +89,8 @@ QLayout* CompareDialog::makeFilterRow() {
                           {static_cast<int>(api::ResourceType::topic), tr("Topics")},
                           {static_cast<int>(api::ResourceType::user), tr("Users")},
                           {static_cast<int>(api::ResourceType::acl), tr("ACLs")},
-                          {static_cast<int>(api::ResourceType::quota), tr("Quotas")}},
+                          {static_cast<int>(api::ResourceType::quota), tr("Quotas")},
+                          {static_cast<int>(api::ResourceType::schema), tr("Schemas")}},
                          allResourceTypes, this);
     row->addStretch();
     row->addWidget(filter_ = makeFilterLine(tr("Filter differences"), tr("Filter differences"), this), 1);

@@ -60,6 +60,7 @@ QString copyCommandLine(const CopyRequest& request) {
     for (const std::string& pattern : options.topic_patterns) words << u"--topic"_s << shellWord(pattern);
     if (options.groups) words << u"--groups"_s;
     if (options.acls) words << u"--acls"_s;
+    if (options.schemas) words << u"--schemas"_s;
     if (options.follow) words << u"--follow"_s;
     if (options.max_bytes_per_second > 0)
         words << u"--throttle"_s << format::id(options.max_bytes_per_second);
@@ -141,6 +142,7 @@ QString copyFiguresText(const api::CopyProgress& progress, std::optional<std::in
     if (remainingMs) parts << CopyText::tr("about %1 left").arg(format::durationMs(*remainingMs));
     if (progress.groups > 0) parts << CopyText::tr("%n consumer group(s)", nullptr, progress.groups);
     if (progress.acls > 0) parts << CopyText::tr("%n ACL(s)", nullptr, progress.acls);
+    if (progress.schemas > 0) parts << CopyText::tr("%n schema(s)", nullptr, progress.schemas);
     return parts.join(u" · "_s);
 }
 

@@ -105,6 +105,8 @@ QWidget* CopyWizard::makeOptionsStep() {
                         tr("Offsets are translated, so that consumers continue at the same record on the "
                            "target."));
     acls_ = addOption(u"acls"_s, tr("ACLs"), tr("Principals keep their access on the target."));
+    schemas_ = addOption(u"schemas"_s, tr("Schemas"),
+                         tr("All subjects keep their IDs, so that the copied records can be decoded."));
     follow_ = addOption(u"follow"_s, tr("Follow"), tr("New records are copied until you stop the copy."));
     throttle_ = new QSpinBox(step);
     throttle_->setObjectName(u"throttle"_s);
@@ -149,7 +151,8 @@ void CopyWizard::showReview() {
     review_->setText(QStringList{
         tr("Copy %1 from %2 to %3.").arg(topics_->summary(), copy.sourceName, copy.targetName), QString(),
         tr("Consumer group offsets: %1").arg(yesOrNo(copy.options.groups)),
-        tr("ACLs: %1").arg(yesOrNo(copy.options.acls)), tr("Follow: %1").arg(yesOrNo(copy.options.follow)),
+        tr("ACLs: %1").arg(yesOrNo(copy.options.acls)), tr("Schemas: %1").arg(yesOrNo(copy.options.schemas)),
+        tr("Follow: %1").arg(yesOrNo(copy.options.follow)),
         tr("Throttle: %1").arg(limit > 0 ? format::byteRate(static_cast<double>(limit)) : yesOrNo(false)),
         QString()}
                          .join(u'\n'));
@@ -163,7 +166,9 @@ QString CopyWizard::clustersProblem() const {
     if (!target_->hasSelection())
         return tr("Choose the target cluster. It must be open, or have a saved context.");
     if (source_->reference() == target_->reference()) return tr("The source and the target must differ.");
-    if (target_->isReadOnly()) return tr("%1 is read-only. To allow changes, open it and click “Read-only” above the page.").arg(target_->selectedName());
+    if (target_->isReadOnly())
+        return tr("%1 is read-only. To allow changes, open it and click “Read-only” above the page.")
+            .arg(target_->selectedName());
     return source_->problem().isEmpty() ? target_->problem() : source_->problem();
 }
 
@@ -182,6 +187,7 @@ CopyRequest CopyWizard::request() const {
     copy.options.topic_patterns = topics_->patterns();
     copy.options.groups = groups_->isChecked();
     copy.options.acls = acls_->isChecked();
+    copy.options.schemas = schemas_->isChecked();
     copy.options.follow = follow_->isChecked();
     copy.options.max_bytes_per_second = std::int64_t{throttle_->value()} * 1'000'000;
     return copy;

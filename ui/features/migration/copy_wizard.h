@@ -42,6 +42,7 @@ private:
     CopyTopicsStep* topics_ = nullptr;
     QCheckBox* groups_ = nullptr;
     QCheckBox* acls_ = nullptr;
+    QCheckBox* schemas_ = nullptr;
     QCheckBox* follow_ = nullptr;
     QSpinBox* throttle_ = nullptr; ///< In MB/s; 0 for no limit.
     QLabel* review_ = nullptr;

@@ -73,6 +73,8 @@ QString resourceTypeName(api::ResourceType type) {
         return ResourceText::tr("User");
     case api::ResourceType::acl:
         return ResourceText::tr("ACL");
+    case api::ResourceType::schema:
+        return ResourceText::tr("Schema");
     case api::ResourceType::quota:
         break;
     }
@@ -86,6 +88,7 @@ QString resourceCountsText(const api::ClusterResources& resources) {
     if (resources.users) parts << ResourceText::tr("%n user(s)", nullptr, count(resources.users));
     if (resources.acls) parts << ResourceText::tr("%n ACL(s)", nullptr, count(resources.acls));
     if (resources.quotas) parts << ResourceText::tr("%n quota(s)", nullptr, count(resources.quotas));
+    if (resources.schemas) parts << ResourceText::tr("%n schema(s)", nullptr, count(resources.schemas));
     return parts.join(u", "_s);
 }
 
@@ -181,6 +184,8 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
         if (!side->resources.users) missing << ResourceText::tr("users");
         if (!side->resources.acls) missing << ResourceText::tr("ACLs");
         if (!side->resources.quotas) missing << ResourceText::tr("quotas");
+        if (!side->resources.schemas && (left.resources.schemas || right.resources.schemas))
+            missing << ResourceText::tr("schemas");
         if (!missing.isEmpty())
             notes << (side->isDocument
                           ? ResourceText::tr("Not compared, because %1 does not declare them: %2.")
@@ -197,6 +202,7 @@ api::ClusterResources comparedResources(const ComparedSide& left, const Compared
     if (!right.resources.users) both.users.reset();
     if (!right.resources.acls) both.acls.reset();
     if (!right.resources.quotas) both.quotas.reset();
+    if (!right.resources.schemas) both.schemas.reset();
     return both;
 }
 
