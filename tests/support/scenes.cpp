@@ -588,9 +588,9 @@ std::vector<Scene> dialogScenes() {
 const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
-        for (const auto& family :
-             {homeScenes(), topicScenes(), pageScenes(), securityScenes(), monitoringScenes(),
-              accountScenes(), externalScenes(), migrationScenes(), pipelineScenes(), dialogScenes()})
+        for (const auto& family : {homeScenes(), topicScenes(), pageScenes(), securityScenes(),
+                                   monitoringScenes(), accountScenes(), externalScenes(), migrationScenes(),
+                                   pipelineScenes(), schemaScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

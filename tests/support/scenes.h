@@ -18,6 +18,8 @@ struct Scene {
 const std::vector<Scene>& scenes();
 /// The part of scenes() that shows external clusters.
 std::vector<Scene> externalScenes();
+/// The part of scenes() that shows the schema registry.
+std::vector<Scene> schemaScenes();
 
 /// Processes events and responses until the window is up to date.
 void settle(WindowFixture& fixture);

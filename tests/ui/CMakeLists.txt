@@ -9,14 +9,14 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_faults.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_migration.cpp" "${CMAKE_SOURCE_DIR}/tests/support/migration_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/pipeline_scenes.cpp"
-            "${CMAKE_SOURCE_DIR}/tests/support/scripted_schemas.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_schemas.cpp" "${CMAKE_SOURCE_DIR}/tests/support/schema_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_security.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_monitoring.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.h")
 target_include_directories(riparium_ui_test_support PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_ui_test_support PUBLIC riparium_ui Qt6::Test)
-riparium_batches(riparium_ui_test_support 14 widgets)
+riparium_batches(riparium_ui_test_support 16 widgets)
 riparium_cold(riparium_ui_test_support -Og)
 
 add_library(riparium_window_test_main STATIC "${CMAKE_SOURCE_DIR}/tests/support/test_program.cpp")
