@@ -126,6 +126,13 @@
 <context>
     <name>ui::CopyText</name>
     <message numerus="yes">
+        <source>%n schema(s)</source>
+        <translation>
+            <numerusform>%n schema</numerusform>
+            <numerusform>%n schemas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Verification failed for %n topic(s).</source>
         <translation>
             <numerusform>Verification failed for %n topic.</numerusform>
@@ -230,6 +237,13 @@
 </context>
 <context>
     <name>ui::ResourceText</name>
+    <message numerus="yes">
+        <source>%n schema(s)</source>
+        <translation>
+            <numerusform>%n schema</numerusform>
+            <numerusform>%n schemas</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%n topic(s)</source>
         <translation>

@@ -1601,10 +1601,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
         <translation>Áp dụng tài liệu cho %1</translation>
     </message>
     <message>
-        <source>The plan makes the cluster&apos;s topics, users, ACLs and quotas match the document. Nothing changes until you apply it.</source>
-        <translation>Kế hoạch làm cho topic, người dùng, ACL và quota của cụm khớp với tài liệu. Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
-    </message>
-    <message>
         <source>Document</source>
         <translation>Tài liệu</translation>
     </message>
@@ -1667,10 +1663,6 @@ Phần mềm tự do: GNU General Public License, phiên bản 3 trở lên. Apa
     <message>
         <source>No changes</source>
         <translation>Không có thay đổi</translation>
-    </message>
-    <message>
-        <source>The document declares no topics, users, ACLs or quotas.</source>
-        <translation>Tài liệu không khai báo topic, người dùng, ACL hay quota nào.</translation>
     </message>
     <message>
         <source>%1 matches the document: %2.</source>
@@ -1747,6 +1739,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Reading the document…</source>
         <translation>Đang đọc tài liệu…</translation>
+    </message>
+    <message>
+        <source>The plan makes the cluster&apos;s topics, users, ACLs, quotas and schemas match the document. Nothing changes until you apply it.</source>
+        <translation>Kế hoạch làm cho topic, người dùng, ACL, quota và schema của cụm khớp với tài liệu. Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
+    </message>
+    <message>
+        <source>The document declares no topics, users, ACLs, quotas or schemas.</source>
+        <translation>Tài liệu không khai báo topic, người dùng, ACL, quota hay schema nào.</translation>
     </message>
 </context>
 <context>
@@ -3171,6 +3171,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>External cluster</source>
         <translation>Cụm bên ngoài</translation>
     </message>
+    <message>
+        <source>Subject</source>
+        <translation>Subject</translation>
+    </message>
 </context>
 <context>
     <name>ui::CompareDialog</name>
@@ -3287,16 +3291,20 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bên trái: %1. Bên phải: %2.</translation>
     </message>
     <message>
-        <source>Brokers, topics with their configuration, users, ACLs and quotas are compared. Records and passwords are not.</source>
-        <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL và quota. Không so sánh bản ghi và mật khẩu.</translation>
-    </message>
-    <message>
         <source>Broker differences</source>
         <translation>Khác biệt về broker</translation>
     </message>
     <message>
         <source>Only the brokers differ</source>
         <translation>Chỉ các broker khác nhau</translation>
+    </message>
+    <message>
+        <source>Brokers, topics with their configuration, users, ACLs, quotas and schemas are compared. Records and passwords are not.</source>
+        <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL, quota và schema. Không so sánh bản ghi và mật khẩu.</translation>
+    </message>
+    <message>
+        <source>Schemas</source>
+        <translation>Schema</translation>
     </message>
 </context>
 <context>
@@ -4601,6 +4609,38 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Kept, but not shown because they are secret: %1</source>
         <translation>Được giữ lại nhưng không hiển thị vì là bí mật: %1</translation>
     </message>
+    <message>
+        <source>Confluent-compatible</source>
+        <translation>Tương thích Confluent</translation>
+    </message>
+    <message>
+        <source>Registry URL</source>
+        <translation>URL của registry</translation>
+    </message>
+    <message>
+        <source>Registry credentials</source>
+        <translation>Đăng nhập registry</translation>
+    </message>
+    <message>
+        <source>Optional: user:password</source>
+        <translation>Tùy chọn: user:password</translation>
+    </message>
+    <message>
+        <source>Registry CA</source>
+        <translation>CA của registry</translation>
+    </message>
+    <message>
+        <source>Registry name</source>
+        <translation>Tên registry</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>Glue endpoint</source>
+        <translation>Endpoint của Glue</translation>
+    </message>
 </context>
 <context>
     <name>ui::ContextFormText</name>
@@ -4639,6 +4679,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Choose the file with the client certificate.</source>
         <translation>Hãy chọn tệp chứa chứng chỉ máy khách.</translation>
+    </message>
+    <message>
+        <source>Enter the name of the Glue registry.</source>
+        <translation>Hãy nhập tên registry của Glue.</translation>
+    </message>
+    <message>
+        <source>Enter the registry&apos;s URL with http:// or https://, and without credentials.</source>
+        <translation>Hãy nhập URL của registry với http:// hoặc https://, không kèm thông tin đăng nhập.</translation>
     </message>
 </context>
 <context>
@@ -4915,6 +4963,12 @@ Bảng cho biết những việc còn lại.</translation>
         <source>%1 of %2 offsets</source>
         <translation>%1 trên %2 offset</translation>
     </message>
+    <message numerus="yes">
+        <source>%n schema(s)</source>
+        <translation>
+            <numerusform>%n schema</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::CopyTopicsStep</name>
@@ -5126,6 +5180,18 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>%1 is read-only. To allow changes, open it and click “Read-only” above the page.</source>
         <translation>%1 đang ở chế độ chỉ đọc. Để cho phép thay đổi, hãy mở cụm và nhấp “Chỉ đọc” phía trên trang.</translation>
+    </message>
+    <message>
+        <source>Schemas</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>All subjects keep their IDs, so that the copied records can be decoded.</source>
+        <translation>Mọi subject giữ nguyên ID để có thể giải mã các bản ghi đã sao chép.</translation>
+    </message>
+    <message>
+        <source>Schemas: %1</source>
+        <translation>Schema: %1</translation>
     </message>
 </context>
 <context>
@@ -6230,10 +6296,6 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Xuất %1 thành tài liệu</translation>
     </message>
     <message>
-        <source>The document declares the cluster&apos;s AZs, topics, users, ACLs and quotas, so that you can keep them in version control. It contains no records and no passwords.</source>
-        <translation>Tài liệu khai báo AZ, topic, người dùng, ACL và quota của cụm để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
-    </message>
-    <message>
         <source>Warnings and notes</source>
         <translation>Cảnh báo và ghi chú</translation>
     </message>
@@ -6268,6 +6330,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Could not save the document: %1</source>
         <translation>Không lưu được tài liệu: %1</translation>
+    </message>
+    <message>
+        <source>The document declares the cluster&apos;s AZs, topics, users, ACLs, quotas and schemas, so that you can keep them in version control. It contains no records and no passwords.</source>
+        <translation>Tài liệu khai báo AZ, topic, người dùng, ACL, quota và schema của cụm để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
     </message>
 </context>
 <context>
@@ -7697,6 +7763,53 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Policies apply to these identities. Unknown access keys from your own operating-system user act as the root, unless you turn that off under AWS account.</source>
         <translation>Các policy áp dụng cho những danh tính này. Access key lạ từ chính người dùng hệ điều hành của bạn được coi là root, trừ khi bạn tắt điều đó trong Tài khoản AWS.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::InferDialog</name>
+    <message>
+        <source>Infer a schema</source>
+        <translation>Suy ra schema</translation>
+    </message>
+    <message>
+        <source>Derives a schema from JSON records. You can edit it before you register it.</source>
+        <translation>Tạo schema từ các bản ghi JSON. Bạn có thể sửa trước khi đăng ký.</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Infer from</source>
+        <translation>Suy ra từ</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Giá trị</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Khóa</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Định dạng</translation>
+    </message>
+    <message>
+        <source>Infer schema</source>
+        <translation>Suy ra schema</translation>
+    </message>
+    <message>
+        <source>Create a topic first.</source>
+        <translation>Hãy tạo topic trước.</translation>
+    </message>
+    <message>
+        <source>No JSON records were found. Produce some, or choose another topic.</source>
+        <translation>Không tìm thấy bản ghi JSON nào. Hãy gửi vài bản ghi hoặc chọn topic khác.</translation>
+    </message>
+    <message>
+        <source>Inferred from %1 of %2 records. Review the types and the optional fields.</source>
+        <translation>Được suy ra từ %1 trong %2 bản ghi. Hãy xem lại các kiểu và các trường tùy chọn.</translation>
     </message>
 </context>
 <context>
@@ -10262,6 +10375,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Data is stored in Kafka&apos;s log format in %1.</source>
         <translation>Dữ liệu được lưu theo định dạng log của Kafka trong %1.</translation>
     </message>
+    <message>
+        <source>Enable Schema Registry</source>
+        <translation>Bật Schema Registry</translation>
+    </message>
+    <message>
+        <source>Serves Confluent&apos;s API on port 8081. You can change this later on the Schemas page.</source>
+        <translation>Cung cấp API của Confluent trên cổng 8081. Bạn có thể đổi sau ở trang Schema.</translation>
+    </message>
 </context>
 <context>
     <name>ui::NodeRows</name>
@@ -11986,6 +12107,10 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>Show pipeline</source>
         <translation>Xem pipeline</translation>
     </message>
+    <message>
+        <source>Show schemas</source>
+        <translation>Xem schema</translation>
+    </message>
 </context>
 <context>
     <name>ui::ProduceDock</name>
@@ -13576,6 +13701,52 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <source>Search all partitions from the earliest offset</source>
         <translation>Tìm trong mọi partition từ offset sớm nhất</translation>
     </message>
+    <message>
+        <source>Infer a schema from these records…</source>
+        <translation>Suy ra schema từ các bản ghi này…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ReferenceTable</name>
+    <message>
+        <source>References</source>
+        <translation>Tham chiếu</translation>
+    </message>
+    <message>
+        <source>Type name, import path or $ref</source>
+        <translation>Tên kiểu, đường dẫn import hoặc $ref</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Subject</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Phiên bản</translation>
+    </message>
+    <message>
+        <source>Add reference</source>
+        <translation>Thêm tham chiếu</translation>
+    </message>
+    <message>
+        <source>Remove reference</source>
+        <translation>Bỏ tham chiếu</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RegistryAccess</name>
+    <message>
+        <source>Add a schema registry to this cluster&apos;s connection first.</source>
+        <translation>Hãy thêm schema registry vào kết nối của cụm này trước.</translation>
+    </message>
+    <message>
+        <source>Enable Schema Registry on the Schemas page first.</source>
+        <translation>Hãy bật Schema Registry ở trang Schema trước.</translation>
+    </message>
+    <message>
+        <source>Schema Registry stores all schemas in this topic. If its records are deleted, consumers cannot decode the data that was written with those schemas.</source>
+        <translation>Schema Registry lưu mọi schema trong topic này. Nếu các bản ghi của nó bị xóa, consumer không thể giải mã dữ liệu đã ghi bằng các schema đó.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ReplicaChip</name>
@@ -14196,6 +14367,20 @@ phút vừa qua</translation>
         <source>%1: %2 on the left, %3 on the right</source>
         <translation>%1: %2 ở bên trái, %3 ở bên phải</translation>
     </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n schema(s)</source>
+        <translation>
+            <numerusform>%n schema</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>schemas</source>
+        <translation>schema</translation>
+    </message>
 </context>
 <context>
     <name>ui::ResultLine</name>
@@ -14510,41 +14695,6 @@ phút vừa qua</translation>
     </message>
 </context>
 <context>
-    <name>ui::SchemaPicker</name>
-    <message>
-        <source>Sample</source>
-        <translation>Mẫu</translation>
-    </message>
-    <message>
-        <source>Subject of %1</source>
-        <translation>Subject của %1</translation>
-    </message>
-    <message>
-        <source>Choose the version and the Protobuf message</source>
-        <translation>Chọn phiên bản và message Protobuf</translation>
-    </message>
-    <message>
-        <source>Choose a subject first.</source>
-        <translation>Hãy chọn subject trước.</translation>
-    </message>
-    <message>
-        <source>Loading the schema…</source>
-        <translation>Đang tải schema…</translation>
-    </message>
-    <message>
-        <source>Generate a random value from the schema</source>
-        <translation>Tạo giá trị ngẫu nhiên từ schema</translation>
-    </message>
-    <message>
-        <source>Latest version</source>
-        <translation>Phiên bản mới nhất</translation>
-    </message>
-    <message>
-        <source>Version %1</source>
-        <translation>Phiên bản %1</translation>
-    </message>
-</context>
-<context>
     <name>ui::ScanBar</name>
     <message>
         <source>From offset</source>
@@ -14743,6 +14893,357 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>Saved filters</source>
         <translation>Bộ lọc đã lưu</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SchemaEditor</name>
+    <message>
+        <source>Register a schema in %1</source>
+        <translation>Đăng ký schema trong %1</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Subject</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Định dạng</translation>
+    </message>
+    <message>
+        <source>Open file…</source>
+        <translation>Mở tệp…</translation>
+    </message>
+    <message>
+        <source>Open a schema</source>
+        <translation>Mở schema</translation>
+    </message>
+    <message>
+        <source>Schemas (*.avsc *.proto *.json)</source>
+        <translation>Schema (*.avsc *.proto *.json)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Go to error (F8)</source>
+        <translation>Đến chỗ lỗi (F8)</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Vấn đề</translation>
+    </message>
+    <message>
+        <source>Normalize</source>
+        <translation>Chuẩn hóa</translation>
+    </message>
+    <message>
+        <source>Treat schemas that differ only in insignificant order as the same</source>
+        <translation>Coi các schema chỉ khác nhau ở thứ tự không quan trọng là một</translation>
+    </message>
+    <message>
+        <source>Discard draft</source>
+        <translation>Bỏ bản nháp</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Đóng</translation>
+    </message>
+    <message>
+        <source>The draft is kept until you close the cluster</source>
+        <translation>Bản nháp được giữ cho đến khi bạn đóng cụm</translation>
+    </message>
+    <message>
+        <source>Register</source>
+        <translation>Đăng ký</translation>
+    </message>
+    <message>
+        <source>Could not open the file</source>
+        <translation>Không mở được tệp</translation>
+    </message>
+    <message>
+        <source>Choose a regular file of at most %1.</source>
+        <translation>Hãy chọn một tệp thông thường không quá %1.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Đang kiểm tra…</translation>
+    </message>
+    <message>
+        <source>Enter a subject and a schema.</source>
+        <translation>Hãy nhập subject và schema.</translation>
+    </message>
+    <message>
+        <source>Could not check the schema</source>
+        <translation>Không kiểm tra được schema</translation>
+    </message>
+    <message>
+        <source>The schema is invalid</source>
+        <translation>Schema không hợp lệ</translation>
+    </message>
+    <message>
+        <source>The schema is incompatible</source>
+        <translation>Schema không tương thích</translation>
+    </message>
+    <message>
+        <source>The schema is valid and compatible</source>
+        <translation>Schema hợp lệ và tương thích</translation>
+    </message>
+    <message>
+        <source>Registering…</source>
+        <translation>Đang đăng ký…</translation>
+    </message>
+    <message>
+        <source>Could not register the schema</source>
+        <translation>Không đăng ký được schema</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SchemaPicker</name>
+    <message>
+        <source>Sample</source>
+        <translation>Mẫu</translation>
+    </message>
+    <message>
+        <source>Subject of %1</source>
+        <translation>Subject của %1</translation>
+    </message>
+    <message>
+        <source>Choose the version and the Protobuf message</source>
+        <translation>Chọn phiên bản và message Protobuf</translation>
+    </message>
+    <message>
+        <source>Choose a subject first.</source>
+        <translation>Hãy chọn subject trước.</translation>
+    </message>
+    <message>
+        <source>Loading the schema…</source>
+        <translation>Đang tải schema…</translation>
+    </message>
+    <message>
+        <source>Generate a random value from the schema</source>
+        <translation>Tạo giá trị ngẫu nhiên từ schema</translation>
+    </message>
+    <message>
+        <source>Latest version</source>
+        <translation>Phiên bản mới nhất</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Phiên bản %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SchemaSettingsButton</name>
+    <message>
+        <source>Global setting (%1)</source>
+        <translation>Thiết lập chung (%1)</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>Global compatibility: %1</source>
+        <translation>Tương thích chung: %1</translation>
+    </message>
+    <message>
+        <source>Compatibility: %1</source>
+        <translation>Tương thích: %1</translation>
+    </message>
+    <message>
+        <source>Change the compatibility level or the mode</source>
+        <translation>Đổi mức tương thích hoặc chế độ</translation>
+    </message>
+    <message>
+        <source>Global schema settings</source>
+        <translation>Thiết lập schema chung</translation>
+    </message>
+    <message>
+        <source>Settings of %1</source>
+        <translation>Thiết lập của %1</translation>
+    </message>
+    <message>
+        <source>BACKWARD: the new schema reads old data, so upgrade consumers first.
+FORWARD: the old schema reads new data, so upgrade producers first.
+FULL: both. TRANSITIVE checks all versions instead of the latest.</source>
+        <translation>BACKWARD: schema mới đọc được dữ liệu cũ; nâng cấp consumer trước.
+FORWARD: schema cũ đọc được dữ liệu mới; nâng cấp producer trước.
+FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nhất.</translation>
+    </message>
+    <message>
+        <source>Compatibility</source>
+        <translation>Tương thích</translation>
+    </message>
+    <message>
+        <source>Mode</source>
+        <translation>Chế độ</translation>
+    </message>
+    <message>
+        <source>Allow IMPORT although schemas exist</source>
+        <translation>Cho phép IMPORT dù đã có schema</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SchemaTopicsTab</name>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Naming strategy</source>
+        <translation>Cách đặt tên</translation>
+    </message>
+    <message>
+        <source>In records</source>
+        <translation>Trong bản ghi</translation>
+    </message>
+    <message>
+        <source>No topics found</source>
+        <translation>Không tìm thấy topic nào</translation>
+    </message>
+    <message>
+        <source>A topic is listed if its name matches the subject, or if its newest records use the schema.</source>
+        <translation>Topic được liệt kê nếu tên khớp với subject, hoặc các bản ghi mới nhất dùng schema này.</translation>
+    </message>
+    <message>
+        <source>Could not read %1: %2</source>
+        <translation>Không đọc được %1: %2</translation>
+    </message>
+    <message>
+        <source>Scan records</source>
+        <translation>Quét bản ghi</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Dừng</translation>
+    </message>
+    <message>
+        <source>No records have been read.</source>
+        <translation>Chưa đọc bản ghi nào.</translation>
+    </message>
+    <message>
+        <source>Read the newest records of %1 of %2 topics.</source>
+        <translation>Đã đọc các bản ghi mới nhất của %1 trong %2 topic.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SchemasPage</name>
+    <message>
+        <source>Schemas</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Register schema…</source>
+        <translation>Đăng ký schema…</translation>
+    </message>
+    <message>
+        <source>Change schema compatibility or mode…</source>
+        <translation>Đổi mức tương thích hoặc chế độ của schema…</translation>
+    </message>
+    <message>
+        <source>Infer a schema from records…</source>
+        <translation>Suy ra schema từ bản ghi…</translation>
+    </message>
+    <message>
+        <source>Enable or disable Schema Registry</source>
+        <translation>Bật hoặc tắt Schema Registry</translation>
+    </message>
+    <message>
+        <source>Filter subjects</source>
+        <translation>Lọc subject</translation>
+    </message>
+    <message>
+        <source>Show deleted</source>
+        <translation>Hiện mục đã xóa</translation>
+    </message>
+    <message>
+        <source>Infer from records…</source>
+        <translation>Suy ra từ bản ghi…</translation>
+    </message>
+    <message>
+        <source>Enable Schema Registry</source>
+        <translation>Bật Schema Registry</translation>
+    </message>
+    <message>
+        <source>The schemas are kept while the registry is off</source>
+        <translation>Các schema vẫn được giữ khi registry tắt</translation>
+    </message>
+    <message>
+        <source>Subjects</source>
+        <translation>Subject</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Subject</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Định dạng</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Phiên bản</translation>
+    </message>
+    <message>
+        <source>No subject matches the filter</source>
+        <translation>Không có subject nào khớp bộ lọc</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>đã xóa</translation>
+    </message>
+    <message>
+        <source>Schema Registry is off</source>
+        <translation>Schema Registry đang tắt</translation>
+    </message>
+    <message>
+        <source>It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent&apos;s serializers.</source>
+        <translation>Registry lưu các schema Avro, Protobuf và JSON của bản ghi, và dùng được với serializer của Confluent.</translation>
+    </message>
+    <message>
+        <source>No schemas to show</source>
+        <translation>Không có schema để hiển thị</translation>
+    </message>
+    <message>
+        <source>Start the cluster</source>
+        <translation>Khởi động cụm</translation>
+    </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>Sửa kết nối…</translation>
+    </message>
+    <message>
+        <source>Could not load the schemas</source>
+        <translation>Không tải được các schema</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>No schemas</source>
+        <translation>Chưa có schema</translation>
+    </message>
+    <message>
+        <source>Serializers register their schemas when they first produce. You can also write one, or infer it from JSON records.</source>
+        <translation>Serializer đăng ký schema khi gửi bản ghi lần đầu. Bạn cũng có thể tự viết hoặc suy ra từ bản ghi JSON.</translation>
     </message>
 </context>
 <context>
@@ -15828,6 +16329,149 @@ Trường: $.status == &quot;shipped&quot; &amp;&amp; $.total &gt; 10, cũng có
     <message>
         <source>Add a newline after each record</source>
         <translation>Thêm ký tự xuống dòng sau mỗi bản ghi</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SubjectView</name>
+    <message>
+        <source>New version…</source>
+        <translation>Phiên bản mới…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Xóa</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Phiên bản</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Chép</translation>
+    </message>
+    <message>
+        <source>Save as file…</source>
+        <translation>Lưu thành tệp…</translation>
+    </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Changes from</source>
+        <translation>Thay đổi so với</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>So sánh</translation>
+    </message>
+    <message>
+        <source>Double-click a row to open that version.</source>
+        <translation>Nhấp đúp một dòng để mở phiên bản đó.</translation>
+    </message>
+    <message>
+        <source>References</source>
+        <translation>Tham chiếu</translation>
+    </message>
+    <message>
+        <source>Relation</source>
+        <translation>Quan hệ</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Subject</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Select a subject</source>
+        <translation>Hãy chọn một subject</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>No versions to show</source>
+        <translation>Không có phiên bản để hiển thị</translation>
+    </message>
+    <message>
+        <source>Version %1 (deleted)</source>
+        <translation>Phiên bản %1 (đã xóa)</translation>
+    </message>
+    <message>
+        <source>Version %1 (latest)</source>
+        <translation>Phiên bản %1 (mới nhất)</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>Phiên bản %1</translation>
+    </message>
+    <message>
+        <source>No differences</source>
+        <translation>Không có khác biệt</translation>
+    </message>
+    <message>
+        <source>Refers to</source>
+        <translation>Tham chiếu đến</translation>
+    </message>
+    <message>
+        <source>Referenced by</source>
+        <translation>Được dùng bởi</translation>
+    </message>
+    <message>
+        <source>No references</source>
+        <translation>Không có tham chiếu</translation>
+    </message>
+    <message>
+        <source>A reference lets a schema use the types of another subject.</source>
+        <translation>Tham chiếu cho phép schema dùng các kiểu của subject khác.</translation>
+    </message>
+    <message>
+        <source>Soft-delete version %1…</source>
+        <translation>Xóa mềm phiên bản %1…</translation>
+    </message>
+    <message>
+        <source>Permanently delete version %1…</source>
+        <translation>Xóa vĩnh viễn phiên bản %1…</translation>
+    </message>
+    <message>
+        <source>Soft-delete the subject…</source>
+        <translation>Xóa mềm subject…</translation>
+    </message>
+    <message>
+        <source>Permanently delete the subject…</source>
+        <translation>Xóa vĩnh viễn subject…</translation>
+    </message>
+    <message>
+        <source>Delete version %1 of %2?</source>
+        <translation>Xóa phiên bản %1 của %2?</translation>
+    </message>
+    <message>
+        <source>Delete all versions of %1?</source>
+        <translation>Xóa mọi phiên bản của %1?</translation>
+    </message>
+    <message>
+        <source>Consumers cannot decode records whose schema is permanently deleted. This cannot be undone.</source>
+        <translation>Consumer không thể giải mã các bản ghi có schema đã bị xóa vĩnh viễn. Không thể hoàn tác.</translation>
+    </message>
+    <message>
+        <source>A soft-deleted version is hidden from lists and compatibility checks. Consumers can still fetch it by its ID.</source>
+        <translation>Phiên bản bị xóa mềm không còn trong danh sách và các lần kiểm tra tương thích. Consumer vẫn lấy được nó theo ID.</translation>
+    </message>
+    <message>
+        <source>Delete permanently</source>
+        <translation>Xóa vĩnh viễn</translation>
+    </message>
+    <message>
+        <source>Soft-delete</source>
+        <translation>Xóa mềm</translation>
     </message>
 </context>
 <context>
