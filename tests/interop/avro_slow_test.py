@@ -42,7 +42,7 @@ class AvroTest(unittest.TestCase):
     def setUpClass(cls):
         generator = Generator(SEED)
         cls.old, cls.new = [], []
-        for _ in range(13_000):
+        for _ in range(15_000):
             schema = generator.schema()
             cls.old.append(json.dumps(schema))
             cls.new.append(json.dumps(generator.changed(schema)))
