@@ -1,10 +1,23 @@
 #include "serde/schema/schema_cache.h"
 
+#include "serde/avro/avro_schema.h"
+
 namespace serde {
+namespace {
+
+/// Other registries hold Avro schemas with illegal names or defaults, and their records must be readable.
+SchemaResult<SchemaPtr> parse_for_decoding(const SchemaSource& source) {
+    if (source.type != SchemaType::avro) return parse_schema(source);
+    const auto schema = AvroSchema::parse(source, avro::Validation::lenient);
+    if (!schema) return schema.error();
+    return SchemaPtr(*schema);
+}
+
+} // namespace
 
 ResolvedSchema::ResolvedSchema(SchemaLookup lookup) : SchemaLookup(std::move(lookup)) {
     if (status != Status::found) return;
-    auto parsed = parse_schema(source);
+    auto parsed = parse_for_decoding(source);
     if (parsed) {
         schema = std::move(*parsed);
         return;

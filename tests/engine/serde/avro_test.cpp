@@ -5,6 +5,7 @@
 #include "serde/byte_reader.h"
 #include "serde/decoder.h"
 #include "serde/json_writer.h"
+#include "serde/schema/schema_cache.h"
 #include "support/test_program.h"
 
 #include <fmt/format.h>
@@ -110,6 +111,12 @@ private Q_SLOTS:
         verify_contains(added.remedy, "Give it a default");
         verify_contains(with->check_reads(*without, serde::Direction::forward).at(0).remedy,
                         "Keep the field");
+    }
+    void a_registered_schema_with_an_illegal_name_and_default_is_usable_for_decoding() {
+        serde::SchemaLookup lookup;
+        lookup.status = serde::SchemaLookup::Status::found;
+        lookup.source.text = record("my-db.A", field("a", "'int','default':null"));
+        QVERIFY(serde::ResolvedSchema(lookup).schema);
     }
     void logical_types_are_readable() {
         verify_both_ways(logical("int", "date"), "01", "'1969-12-31'");
