@@ -160,8 +160,8 @@ OVERRIDES = {
                                                                    'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
     },
     'lambda': {
-        # The handlers reject a schema registry.
-        'SchemaRegistryConfig': {'only': 'SchemaRegistryURI EventRecordFormat'},
+        **each('AccessConfigs[].Type AccessConfigs[].URI SchemaValidationConfigs[].Attribute', REQUIRED),
+        'SchemaValidationConfigs': {'max': 2},
         # botocore's pattern needs two characters, but Kafka allows one.
         'Topics[]': {'pattern': '[a-zA-Z0-9_.-]+'},
         **each('Filters[].Pattern SourceAccessConfigurations[].Type SourceAccessConfigurations[].URI', REQUIRED),

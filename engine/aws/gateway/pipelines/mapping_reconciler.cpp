@@ -2,6 +2,7 @@
 
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/pipelines/mapping_registry.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/upstream/upstream.h"
@@ -59,6 +60,12 @@ std::string destination_denial(AwsGateway& gateway, const std::string& role, con
     return {};
 }
 
+/// `text` consists of the cause and the next step.
+MappingProblem access_problem(std::string reason, const std::string& text) {
+    const std::size_t end = std::min(text.rfind(". "), text.size() - 1) + 1;
+    return {std::move(reason), text.substr(0, end), text.substr(std::min(end + 1, text.size()))};
+}
+
 /// Fills in `config`, or returns why the mapping cannot run now.
 std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventSourceMapping& mapping,
                                                const std::string& role, pipelines::PollerConfig& config) {
@@ -72,12 +79,12 @@ std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventS
                 "Cluster failed to authorize Lambda", std::move(denial),
                 "Attach the managed policy AWSLambdaMSKExecutionRole to the function's role."};
     auto connection = mapping_connection(gateway, settings, role);
-    if (!connection) {
-        // The error consists of the cause and the next step.
-        const std::string& text = connection.error().detail;
-        const std::size_t end = std::min(text.rfind(". "), text.size() - 1) + 1;
-        return MappingProblem{"Connection error", text.substr(0, end),
-                              text.substr(std::min(end + 1, text.size()))};
+    if (!connection) return access_problem("Connection error", connection.error().detail);
+    if (!mapping.schema_registry.uri.empty()) {
+        auto validation = schema_validation(gateway, mapping.schema_registry, role);
+        if (!validation)
+            return access_problem("Cannot access the schema registry", validation.error().detail);
+        config.schemas = std::move(*validation);
     }
     config.cluster_arn = settings.cluster_arn;
     config.connection = std::move(*connection);
@@ -141,9 +148,10 @@ void MappingReconciler::reconcile_mapping(const std::string& uuid, const EventSo
         running.poller.reset();
     }
     if (!should_run) return running.monitor->set_problem(gateway_.now(), problem);
+    pipelines::SchemaLookup find_schema = schema_lookup(gateway_, config.schemas);
     running.poller = std::make_shared<pipelines::Poller>(
         std::move(config), gateway_.upstream().client(std::string(iam::region_of(mapping->arn))),
-        running.monitor,
+        std::move(find_schema), running.monitor,
         [&gateway = gateway_] { gateway.loop().post([&gateway] { gateway.schedule_reconcile(); }); });
 }
 

@@ -71,6 +71,8 @@ std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::s
         const auto cluster = gateway.cluster_access(resource);
         policy = cluster->policy;
         tags = cluster->tags;
+    } else if (const GlueResource* registry = gateway.store().glue.find(resource)) {
+        tags = to_json(registry->tags);
     }
     const iam::Decision decision = gateway.identity_store().decide({.caller = session,
                                                                     .action = action,

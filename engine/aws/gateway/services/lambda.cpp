@@ -3,6 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
+#include "aws/gateway/pipelines/mapping_registry.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
@@ -61,8 +62,10 @@ JsonObject describe_mapping(const Call& call, const EventSourceMapping& mapping,
                       {"StateTransitionReason", "USER_INITIATED"},
                       {"LastModified", static_cast<double>(mapping.modified) / 1000},
                       {"LastProcessingResult", mappings.monitor(uuid)->last_result()}});
-    out[mapping.settings.cluster_arn.empty() ? self_managed_config : managed_config] =
-        JsonObject{{"ConsumerGroupId", mapping.group}};
+    JsonObject config{{"ConsumerGroupId", mapping.group}};
+    if (!mapping.schema_registry.uri.empty())
+        config["SchemaRegistryConfig"] = to_json(mapping.schema_registry);
+    out[mapping.settings.cluster_arn.empty() ? self_managed_config : managed_config] = std::move(config);
     if (mapping.settings.starting_position == "AT_TIMESTAMP")
         out["StartingPositionTimestamp"] = static_cast<double>(mapping.start_ms) / 1000;
     return out;
@@ -120,6 +123,33 @@ void check_error_handling(const Call& call, const MappingSettings& settings) {
     call.add_note(message);
 }
 
+/// The poller connects from this machine, where listeners without authentication trust every client.
+void require_local_or_root(const Call& call, std::string_view target, std::string_view alternative) {
+    if (call.caller == iam::root_arn || call.from.starts_with("127.") ||
+        call.from.starts_with("::ffff:127.") || call.from == "::1")
+        return;
+    throw ApiError{403,
+                   "AccessDeniedException",
+                   fmt::format("From another machine, only the account root can create a mapping for {}, "
+                               "because its poller can reach this machine's local listeners. Use {} instead.",
+                               target, alternative),
+                   {}};
+}
+
+/// An empty structure removes the registry.
+void apply_registry_config(const Call& call, const Json& given, EventSourceMapping& mapping) {
+    SchemaRegistryConfig& config = mapping.schema_registry = {};
+    if (given.as_object().empty()) return;
+    call.require_valid(base::read_json(given, config, "SchemaRegistryConfig"));
+    call.require_valid(check_registry_config(config));
+    if (!config.is_glue()) require_local_or_root(call, "a schema registry URL", "a Glue registry");
+    if (!mapping.settings.provisioned_pollers.empty()) return;
+    const std::string message =
+        "On AWS, a schema registry needs provisioned mode. Add a ProvisionedPollerConfig.";
+    if (call.is_strict()) throw_invalid_mapping(message);
+    call.add_note(message);
+}
+
 /// Applies the members that CreateEventSourceMapping and UpdateEventSourceMapping share.
 void apply_mapping_request(const Call& call, EventSourceMapping& mapping) {
     MappingSettings& settings = mapping.settings;
@@ -136,9 +166,10 @@ void apply_mapping_request(const Call& call, EventSourceMapping& mapping) {
         object_at(call.in, settings.cluster_arn.empty() ? self_managed_config : managed_config);
     if (call.in.contains(settings.cluster_arn.empty() ? managed_config : self_managed_config))
         throw_invalid_mapping("The Kafka configuration is for the other type of event source.");
-    if (!object_at(config, "SchemaRegistryConfig").empty() || text_at(config, "ConsumptionMode") == "Queue")
-        throw_invalid_mapping(
-            "Riparium does not support SchemaRegistryConfig or the consumption mode Queue.");
+    if (text_at(config, "ConsumptionMode") == "Queue")
+        throw_invalid_mapping("Riparium does not support the consumption mode Queue.");
+    if (const Json* registry = config.if_contains("SchemaRegistryConfig"))
+        apply_registry_config(call, *registry, mapping);
     if (mapping.group.empty()) mapping.group = text_at(config, "ConsumerGroupId", uuid_of(mapping.arn));
     if (text_at(config, "ConsumerGroupId", mapping.group) != mapping.group)
         throw_invalid_mapping("The ConsumerGroupId cannot be changed. Create another mapping.");
@@ -213,16 +244,7 @@ void check_event_source(const Call& call) {
         texts_at(call.in, "SelfManagedEventSource.Endpoints.KAFKA_BOOTSTRAP_SERVERS").empty())
         throw_invalid_mapping(
             "Specify either EventSourceArn, or SelfManagedEventSource with KAFKA_BOOTSTRAP_SERVERS.");
-    // The poller connects from this machine, where listeners without authentication trust every client.
-    const bool is_local =
-        call.from.starts_with("127.") || call.from.starts_with("::ffff:127.") || call.from == "::1";
-    if (source.empty() && call.caller != iam::root_arn && !is_local)
-        throw ApiError{
-            403,
-            "AccessDeniedException",
-            "From another machine, only the account root can create a mapping for self-managed Kafka, "
-            "because its poller can reach this machine's local listeners. Use an EventSourceArn instead.",
-            {}};
+    if (source.empty()) require_local_or_root(call, "self-managed Kafka", "an EventSourceArn");
     if (!source.empty() && !call.store().msk.clusters.contains(source))
         throw_invalid_mapping(
             fmt::format("The event source {} is not an MSK cluster of this account.", source));

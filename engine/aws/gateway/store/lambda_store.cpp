@@ -11,6 +11,17 @@ void SourceAccess::fields(base::JsonFields& f) {
     f("URI", uri);
 }
 
+void SchemaValidationConfig::fields(base::JsonFields& f) {
+    f("Attribute", attribute);
+}
+
+void SchemaRegistryConfig::fields(base::JsonFields& f) {
+    f("SchemaRegistryURI", uri);
+    f("EventRecordFormat", record_format);
+    f.if_set("AccessConfigs", access);
+    f("SchemaValidationConfigs", validations);
+}
+
 void MappingSettings::fields(base::JsonFields& f) {
     f.if_set("EventSourceArn", cluster_arn);
     f.if_set("SelfManagedEventSource.Endpoints.KAFKA_BOOTSTRAP_SERVERS", bootstrap_servers);
@@ -40,6 +51,7 @@ void EventSourceMapping::fields(base::JsonFields& f) {
     f("start", start_ms);
     f("modified", modified);
     f("settings", settings);
+    f.if_set("schemaRegistry", schema_registry);
     f.if_set("tags", tags);
 }
 

@@ -23,6 +23,25 @@ struct SourceAccess {
     bool operator==(const SourceAccess&) const = default;
 };
 
+struct SchemaValidationConfig {
+    std::string attribute; ///< KEY or VALUE.
+
+    void fields(base::JsonFields& f);
+    bool operator==(const SchemaValidationConfig&) const = default;
+};
+
+struct SchemaRegistryConfig {
+    std::string uri;           ///< Empty if the mapping has no registry.
+    std::string record_format; ///< JSON or SOURCE.
+    std::vector<SourceAccess> access;
+    std::vector<SchemaValidationConfig> validations;
+
+    bool is_glue() const { return uri.starts_with("arn:aws:glue:"); }
+
+    void fields(base::JsonFields& f);
+    bool operator==(const SchemaRegistryConfig&) const = default;
+};
+
 /// The members that Lambda's requests and responses share, with their names there.
 struct MappingSettings {
     std::string cluster_arn;                    ///< Empty for self-managed Kafka.
@@ -53,6 +72,7 @@ struct EventSourceMapping {
     base::TimestampMs start_ms = 0;
     base::TimestampMs modified = 0;
     MappingSettings settings;
+    SchemaRegistryConfig schema_registry;
     std::map<std::string, std::string> tags;
 
     void fields(base::JsonFields& f);

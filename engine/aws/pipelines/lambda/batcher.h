@@ -32,7 +32,7 @@ public:
 
     /// When the next batch closes, which is in the past if it is full. nullopt if there is no record.
     std::optional<base::Instant> closes_at() const;
-    /// Removes the next batch. REQUIRES: closes_at().
+    /// Removes the next batch. A record with a schema error is alone in its batch. REQUIRES: closes_at().
     EventBatch take();
 
     /// Returns the offsets before which every record is done with. `unfinished` has the lowest offset of the

@@ -33,7 +33,7 @@ base::Error invalid_batch_response(std::string_view why) {
 
 } // namespace
 
-EventRecord encode_record(SourceRecord record) {
+EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> schemas) {
     std::string json;
     json.reserve(192 +
                  ((record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0)) / 3 * 4);
@@ -46,6 +46,9 @@ EventRecord encode_record(SourceRecord record) {
                                        : R"(,"timestampType":"CREATE_TIME")";
     append_base64_member(json, "key", record.key);
     append_base64_member(json, "value", record.value);
+    for (const SchemaMetadata& schema : schemas)
+        json += fmt::format(R"(,"{}SchemaMetadata":{{"dataFormat":"{}","schemaId":"{}"}})", schema.attribute,
+                            schema.data_format, schema.schema_id);
     json += ",\"headers\":[";
     for (const auto& [name, value] : record.headers) {
         json += json.back() == '[' ? "{" : ",{";
@@ -123,7 +126,7 @@ base::Result<std::vector<bool>> parse_batch_item_failures(std::string_view respo
 
 std::string_view condition_name(DiscardReason reason) {
     constexpr std::string_view names[] = {"RetryAttemptsExhausted", "RecordAgeExceeded",
-                                          "MaximumPayloadSizeExceeded"};
+                                          "MaximumPayloadSizeExceeded", "SchemaValidationFailed"};
     return names[static_cast<std::size_t>(reason)];
 }
 

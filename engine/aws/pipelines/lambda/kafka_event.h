@@ -15,11 +15,18 @@ struct EventRecord {
     std::int64_t offset = 0;
     base::TimestampMs timestamp = 0;
     std::optional<std::string> key;
-    std::string json; ///< Its item in the event.
+    std::string json;           ///< Its item in the event.
+    std::string schema_error{}; ///< Why it failed schema validation, if it did. It is then not decoded.
 };
 using EventRecords = std::span<const EventRecord>;
 
-EventRecord encode_record(SourceRecord record);
+struct SchemaMetadata {
+    std::string_view attribute; ///< "key" or "value".
+    std::string_view data_format;
+    std::string schema_id;
+};
+
+EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> schemas = {});
 
 struct EventSource {
     std::string cluster_arn; ///< Empty for self-managed Kafka.
@@ -37,7 +44,7 @@ std::string offset_ranges(EventRecords records);
 /// response is invalid, which fails the whole batch.
 base::Result<std::vector<bool>> parse_batch_item_failures(std::string_view response, EventRecords records);
 
-enum class DiscardReason { retries_exhausted, record_age_exceeded, payload_too_large };
+enum class DiscardReason { retries_exhausted, record_age_exceeded, payload_too_large, schema_violation };
 /// Returns AWS's name, such as "RetryAttemptsExhausted".
 std::string_view condition_name(DiscardReason reason);
 

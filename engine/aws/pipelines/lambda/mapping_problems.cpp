@@ -56,6 +56,16 @@ MappingProblem destination_problem(const std::string& destination, const AwsErro
                                   "another one. The mapping keeps the records until then."};
 }
 
+MappingProblem schema_problem(const base::Error& error) {
+    if (error.code == kafka::ErrorCode::invalid_record)
+        return {"Schema validation failed", base::as_utf8(error.detail),
+                "Give the mapping an on-failure destination. Or disable it, and reset its consumer group's "
+                "offset to the next record."};
+    return {"Cannot access the schema registry", base::as_utf8(error.detail),
+            "Check that the registry is running, and that SchemaRegistryURI and AccessConfigs are correct. "
+            "The mapping keeps its records until then."};
+}
+
 MappingProblem large_record_problem(const std::string& offsets) {
     return {
         "MaximumPayloadSizeExceeded",

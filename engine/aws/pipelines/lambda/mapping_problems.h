@@ -14,6 +14,8 @@ MappingProblem unavailable_function_problem(const AwsError& error, const std::st
 /// The function ran and failed. `cause` is a sentence, or comes from invocation_error().
 MappingProblem failed_function_problem(std::string cause, bool has_destination);
 MappingProblem destination_problem(const std::string& destination, const AwsError& error);
+/// `error` comes from SchemaValidator.
+MappingProblem schema_problem(const base::Error& error);
 /// `offsets` names the record.
 MappingProblem large_record_problem(const std::string& offsets);
 

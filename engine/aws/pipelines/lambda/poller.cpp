@@ -3,6 +3,7 @@
 #include "aws/iam/times.h"
 #include "aws/pipelines/lambda/event_filter.h"
 #include "aws/pipelines/lambda/mapping_problems.h"
+#include "base/utf8.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -14,6 +15,7 @@ namespace {
 
 /// The longest wait between two checks of the stop token and the group.
 constexpr base::Duration poller_tick = std::chrono::milliseconds(100);
+constexpr base::Duration validation_retry_delay = std::chrono::milliseconds(500);
 constexpr std::size_t records_per_poll = 500;
 constexpr std::string_view kafka_destination_scheme = "kafka://";
 
@@ -29,13 +31,13 @@ std::string failure_object_key(const std::string& uuid, base::TimestampMs now) {
 class PollLoop {
 public:
     PollLoop(const PollerConfig& config, const AwsClient& aws, MappingMonitor& monitor, KafkaSource& source,
-             EventFilter filter, std::stop_token stop)
+             EventFilter filter, SchemaLookup lookup, std::stop_token stop)
         : config_(config), aws_(aws), monitor_(monitor), source_(source), filter_(std::move(filter)),
           stop_(std::move(stop)), event_source_{config.cluster_arn, config.connection.bootstrap_servers},
           batcher_({config.batch_size,
                     max_payload_bytes - std::min(max_payload_bytes, build_event(event_source_, {}).size()),
                     config.window}),
-          plan_(config.retry) {}
+          plan_(config.retry), validator_(config.schemas, std::move(lookup)) {}
 
     void run() {
         while (!stop_.stop_requested()) {
@@ -66,6 +68,7 @@ private:
         for (const TopicPartition& partition : std::exchange(revoked_, {})) {
             batcher_.revoke(partition);
             plan_.revoke(partition);
+            std::erase_if(unvalidated_, [&](const SourceRecord& it) { return it.partition == partition; });
         }
         committed_.clear();
         if (plan_.is_done()) problem_.reset();
@@ -81,16 +84,46 @@ private:
             if (batcher_.closes_at()) plan_.start(batcher_.take());
             return;
         }
-        std::vector<SourceRecord> records = poll(std::min(left, poller_tick), records_per_poll);
+        const bool can_admit = !unvalidated_.empty() && clock_.now() >= next_validation_;
+        std::vector<SourceRecord> records = poll(can_admit ? base::Duration() : std::min(left, poller_tick),
+                                                 unvalidated_.empty() ? records_per_poll : 0);
         drop_revoked();
         const base::Instant now = clock_.now();
         for (SourceRecord& record : records)
-            if (filter_.matches(record)) {
+            if (!config_.schemas.registry.empty())
+                unvalidated_.push_back(std::move(record));
+            else if (passes_filter(record))
                 batcher_.add(encode_record(std::move(record)), now);
+        if (now >= next_validation_) validate_records(now);
+    }
+
+    bool passes_filter(const SourceRecord& record) {
+        if (filter_.matches(record)) return true;
+        batcher_.skip(record.partition, record.offset);
+        has_progress_ = true;
+        return false;
+    }
+
+    /// Stops at a full event, because decoding can multiply a record's size, and at a record that must wait.
+    void validate_records(base::Instant now) {
+        schema_problem_.reset();
+        for (; !unvalidated_.empty() && batcher_.buffered_bytes() < max_payload_bytes &&
+               !stop_.stop_requested();
+             unvalidated_.pop_front()) {
+            auto valid = validator_.validate(unvalidated_.front(), stop_);
+            if (valid) {
+                if (passes_filter(valid->decoded)) batcher_.add(std::move(valid->event), now);
+            } else if (valid.error().code == kafka::ErrorCode::invalid_record &&
+                       !config_.destination.empty()) {
+                EventRecord invalid = encode_record(std::move(unvalidated_.front()));
+                invalid.schema_error = base::as_utf8(valid.error().detail);
+                batcher_.add(std::move(invalid), now);
             } else {
-                batcher_.skip(record.partition, record.offset);
-                has_progress_ = true;
+                if (!stop_.stop_requested()) schema_problem_ = schema_problem(valid.error());
+                next_validation_ = clock_.now() + validation_retry_delay;
+                return;
             }
+        }
     }
 
     /// Keeps the group membership while the function runs, which under a debugger can take hours.
@@ -164,6 +197,7 @@ private:
         }
         problem_.reset();
         monitor_.add_records(0, std::ssize(records));
+        if (!records[0].schema_error.empty()) monitor_.add_log(clock_.wall_ms(), records[0].schema_error);
         monitor_.add_log(clock_.wall_ms(), fmt::format("{}: sent {} to {}.", condition_name(*step.discard),
                                                        offset_ranges(records), config_.destination));
         plan_.on_finished(records.size());
@@ -206,8 +240,9 @@ private:
 
     void report() {
         const auto source_problem = source_.problem();
-        monitor_.set_problem(clock_.wall_ms(),
-                             source_problem ? mapping_source_problem(*source_problem) : problem_);
+        monitor_.set_problem(clock_.wall_ms(), source_problem ? mapping_source_problem(*source_problem)
+                                               : problem_     ? problem_
+                                                              : schema_problem_);
         const auto closes_at = plan_.is_done() ? batcher_.closes_at() : std::nullopt;
         const base::TimestampMs next_flush =
             closes_at ? clock_.wall_ms() + (*closes_at - clock_.now()) / std::chrono::milliseconds(1) : 0;
@@ -224,6 +259,10 @@ private:
     base::SystemClock clock_;
     Batcher batcher_;
     RetryPlan plan_;
+    SchemaValidator validator_;
+    std::deque<SourceRecord> unvalidated_; ///< The batcher has not seen them, so they cannot be committed.
+    base::Instant next_validation_{};
+    std::optional<MappingProblem> schema_problem_; ///< Why the first of them must wait.
     std::vector<TopicPartition> revoked_;
     Offsets committed_;
     bool has_progress_ = false;             ///< There may be new offsets to commit.
@@ -231,14 +270,14 @@ private:
     std::string request_id_;                ///< Of the latest invocation.
 };
 
-base::Result<> run_poller(const PollerConfig& config, const AwsClient& aws, MappingMonitor& monitor,
-                          const std::stop_token& stop) try {
+base::Result<> run_poller(const PollerConfig& config, const AwsClient& aws, const SchemaLookup& lookup,
+                          MappingMonitor& monitor, const std::stop_token& stop) try {
     auto filter = EventFilter::parse(config.filters);
     if (!filter) return filter.error();
     const auto source = KafkaSource::open(
         {config.connection, "lambda-" + config.uuid, config.group, config.topics, config.start_ms});
     if (!source) return source.error();
-    PollLoop(config, aws, monitor, **source, std::move(*filter), stop).run();
+    PollLoop(config, aws, monitor, **source, std::move(*filter), lookup, stop).run();
     return {};
 } catch (const std::exception& failure) { // No memory or no thread is left.
     return base::Error(kafka::ErrorCode::unknown_server_error, failure.what());
@@ -246,12 +285,13 @@ base::Result<> run_poller(const PollerConfig& config, const AwsClient& aws, Mapp
 
 } // namespace
 
-Poller::Poller(PollerConfig config, AwsClient aws, std::shared_ptr<MappingMonitor> monitor,
-               std::function<void()> on_stopped)
-    : config_(std::move(config)), thread_([this, aws = std::move(aws), monitor = std::move(monitor),
-                                           on_stopped = std::move(on_stopped)](const std::stop_token& stop) {
+Poller::Poller(PollerConfig config, AwsClient aws, SchemaLookup lookup,
+               std::shared_ptr<MappingMonitor> monitor, std::function<void()> on_stopped)
+    : config_(std::move(config)),
+      thread_([this, aws = std::move(aws), lookup = std::move(lookup), monitor = std::move(monitor),
+               on_stopped = std::move(on_stopped)](const std::stop_token& stop) {
           pthread_setname_np(pthread_self(), "lambda-poller");
-          const auto ended = run_poller(config_, aws, *monitor, stop);
+          const auto ended = run_poller(config_, aws, lookup, *monitor, stop);
           if (!ended)
               monitor->set_problem(base::SystemClock().wall_ms(),
                                    MappingProblem{"The poller cannot run", ended.error().detail,

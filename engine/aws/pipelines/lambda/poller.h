@@ -7,6 +7,7 @@
 #include "aws/pipelines/function.h"
 #include "aws/pipelines/lambda/mapping_monitor.h"
 #include "aws/pipelines/lambda/retry_plan.h"
+#include "aws/pipelines/lambda/schema_validator.h"
 
 #include <atomic>
 #include <thread>
@@ -24,6 +25,7 @@ struct PollerConfig {
     std::size_t batch_size = 100;
     base::Duration window{};
     std::vector<std::string> filters;
+    SchemaValidation schemas;
     RetryPolicy retry;
     bool reports_item_failures = false;
     std::string destination; ///< The ARN of a queue, an SNS topic or a bucket, "kafka://TOPIC", or empty.
@@ -36,7 +38,7 @@ class Poller {
 public:
     /// After request_stop(), `on_stopped` runs on the poller's thread once has_stopped() is true. A poller
     /// that cannot run stops by itself, and reports a problem.
-    Poller(PollerConfig config, AwsClient aws, std::shared_ptr<MappingMonitor> monitor,
+    Poller(PollerConfig config, AwsClient aws, SchemaLookup lookup, std::shared_ptr<MappingMonitor> monitor,
            std::function<void()> on_stopped);
 
     const PollerConfig& config() const { return config_; }

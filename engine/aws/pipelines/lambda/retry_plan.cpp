@@ -21,6 +21,8 @@ std::vector<EventRecord> split_off(std::vector<EventRecord>& records,
 
 void RetryPlan::start(EventBatch batch) {
     steps_.push_back({.records = std::move(batch.records)});
+    if (!steps_.back().records.front().schema_error.empty())
+        steps_.back().discard = DiscardReason::schema_violation;
     if (batch.too_large) steps_.back().discard = DiscardReason::payload_too_large;
     not_before_ = {};
     delay_ = {};
