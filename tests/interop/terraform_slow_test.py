@@ -69,6 +69,14 @@ class Terraform(unittest.TestCase):
         self.destroy('alarms')
         self.assertEqual(self.account.client('cloudwatch').describe_alarms()['MetricAlarms'], [])
 
+    def test_glue_schemas_are_created_and_updated(self):
+        self.apply('schemas', revision=1)
+        self.apply('schemas', revision=2)
+        glue = self.account.client('glue')
+        self.assertEqual(glue.get_schema(SchemaId={'RegistryName': 'shop', 'SchemaName': 'avro'})['LatestSchemaVersion'], 2)
+        self.destroy('schemas')
+        self.assertEqual(glue.list_registries()['Registries'] + glue.list_schemas()['Schemas'], [])
+
     def test_a_cluster_with_its_network_logs_user_and_scaling(self):
         self.apply('cluster')
         arn = self.account.kafka.list_clusters_v2()['ClusterInfoList'][0]['ClusterArn']
