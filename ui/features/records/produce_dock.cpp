@@ -378,7 +378,7 @@ void ProduceDock::refreshDestination() {
     else if (count > 0)
         text = tr("→ any partition: there is no key");
     destination_->setText(text);
-    destination_->setVisible(!text.isEmpty());
+    destination_->setVisible(!text.isEmpty() && key_->isValid());
 }
 
 void ProduceDock::refresh() {

@@ -63,7 +63,6 @@ RecordDetail::RecordDetail(QWidget* parent) : QFrame(parent) {
     column->setContentsMargins(16, 10, 12, 10);
     column->setSpacing(4);
     buildHead();
-    buildSchemaRow();
     buildTabs();
     sizeColumns();
     clear();
@@ -78,6 +77,7 @@ void RecordDetail::buildHead() {
     auto* row = new QHBoxLayout;
     row->addWidget(positionLabel_);
     row->addSpacing(8);
+    addSchemaLink(row);
     row->addWidget(metadataLabel_, 1);
     auto* links = new QHBoxLayout;
     links->setAlignment(Qt::AlignLeft);
@@ -99,20 +99,17 @@ void RecordDetail::buildHead() {
     static_cast<QVBoxLayout*>(layout())->addLayout(headerLayout_);
 }
 
-void RecordDetail::buildSchemaRow() {
+void RecordDetail::addSchemaLink(QBoxLayout* row) {
     schemaLink_ = new QPushButton(this);
     schemaLink_->setObjectName(u"schemaLink"_s);
     style::setKind(schemaLink_, "link"_L1);
     connect(schemaLink_, &QPushButton::clicked, this, [this] {
         if (schema_) emit schemaRequested(qt(schema_->subject), schema_->version);
     });
-    frameLabel_ = new ElidedLabel(this);
+    frameLabel_ = new ElidedLabel(Qt::ElideMiddle, this);
     style::styleLabel(frameLabel_, style::Text::caption, style::Tone::muted);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(8);
     row->addWidget(schemaLink_);
-    row->addWidget(frameLabel_, 1);
-    static_cast<QVBoxLayout*>(layout())->addLayout(row);
+    row->addWidget(frameLabel_);
 }
 
 void RecordDetail::setNarrow(bool narrow) {

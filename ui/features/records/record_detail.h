@@ -62,7 +62,7 @@ private:
     enum Tab { jsonTab, textTab, hexTab, headersTab };
 
     void buildHead();
-    void buildSchemaRow();
+    void addSchemaLink(QBoxLayout* row);
     void buildTabs();
     void sizeColumns();
     void refresh(bool whole);

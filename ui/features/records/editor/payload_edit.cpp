@@ -109,7 +109,7 @@ void PayloadEdit::encode() {
     mark.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
     mark.cursor.movePosition(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
     mark.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
-    mark.format.setForeground(style::colors().bad.text);
+    mark.format.setUnderlineColor(style::colors().bad.shape);
     field_->setExtraSelections({mark});
 }
 
