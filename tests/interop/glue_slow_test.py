@@ -12,7 +12,8 @@ from lambda_schemas_test import config, received
 from lambda_test import MappingTest, create_cluster
 
 GLUE = 'glue'
-apache_kafka.OPTIONAL_ARTIFACTS[GLUE] = ['software.amazon.glue:schema-registry-serde:1.1.27']
+# The serializer needs Lombok to throw its errors, but does not bring it along.
+apache_kafka.OPTIONAL_ARTIFACTS[GLUE] = ['software.amazon.glue:schema-registry-serde:1.1.27', 'org.projectlombok:lombok:1.18.30']
 
 
 class JavaSerializer(MappingTest):
