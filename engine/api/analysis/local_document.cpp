@@ -213,6 +213,9 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
     if (resources.users && !resources.users->empty())
         clone.notes.push_back("The SCRAM users were left out, because their passwords cannot be read.");
     resources.users.reset();
+    // Applying the schemas would give them new IDs, so the caller copies them if the clone has a registry.
+    layout.schema_registry = resources.schemas.has_value();
+    resources.schemas.reset();
     if (!dump.layout && resources.acls && !resources.acls->empty()) {
         layout.broker_config["super.users"] = "User:ANONYMOUS";
         clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "

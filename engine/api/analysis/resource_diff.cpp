@@ -1,6 +1,7 @@
 #include "api/analysis/resource_diff.h"
 
 #include "api/acl_text.h"
+#include "api/analysis/schema_graph.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -75,6 +76,24 @@ ResourceTable resource_table(const std::vector<Quota>& quotas) {
     return table;
 }
 
+/// Describes the latest version of each subject, because a document need not declare the earlier ones.
+ResourceTable resource_table(const std::vector<SchemaSpec>& schemas) {
+    const SchemaGraph graph(schemas);
+    ResourceTable table;
+    for (const SchemaSpec& spec : schemas) {
+        ResourceFields& fields = table[spec.subject];
+        if (spec.compatibility || fields.empty())
+            fields["compatibility"] =
+                serde::name_of(spec.compatibility.value_or(serde::CompatibilityLevel::backward));
+        if (&spec != &schemas[*graph.find({{}, spec.subject, serde::latest_version})]) continue;
+        fields["type"] = serde::name_of(spec.definition.type);
+        std::string& text = fields["schema"] = graph.normalized_text(spec.definition);
+        std::ranges::replace(text, '\n', ' ');
+        for (const auto& it : spec.definition.references) fields["references." + it.name] = it.subject;
+    }
+    return table;
+}
+
 enum class DiffMode { keep_undeclared, prune, compare };
 
 /// A count that one side leaves to the broker's default matches any count.
@@ -145,6 +164,8 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
     append(ResourceType::user, before.users, after.users);
     append(ResourceType::quota, before.quotas, after.quotas);
     append(ResourceType::acl, before.acls, after.acls);
+    // Only the registry can plan schemas: see session/schemas/schema_reconciler.h.
+    if (mode == DiffMode::compare) append(ResourceType::schema, before.schemas, after.schemas);
     return changes;
 }
 

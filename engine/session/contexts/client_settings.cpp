@@ -87,39 +87,6 @@ StoreSource store_source(const api::ClientProperties& properties, Keys inline_ke
     return source;
 }
 
-base::Result<TlsSettings> tls_settings(const api::ClientProperties& properties) {
-    for (const char* key : {"ssl.engine.factory.class", "ssl.engine.location", "ssl.crl.location"})
-        if (first_set(properties, {key}))
-            return config_error(fmt::format("{} is not supported. Remove it.", key));
-    TlsSettings tls;
-    tls.authorities =
-        store_source(properties, {"ssl.truststore.certificates", "ssl.ca.pem"},
-                     {"ssl.truststore.location", "ssl.ca.location"}, {"ssl.truststore.password"});
-    if (tls.authorities.file == "probe") tls.authorities = {}; // librdkafka's name for the system's CAs.
-    tls.certificates = store_source(properties, {"ssl.keystore.certificate.chain", "ssl.certificate.pem"},
-                                    {"ssl.certificate.location"}, {});
-    tls.key = store_source(properties, {"ssl.keystore.key", "ssl.key.pem"},
-                           {"ssl.keystore.location", "ssl.key.location"},
-                           {"ssl.key.password", "ssl.keystore.password"});
-    if (tls.key.property == "ssl.keystore.location")
-        tls.key.password = value_of(properties, {"ssl.keystore.password", "ssl.key.password"});
-    if (tls.key.property.empty() && !tls.certificates.property.empty()) {
-        // The certificate's file may hold the key too.
-        tls.certificates.password = tls.key.password;
-        std::swap(tls.key, tls.certificates);
-    }
-    if (const auto found = properties.find("ssl.endpoint.identification.algorithm");
-        found != properties.end()) {
-        const std::string algorithm = upper_case(found->second);
-        tls.verify_hostname = algorithm == "HTTPS";
-        if (!tls.verify_hostname && !algorithm.empty() && algorithm != "NONE")
-            return config_error("ssl.endpoint.identification.algorithm must be https, none or empty.");
-    }
-    tls.verify_certificate =
-        upper_case(value_of(properties, {"enable.ssl.certificate.verification"})) != "FALSE";
-    return tls;
-}
-
 base::Result<PasswordLogin> password_login(const api::ClientProperties& properties, const JaasConfig& jaas,
                                            const std::string& mechanism) {
     PasswordLogin login{value_of(properties, {"sasl.username"}, value_of(jaas.options, {"username"})),
@@ -247,6 +214,44 @@ base::Result<> read_timeout(const api::ClientProperties& properties, const char*
 
 } // namespace
 
+base::Result<TlsSettings> read_tls_settings(const api::ClientProperties& properties) {
+    for (const char* key : {"ssl.engine.factory.class", "ssl.engine.location", "ssl.crl.location"})
+        if (first_set(properties, {key}))
+            return config_error(fmt::format("{} is not supported. Remove it.", key));
+    TlsSettings tls;
+    tls.authorities =
+        store_source(properties, {"ssl.truststore.certificates", "ssl.ca.pem"},
+                     {"ssl.truststore.location", "ssl.ca.location"}, {"ssl.truststore.password"});
+    if (tls.authorities.file == "probe") tls.authorities = {}; // librdkafka's name for the system's CAs.
+    tls.certificates = store_source(properties, {"ssl.keystore.certificate.chain", "ssl.certificate.pem"},
+                                    {"ssl.certificate.location"}, {});
+    tls.key = store_source(properties, {"ssl.keystore.key", "ssl.key.pem"},
+                           {"ssl.keystore.location", "ssl.key.location"},
+                           {"ssl.key.password", "ssl.keystore.password"});
+    if (tls.key.property == "ssl.keystore.location")
+        tls.key.password = value_of(properties, {"ssl.keystore.password", "ssl.key.password"});
+    if (tls.key.property.empty() && !tls.certificates.property.empty()) {
+        // The certificate's file may hold the key too.
+        tls.certificates.password = tls.key.password;
+        std::swap(tls.key, tls.certificates);
+    }
+    if (const auto found = properties.find("ssl.endpoint.identification.algorithm");
+        found != properties.end()) {
+        const std::string algorithm = upper_case(found->second);
+        tls.verify_hostname = algorithm == "HTTPS";
+        if (!tls.verify_hostname && !algorithm.empty() && algorithm != "NONE")
+            return config_error("ssl.endpoint.identification.algorithm must be https, none or empty.");
+    }
+    tls.verify_certificate =
+        upper_case(value_of(properties, {"enable.ssl.certificate.verification"})) != "FALSE";
+    return tls;
+}
+
+base::Result<IamLogin> read_aws_login(const api::ClientProperties& properties) {
+    const auto jaas = parse_jaas(value_of(properties, {"sasl.jaas.config"}));
+    return iam_login(properties, jaas ? *jaas : JaasConfig());
+}
+
 base::Result<std::vector<net::Endpoint>> parse_bootstrap_servers(std::string_view text) {
     std::vector<net::Endpoint> servers;
     for (const std::string& entry : server_entries(text)) {
@@ -318,7 +323,7 @@ base::Result<ClientSettings> client_settings(const api::Context& context) {
         return config_error(fmt::format(
             "security.protocol {} is unknown. Use PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.", protocol));
     if (protocol.ends_with("SSL")) {
-        auto tls = tls_settings(properties);
+        auto tls = read_tls_settings(properties);
         if (!tls) return tls.error();
         settings.tls = std::move(*tls);
     }

@@ -61,6 +61,10 @@ struct ClientSettings {
 /// REQUIRES: `context` includes its secrets.
 base::Result<ClientSettings> client_settings(const api::Context& context);
 
+/// These read one group of keys, whatever the security protocol and the mechanism are.
+base::Result<TlsSettings> read_tls_settings(const api::ClientProperties& properties);
+base::Result<IamLogin> read_aws_login(const api::ClientProperties& properties);
+
 /// Accepts commas, semicolons and spaces between servers, quotes, prefixes such as SASL_SSL://, and a missing
 /// port, which means 9092.
 base::Result<std::vector<net::Endpoint>> parse_bootstrap_servers(std::string_view text);

@@ -4,6 +4,7 @@
 #include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
 #include "session/local/services/local_admin_service.h"
+#include "session/local/services/local_schema_service.h"
 #include "session/local/services/monitoring_service.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/services/topology_service.h"
@@ -22,9 +23,9 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption, &account,      &security, &local_admin, &document,
-                            &monitoring, &faults,       &topology, &restarts,    &static_config,
-                            &workload,   &default_port, &history,  &ipc};
+        cluster.services = {&encryption,    &account,    &security,     &local_admin, &local_schemas,
+                            &document,      &monitoring, &faults,       &topology,    &restarts,
+                            &static_config, &workload,   &default_port, &history,     &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -43,6 +44,8 @@ struct EmbeddedCluster::Services {
     AccountService account{cluster};
     SecurityService security{cluster, approvals, account, admin};
     LocalAdminService local_admin{cluster, admin};
+    schemas::SchemaService schema_client{cluster.control, cluster.responder};
+    LocalSchemaService local_schemas{cluster, schema_client};
     DocumentService document{cluster};
     HistoryService history{cluster};
     IpcService ipc{cluster, history};

@@ -1,5 +1,6 @@
 #include "session/schemas/confluent_client.h"
 
+#include "api/analysis/schema_graph.h"
 #include "aws/iam/sigv4.h"
 #include "base/text.h"
 #include "serde/schema/schema.h"
@@ -187,7 +188,7 @@ base::Result<api::SchemaVersion> ConfluentClient::get_by_id(const serde::SchemaI
 
 base::Result<serde::SchemaSource> ConfluentClient::source_of(const serde::SchemaDefinition& definition,
                                                              Stop stop) const {
-    return resolve_references(
+    return api::resolve_references(
         definition, [&](const serde::SchemaReference& it) -> base::Result<serde::SchemaDefinition> {
             auto version = get_version(it.subject, it.version, stop);
             if (version) return std::move(version->definition);

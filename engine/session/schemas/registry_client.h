@@ -44,12 +44,6 @@ bool is_not_found(const base::Result<T>& result) {
     return !result && result.error().code == kafka::ErrorCode::resource_not_found;
 }
 
-using ReferenceLookup = std::function<base::Result<serde::SchemaDefinition>(const serde::SchemaReference&)>;
-/// Collects the direct and indirect references of a schema, within serde's limits. Each name is looked up
-/// once, so a cycle ends.
-base::Result<serde::SchemaSource> resolve_references(const serde::SchemaDefinition& definition,
-                                                     const ReferenceLookup& lookup);
-
 /// The bytes in the texts and the names of a definition.
 std::size_t size_of(const serde::SchemaDefinition& definition);
 /// Parses the RFC 4122 form. Returns zero if `text` is not in it.

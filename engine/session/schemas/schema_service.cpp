@@ -89,8 +89,13 @@ void SchemaService::disconnect(base::Error reason) {
 }
 
 void SchemaService::run(api::RequestId request_id, Job job) {
-    constexpr std::size_t max_unfinished = 10'000;
     if (!client_) return responder_.fail(request_id, disconnected_.code, disconnected_.detail);
+    run_without_client(request_id, std::bind_front(std::move(job), std::ref(*client_)));
+}
+
+void SchemaService::run_without_client(api::RequestId request_id,
+                                       std::function<api::ResponseBody(Stop)> job) {
+    constexpr std::size_t max_unfinished = 10'000;
     if (unfinished_.size() >= max_unfinished)
         return responder_.fail(request_id, kafka::ErrorCode::request_timed_out,
                                "Too many requests are waiting for the schema registry. Try again later.");
@@ -98,7 +103,7 @@ void SchemaService::run(api::RequestId request_id, Job job) {
     worker_->post(
         [this, request_id, work = std::move(job), cancelled = unfinished_[request_id]](Stop closed) mutable {
             const std::stop_callback on_closed(closed, [&] { cancelled.request_stop(); });
-            loop_.post([this, request_id, closed, body = work(*client_, cancelled.get_token())]() mutable {
+            loop_.post([this, request_id, closed, body = work(cancelled.get_token())]() mutable {
                 if (closed.stop_requested()) return; // The service may be gone.
                 unfinished_.erase(request_id);
                 responder_.respond(request_id, std::move(body));

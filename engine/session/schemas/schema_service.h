@@ -31,6 +31,8 @@ public:
 
     /// Responds to the request with the result of `job`.
     void run(api::RequestId request_id, Job job);
+    /// Like run(), for blocking work that needs no connection.
+    void run_without_client(api::RequestId request_id, std::function<api::ResponseBody(Stop)> job);
     /// Requests a stop of the request's job, if it has one. The job still responds.
     void cancel(api::RequestId request_id);
 

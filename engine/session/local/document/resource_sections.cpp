@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/metadata/topic_names.h"
+#include "session/local/document/schema_section.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -304,10 +305,12 @@ struct ResourceSection {
     void (*read)(const DocumentField& section, ClusterResources& resources);
     void (*write)(const ClusterResources& resources, DocumentNode& root);
 };
-constexpr ResourceSection resource_sections[] = {{"topics", ResourceType::topic, read_topics, write_topics},
-                                                 {"users", ResourceType::user, read_users, write_users},
-                                                 {"acls", ResourceType::acl, read_acls, write_acls},
-                                                 {"quotas", ResourceType::quota, read_quotas, write_quotas}};
+constexpr ResourceSection resource_sections[] = {
+    {"topics", ResourceType::topic, read_topics, write_topics},
+    {"users", ResourceType::user, read_users, write_users},
+    {"acls", ResourceType::acl, read_acls, write_acls},
+    {"quotas", ResourceType::quota, read_quotas, write_quotas},
+    {"schemas", ResourceType::schema, read_schemas, write_schemas}};
 
 } // namespace
 

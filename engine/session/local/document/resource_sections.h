@@ -1,7 +1,7 @@
 #pragma once
-// The sections of a cluster document that declare resources: topics, users, acls and quotas. To add one, add
-// a row to the table in resource_sections.cpp, and describe it in resources/cluster.schema.json. Pure; any
-// thread.
+// The sections of a cluster document that declare resources: topics, users, acls, quotas and schemas. To add
+// one, add a row to the table in resource_sections.cpp, and describe it in resources/cluster.schema.json.
+// Pure; any thread.
 
 #include "api/commands/resource_commands.h"
 #include "session/local/document/document_field.h"

@@ -8,6 +8,7 @@
 #include "session/admin/resources/seed_file.h"
 #include "session/local/document/layout_section.h"
 #include "session/local/document/resource_sections.h"
+#include "session/local/document/schema_section.h"
 #include "session/local/topology/node_list.h"
 
 #include <algorithm>
@@ -48,6 +49,11 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
     api::ClusterDocument document;
     document.layout = read_layout_section(root);
     document.resources = read_resource_sections(root);
+    if (document.layout && document.resources.schemas && !document.resources.schemas->empty()) {
+        if (const auto field = root["schema_registry"]; field && !document.layout->schema_registry)
+            field.fail("the declared schemas need the registry. Remove this key or the schemas.");
+        document.layout->schema_registry = true;
+    }
     if (needs_layout && !document.layout)
         root["azs"].fail(
             "this key is missing. To start a cluster, the file needs a name, and azs or a preset "
@@ -67,22 +73,65 @@ Result<std::string> read_document_text(const fs::path& path) {
     return std::string(base::as_text(*content));
 }
 
-/// Returns the real path of a valid seed file. A stranger's document must not publish the user's other files.
-Result<std::string> resolve_seed(const fs::path& document, const std::string& seed) {
+/// Returns the real path of a named file. A stranger's document must not publish the user's other files.
+Result<fs::path> resolve_named_file(const fs::path& document, const std::string& name,
+                                    const std::string& what) {
     const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
     std::error_code error;
     const fs::path folder = fs::canonical(fs::absolute(document, error).parent_path(), error);
     // weakly_canonical() would not resolve the link in "missing/../link.jsonl".
-    const fs::path file = fs::canonical(folder / seed, error);
-    if (error) return invalid(fmt::format("{} is missing or cannot be read: {}.", seed, error.message()));
+    const fs::path file = fs::canonical(folder / name, error);
+    if (error) return invalid(fmt::format("{} is missing or cannot be read: {}.", name, error.message()));
     const fs::path relative = file.lexically_relative(folder);
     const auto is_hidden_or_above = [](const fs::path& part) { return part.native().starts_with('.'); };
     if (relative.empty() || std::ranges::any_of(relative, is_hidden_or_above))
-        return invalid(
-            "a seed must be in the cluster file's folder or below it, also after following symbolic "
-            "links, and not be hidden. Copy it there.");
+        return invalid(what +
+                       " must be in the cluster file's folder or below it, also after following symbolic "
+                       "links, and not be hidden. Copy it there.");
+    return file;
+}
+
+bool has_json_schema_keyword(std::string_view text) {
+    const auto keywords = {"$schema", "$ref", "properties", "items", "enum", "oneOf", "anyOf", "allOf"};
+    return std::ranges::any_of(
+        keywords, [&](const char* it) { return text.find(fmt::format("\"{}\"", it)) != text.npos; });
+}
+
+Result<> load_schemas(const fs::path& document, api::ClusterResources& resources) {
+    constexpr std::size_t max_total_bytes = 16 << 20;
+    storage::PosixDisk disk;
+    std::error_code error;
+    for (std::size_t i = 0, bytes = 0; i < resources.schemas->size(); ++i) {
+        api::SchemaSpec& spec = (*resources.schemas)[i];
+        if (spec.file.empty()) continue;
+        const auto file = resolve_named_file(document, spec.file, "a schema file");
+        if (!file) return schema_error(resources, i, file.error().detail);
+        spec.file = file->string();
+        if (!schema_type_of_file(spec.file) || !fs::is_regular_file(*file, error))
+            return schema_error(resources, i,
+                                "a schema file must be a regular file that ends in .avsc, .proto or .json.");
+        const auto content = storage::read_file(disk, *file, max_document_bytes);
+        if (!content) return schema_error(resources, i, content.error().detail);
+        spec.definition.text = base::as_text(*content);
+        bytes += spec.definition.text.size();
+        if (bytes > max_total_bytes)
+            return schema_error(resources, i, "the schema files add up to more than 16 MiB.");
+        // Almost any JSON object is a valid JSON Schema, including a file of credentials.
+        if (spec.definition.type == serde::SchemaType::json && !has_json_schema_keyword(spec.definition.text))
+            return schema_error(resources, i,
+                                "the file does not look like a JSON Schema. It must be a JSON object with a "
+                                "keyword such as $schema or properties.");
+    }
+    return validate_schemas(resources);
+}
+
+Result<std::string> resolve_seed(const fs::path& document, const std::string& seed) {
+    const auto resolved = resolve_named_file(document, seed, "a seed");
+    if (!resolved) return resolved.error();
+    const fs::path& file = *resolved;
     if (file.extension() != ".jsonl" && file.extension() != ".ndjson")
-        return invalid("a seed must be a JSON Lines file that ends in .jsonl or .ndjson.");
+        return Error(ErrorCode::invalid_request,
+                     "a seed must be a JSON Lines file that ends in .jsonl or .ndjson.");
     if (const auto records = admin::read_seed_file(file.string()); !records) return records.error();
     return file.string();
 }
@@ -103,6 +152,8 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     auto document = text ? parse_cluster_document(*text, path.string(), false) : text.error();
     if (!document) return document;
     api::ClusterResources& resources = document->resources;
+    if (resources.schemas)
+        if (const auto loaded = load_schemas(path, resources); !loaded) return loaded.error();
     std::map<std::string, std::string> seeds; // Many topics may share one file.
     if (resources.topics)
         for (api::TopicSpec& topic : *resources.topics) {

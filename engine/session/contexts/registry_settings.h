@@ -1,0 +1,17 @@
+#pragma once
+// The schema registry that a context names. README.md lists the keys. Any thread that may read files.
+
+#include "api/contexts/context.h"
+#include "api/rows/rows.h"
+#include "session/schemas/registry_client.h"
+
+namespace contexts {
+
+/// Pure. The URL has no user and no password.
+api::SchemaRegistryRow describe_registry(const api::Context& context);
+
+/// Validates the settings and loads the certificates, without using the network. Returns null if the context
+/// names no registry. REQUIRES: `context` includes its secrets.
+base::Result<std::shared_ptr<schemas::RegistryClient>> registry_client(const api::Context& context);
+
+} // namespace contexts
