@@ -3,6 +3,7 @@
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
+#include "app/ctl/table.h"
 #include "session/contexts/context_store.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/admin_connection.h"
@@ -111,12 +112,23 @@ base::Result<> check_option_conflicts(const Invocation& call) {
     return {};
 }
 
+constexpr const char* registry_variable = "SCHEMA_REGISTRY_URL";
+
+void apply_registry_variable(api::Context& context) {
+    if (const char* url = std::getenv(registry_variable);
+        url && !context.properties.contains("glue.registry.name"))
+        context.properties.emplace("schema.registry.url", url);
+}
+
 base::Result<ClusterSelection> select_external(const Invocation& call, api::Context context) {
     if (const auto applied = apply_connection_options(call, context); !applied) return applied.error();
     if (context.bootstrap_servers.empty())
         return selection_error("The bootstrap servers are missing. Pass --bootstrap-server HOST:PORT, or set "
                                "bootstrap.servers in the --command-config file.");
     if (const auto valid = check_bootstrap_servers(context); !valid) return valid.error();
+    // `apply -b OTHER` must not change the registry of the cluster that the environment names.
+    if (context.name.empty() && !(has_selection_option(call) && call.command->section == section::documents))
+        apply_registry_variable(context);
     return ClusterSelection{{}, std::move(context)};
 }
 
@@ -124,6 +136,11 @@ base::Result<ClusterSelection> compute_selection(const Invocation& call) {
     if (const auto allowed = check_option_conflicts(call); !allowed) return allowed.error();
     const auto name = selected_context_name(call);
     if (!name) return name.error();
+    // This also keeps a context's secrets from being sent to another registry.
+    if (call.has("--schema-registry-url") && (names_saved_context(*name) || !uses_bootstrap(call)))
+        return selection_error(
+            "--schema-registry-url cannot be used with a context or a local cluster's folder. Pass "
+            "--bootstrap-server HOST:PORT, or save the URL with 'ripariumctl context set'.");
     if (names_saved_context(*name) && accepts_external(call)) {
         auto context = find_context(*name);
         if (!context) return context.error();
@@ -188,7 +205,23 @@ base::Result<ClusterSelection> select_cluster(const Invocation& call) {
     return selection;
 }
 
+bool selects_only_registry(const Invocation& call) {
+    if (call.command->section != section::schemas || call.has("--context") || call.has("--data-dir"))
+        return false;
+    if (call.has("--schema-registry-url")) return true;
+    const auto name = selected_context_name(call);
+    return std::getenv(registry_variable) && !std::getenv(data_dir_variable) && name && name->empty();
+}
+
+base::Result<api::Context> registry_context_of(const Invocation& call) {
+    api::Context context;
+    if (const auto applied = apply_connection_options(call, context); !applied) return applied.error();
+    if (!call.has("--schema-registry-url")) apply_registry_variable(context);
+    return context;
+}
+
 std::string implicit_selection_text(const Invocation& call) {
+    if (selects_only_registry(call)) return {};
     if (call.command->target == Command::Target::no_cluster || has_selection_option(call) ||
         selection_variable())
         return {};

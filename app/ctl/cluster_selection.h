@@ -39,4 +39,9 @@ base::Result<std::string> default_data_dir();
 /// because the command line does not name it. Otherwise it returns an empty string.
 std::string implicit_selection_text(const Invocation& call);
 
+/// Whether --schema-registry-url or $SCHEMA_REGISTRY_URL names a registry, and no cluster takes precedence.
+bool selects_only_registry(const Invocation& call);
+/// Returns the settings of that registry, without bootstrap servers.
+base::Result<api::Context> registry_context_of(const Invocation& call);
+
 } // namespace ctl

@@ -10,16 +10,16 @@ const std::vector<Command>& commands() {
     static const Commands all = [] {
         Commands table;
         for (const auto family :
-             {serve_commands,        run_commands,         cluster_commands,      default_port_commands,
-              aws_serve_commands,    approval_commands,    export_kafka_commands, copy_commands,
-              context_edit_commands, context_commands,     document_commands,     clone_commands,
-              topic_commands,        produce_commands,     consume_commands,      workload_commands,
-              group_commands,        group_reset_commands, config_commands,       quota_commands,
-              transaction_commands,  acl_commands,         user_commands,         node_commands,
-              fault_commands,        fault_rule_commands,  certificate_commands,  client_config_commands,
-              key_commands,          metrics_commands,     cost_commands,         logs_commands,
-              capture_commands,      function_commands,    mapping_commands,      firehose_commands,
-              components_commands,   completion_commands,  help_commands})
+             {serve_commands,         run_commands,         cluster_commands,      default_port_commands,
+              aws_serve_commands,     approval_commands,    export_kafka_commands, copy_commands,
+              context_edit_commands,  context_commands,     document_commands,     clone_commands,
+              topic_commands,         produce_commands,     consume_commands,      workload_commands,
+              group_commands,         group_reset_commands, config_commands,       quota_commands,
+              transaction_commands,   acl_commands,         user_commands,         schema_commands,
+              node_commands,          fault_commands,       fault_rule_commands,   certificate_commands,
+              client_config_commands, key_commands,         metrics_commands,      cost_commands,
+              logs_commands,          capture_commands,     function_commands,     mapping_commands,
+              firehose_commands,      components_commands,  completion_commands,   help_commands})
             for (Command& command : family()) table.push_back(std::move(command));
         for (Command& command : table)
             if ((command.target == Target::brokers || command.target == Target::any_cluster) &&
@@ -41,8 +41,10 @@ const std::vector<Option>& common_options(Target target) {
     constexpr Option context{"--context", "CONTEXT",
                              "Select an external cluster by its saved context (default: $RIPARIUM_CONTEXT, "
                              "or the current context)"};
+    constexpr Option registry{"--schema-registry-url", "URL",
+                              "Without a context, use this schema registry (default: $SCHEMA_REGISTRY_URL)"};
     static const std::vector<Option> none{help}, host{folder, help},
-        any{context, brokers, command_config_option, command_property_option, socks_proxy_option,
+        any{context, brokers, command_config_option, command_property_option, socks_proxy_option, registry,
             folder,  help};
     return target == Target::no_cluster ? none : target == Target::local_cluster ? host : any;
 }

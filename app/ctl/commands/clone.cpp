@@ -2,6 +2,7 @@
 
 #include "api/analysis/resource_diff.h"
 #include "api/commands/lifecycle_commands.h"
+#include "app/cluster_copy.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/cluster_runner.h"
@@ -10,9 +11,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "base/log.h"
-#include "services/replication/copier.h"
 #include "session/local/cluster_deletion.h"
-#include "session/local/control/cluster_access.h"
 #include "session/local/topology/document.h"
 
 #include <fmt/format.h>
@@ -33,12 +32,10 @@ std::filesystem::path clone_file_at(const std::filesystem::path& destination) {
 
 /// Returns the number of records that were copied.
 base::Result<std::int64_t> copy_newest_records(const api::ClusterRef& source, const std::string& data_dir,
-                                               std::int64_t count, ProgressLine& line) {
-    auto from = local::client_options_for(source, local::AccessMode::read);
-    auto to = from ? local::client_options_for({data_dir, {}}, local::AccessMode::write) : from.error();
-    if (!to) return to.error();
+                                               std::int64_t count, bool with_schemas, ProgressLine& line) {
     api::CopyOptions options;
-    options.topic_patterns = {".*"};
+    options.schemas = with_schemas;
+    if (count > 0) options.topic_patterns = {".*"};
     options.newest_records = count;
     options.verify = false;
     const auto records_of = [](const api::CopyProgress& progress) {
@@ -46,8 +43,8 @@ base::Result<std::int64_t> copy_newest_records(const api::ClusterRef& source, co
         for (const api::TopicCopyProgress& topic : progress.topics) records += topic.records;
         return records;
     };
-    const api::CopyProgress end = replication::copy(
-        std::move(*from), std::move(*to), options, {}, [&](const api::CopyProgress& progress) {
+    const api::CopyProgress end =
+        app::copy_cluster(source, {data_dir, {}}, options, {}, [&](const api::CopyProgress& progress) {
             line.update(fmt::format("Copying records: {}", records_of(progress)));
         });
     if (end.phase != api::CopyPhase::finished)
@@ -67,8 +64,8 @@ base::Result<std::int64_t> populate_clone(const std::filesystem::path& file, con
     line.update("Creating the cluster");
     ClusterRunner runner(layout, options);
     if (const auto started = runner.execute(api::StartCluster{}); !started) return started.error();
-    if (records == 0) return 0;
-    return copy_newest_records(source, options.data_dir.string(), records, line);
+    if (records == 0 && !layout.schema_registry) return 0;
+    return copy_newest_records(source, options.data_dir.string(), records, layout.schema_registry, line);
 }
 
 int clone_cluster(const Invocation& call) {
@@ -117,7 +114,7 @@ Commands clone_commands() {
         {section::documents, "clone", "FILE", "Create a local cluster with another cluster's AZs, topics, configs and ACLs", Target::no_cluster, clone_cluster,
          {{"--from", "CLUSTER", "The cluster to clone: a context, a data folder or the name of a running cluster"},
           {"--records", "N", "Also copy the newest N records of each topic"}},
-         "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. The source is only read. Users are not cloned, because their passwords cannot be read.\n  ripariumctl clone --from production rehearsal.yaml --records 1000"},
+         "FILE is the cluster file to create, or a folder for it. The data is stored next to that file. The source is only read. Schemas are copied with their IDs. Users are not cloned, because their passwords cannot be read.\n  ripariumctl clone --from production rehearsal.yaml --records 1000"},
     };
 }
 // clang-format on

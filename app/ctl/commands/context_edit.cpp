@@ -12,6 +12,7 @@
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/properties_file.h"
+#include "session/contexts/registry_settings.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -100,6 +101,12 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
             return context_edit_error(fmt::format("The value of {} on standard input is empty.", key));
         set_property(context, key, std::move(value));
     }
+    if (const auto user = call.value("--schema-registry-username")) {
+        const std::string password = read_secret("Schema registry password: ");
+        if (password.empty())
+            return context_edit_error("The schema registry's password on standard input is empty.");
+        set_property(context, "schema.registry.basic.auth.user.info", *user + ':' + password);
+    }
     return {};
 }
 
@@ -123,6 +130,8 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
         const auto complete = store.with_secrets(context);
         if (!complete) return report_failure(complete.error().detail);
         if (const auto valid = contexts::client_options(*complete); !valid)
+            return report_failure(valid.error().detail);
+        if (const auto valid = contexts::registry_client(*complete); !valid)
             return report_failure(valid.error().detail);
         if (const std::string warning = contexts::iam_host_warning(*complete); !warning.empty())
             std::cerr << "Warning: " << warning << '\n';
@@ -201,9 +210,16 @@ Commands context_edit_commands() {
     const Option prometheus{"--prometheus-port", "PORT", "Read rates from this port of every broker; MSK uses 11001", true};
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
     const Option production{"--production", "", "Require the typed name for every deletion and retention change"};
+    const Option registry{"--schema-registry-url", "URL", "Use this Confluent-compatible schema registry"};
+    const Option registry_user{"--schema-registry-username", "NAME", "User name or API key for the registry; asks for the password, or reads it after the other secrets"};
+    const Option registry_ca{"--schema-registry-ca", "FILE", "Trust these CA certificates for the registry"};
+    const Option glue{"--glue-registry", "NAME", "Use this registry of AWS Glue"};
+    const Option glue_region{"--glue-region", "REGION", "Region of the Glue registry (default: the cluster's or the profile's)"};
+    const Option glue_endpoint{"--glue-endpoint", "URL", "Use this endpoint instead of AWS's public one"};
     return {
         {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster", Target::no_cluster, context_add,
          {servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production,
+          registry, registry_user, registry_ca, glue, glue_region, glue_endpoint,
           {"--msk-cluster", "CLUSTER", "Take the settings from the Amazon MSK cluster with this name or ARN"}, aws_profile_option, aws_region_option,
           {"--listener", "iam|scram|tls|plaintext|public-iam|public-scram|public-tls", "The MSK listener (default: the first that `context discover` shows)"}},
          "The context is read-only unless you pass --read-write. Its secrets go into the desktop keyring, or else into a file that only you can read.\n"
@@ -212,10 +228,10 @@ Commands context_edit_commands() {
          "  ripariumctl context add orders --msk-cluster orders --profile dev"},
         {section::contexts, "context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
          {servers, command_config_option, command_property_option, {"--delete-property", "PROPERTY", "Delete a client property", true},
-          username, password, secret, socks_proxy_option, prometheus,
+          username, password, secret, socks_proxy_option, prometheus, registry, registry_user, registry_ca, glue, glue_region, glue_endpoint,
           read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"},
           {"--accept-cluster-id", "", "Accept the different cluster that the last connection has reported"}},
-         "--command-config replaces all client properties. An empty --socks-proxy or --prometheus-port removes that setting.\n  ripariumctl context set staging --read-write"},
+         "--command-config replaces all client properties. An empty --socks-proxy, --prometheus-port, --schema-registry-url or --glue-registry removes that setting.\n  ripariumctl context set staging --read-write"},
         {section::contexts, "context remove", "CONTEXT...", "Remove contexts and their stored secrets", Target::no_cluster, context_remove, {yes_option},
          "  ripariumctl context rm staging"},
     };

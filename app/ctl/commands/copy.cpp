@@ -1,5 +1,6 @@
 // ripariumctl copy
 
+#include "app/cluster_copy.h"
 #include "app/crash_handler.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/option_values.h"
@@ -7,10 +8,10 @@
 #include "app/ctl/progress.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "services/replication/copier.h"
-#include "session/local/control/cluster_access.h"
 
+#include <atomic>
 #include <boost/json.hpp>
+#include <cmath>
 #include <csignal>
 #include <fmt/format.h>
 
@@ -86,7 +87,8 @@ private:
                                                copied_size_text(progress.bytes_per_second));
         switch (progress.phase) {
         case CopyPhase::planning:
-            return "Preparing the topics";
+            return progress.schemas > 0 ? "Copied " + pluralize(progress.schemas, "schema version")
+                                        : "Preparing the topics";
         case CopyPhase::copying: {
             if (!first_sample_) first_sample_.emplace(CopyClock::now(), done);
             const double elapsed =
@@ -130,6 +132,7 @@ boost::json::value copy_summary_json(const api::CopyProgress& progress, double s
         {"duration_ms", std::llround(seconds * 1000)},
         {"groups", progress.groups},
         {"acls", progress.acls},
+        {"schemas", progress.schemas},
         {"topics", std::move(topics)},
         {"warnings", boost::json::array(progress.warnings.begin(), progress.warnings.end())},
         {"error", progress.failure.empty() ? boost::json::value() : boost::json::value(progress.failure)}};
@@ -137,6 +140,8 @@ boost::json::value copy_summary_json(const api::CopyProgress& progress, double s
 
 std::string copy_summary_text(const api::CopyProgress& progress, const api::CopyOptions& options,
                               double seconds) {
+    const std::string schemas = fmt::format("Copied {}.", pluralize(progress.schemas, "schema version"));
+    if (options.topic_patterns.empty()) return schemas + '\n';
     Table table{"TOPIC", "COPIED", "VERIFICATION"};
     for (const api::TopicCopyProgress& topic : progress.topics)
         table.row({topic.topic, std::to_string(topic.records),
@@ -150,6 +155,7 @@ std::string copy_summary_text(const api::CopyProgress& progress, const api::Copy
     if (options.groups)
         text += fmt::format(" Synchronized the offsets of {}.", pluralize(progress.groups, "group"));
     if (options.acls) text += fmt::format(" Synchronized {}.", pluralize(progress.acls, "ACL"));
+    if (options.schemas) text += ' ' + schemas;
     return text + '\n';
 }
 
@@ -159,9 +165,11 @@ std::optional<api::CopyOptions> parse_copy_options(const Invocation& call) {
     options.topic_patterns = call.values("--topic");
     options.groups = call.has("--groups");
     options.acls = call.has("--acls");
+    options.schemas = call.has("--schemas");
     options.follow = call.has("--follow");
     options.verify = !call.has("--no-verify");
-    if (!call.has("--from") || !call.has("--to") || options.topic_patterns.empty()) {
+    const bool needs_topics = !options.schemas || options.follow || options.groups || options.acls;
+    if (!call.has("--from") || !call.has("--to") || (needs_topics && options.topic_patterns.empty())) {
         usage_error("copy requires --from, --to and --topic. Use --topic '.*' for all topics.");
         return std::nullopt;
     }
@@ -183,10 +191,6 @@ int copy_topics(const Invocation& call) {
     const auto from = parse_cluster_reference(*call.value("--from")),
                to = parse_cluster_reference(*call.value("--to"));
     if (!from || !to) return usage_error((from ? to : from).error().detail);
-    auto source = local::client_options_for(*from, local::AccessMode::read);
-    if (!source) return report_failure("Cannot use the source: " + source.error().detail);
-    auto target = local::client_options_for(*to, local::AccessMode::write);
-    if (!target) return report_failure("Cannot use the target: " + target.error().detail);
 
     catch_copy_interrupt();
     const auto started = CopyClock::now();
@@ -198,8 +202,7 @@ int copy_topics(const Invocation& call) {
             if (copy_interrupted) stop.request_stop();
             reporter.update(progress);
         };
-        result = replication::copy(std::move(*source), std::move(*target), *options, stop.get_token(),
-                                   on_progress, [&] { return local::check_write_access(*to); });
+        result = app::copy_cluster(*from, *to, *options, stop.get_token(), on_progress);
         reporter.update(result);
     }
     const double seconds = std::chrono::duration<double>(CopyClock::now() - started).count();
@@ -222,11 +225,12 @@ int copy_topics(const Invocation& call) {
 // clang-format off
 Commands copy_commands() {
     return {
-        {section::clusters, "copy", "", "Copy topics, records, group offsets and ACLs to another cluster", Target::no_cluster, copy_topics,
+        {section::clusters, "copy", "", "Copy topics, records, schemas, group offsets and ACLs to another cluster", Target::no_cluster, copy_topics,
          {{"--from", "CONTEXT", "Read from this cluster"}, {"--to", "CONTEXT", "Write to this cluster"},
           {"--topic", "PATTERN", "Copy the topics whose whole name matches this regular expression", true},
           {"--groups", "", "Also copy the offsets of the groups that consume these topics"},
           {"--acls", "", "Also copy the ACLs of these topics and groups"},
+          {"--schemas", "", "Copy all subjects of the schema registry with their IDs; --topic is then optional"},
           {"--follow", "", "Keep copying new records, topics and group offsets until Ctrl+C"},
           {"--throttle", "RATE", "Limit the bandwidth, e.g. 10MB/s"},
           {"--newest", "N", "Copy at most N records of each topic, evenly from the ends of its partitions"},

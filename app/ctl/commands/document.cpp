@@ -220,6 +220,7 @@ int compare_clusters(const Invocation& call) {
     warn_if_one_sided("users", a->users, b->users);
     warn_if_one_sided("ACLs", a->acls, b->acls);
     warn_if_one_sided("quotas", a->quotas, b->quotas);
+    warn_if_one_sided("schemas", a->schemas, b->schemas);
     const ChangeList changes = api::compare_resources(*a, *b);
     std::vector<api::FieldChange> brokers;
     if (a->brokers && b->brokers) brokers = api::compare_brokers(*a->brokers, *b->brokers);
@@ -262,19 +263,19 @@ int print_document_schema(const Invocation&) {
 // clang-format off
 Commands document_commands() {
     return {
-        {section::documents, "apply", "", "Make a cluster's topics, users, ACLs and quotas match a file", Target::brokers, apply_document,
+        {section::documents, "apply", "", "Make a cluster's topics, users, ACLs, quotas and schemas match a file", Target::brokers, apply_document,
          {{"--file", "FILE", "The cluster file, in JSON or YAML"},
           {"--dry-run", "", "Show the plan, and change nothing"},
           {"--prune", "", "Also delete what the file's sections do not declare, including config overrides"},
           output_option, yes_option},
          "The plan is checked against the cluster first, and nothing is changed unless every step is possible. A second apply changes nothing. The file's layout is ignored. A section that the file omits is never pruned, nor are internal topics.\n  ripariumctl apply -f shop.yaml --dry-run\n  ripariumctl apply -f shop.yaml --context staging --prune"},
-        {section::documents, "dump", "", "Print a cluster's layout, topics, users, ACLs and quotas as a cluster file", Target::brokers, dump_document,
+        {section::documents, "dump", "", "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file", Target::brokers, dump_document,
          {{"--output", "yaml|json", "Output format (default: yaml)"}},
          "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning.\n  ripariumctl dump > shop.yaml"},
         {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
          {output_option},
-         "Each CLUSTER is a context, the name or data folder of a running cluster, `local`, or a cluster file. Topics, users, ACLs, quotas, the number of brokers in each AZ, and the broker settings that affect clients are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
-        {section::documents, "document validate", "FILE", "Check a cluster file and its seeds without a cluster", Target::no_cluster, validate_document, {},
+         "Each CLUSTER is a context, the name or data folder of a running cluster, `local`, or a cluster file. Topics, users, ACLs, quotas, the latest schemas, the number of brokers in each AZ, and the broker settings that affect clients are compared. The exit code is 0 without differences, 1 with differences and 2 after an error.\n  ripariumctl compare staging production\n  ripariumctl compare local shop.yaml"},
+        {section::documents, "document validate", "FILE", "Check a cluster file, its seeds and its schemas without a cluster", Target::no_cluster, validate_document, {},
          "If the file has a layout, its topics are also checked against that local cluster.\n  ripariumctl document validate shop.yaml"},
         {section::documents, "document schema", "", "Print the JSON Schema of cluster files", Target::no_cluster, print_document_schema, {},
          "  ripariumctl document schema > cluster.schema.json"},

@@ -43,7 +43,8 @@ void CloneJob::runStep() {
 
 void CloneJob::advance() {
     step_ = static_cast<Step>(static_cast<int>(step_) + 1);
-    if (step_ == Step::copy && (!request_.newestRecords || request_.topicPatterns.empty()))
+    if (step_ == Step::copy && !request_.document.layout->schema_registry &&
+        (!request_.newestRecords || request_.topicPatterns.empty()))
         step_ = Step::done;
     if (step_ == Step::done || cancelled_) return end({});
     runStep();
@@ -86,7 +87,8 @@ void CloneJob::apply() {
 
 void CloneJob::copy() {
     api::CopyOptions options;
-    options.topic_patterns = request_.topicPatterns;
+    options.schemas = request_.document.layout->schema_registry;
+    if (request_.newestRecords) options.topic_patterns = request_.topicPatterns;
     options.newest_records = request_.newestRecords;
     options.verify = false; // A sample is not worth reading the source a second time.
     stopCopy_ = host_.migration.copy(

@@ -1,0 +1,127 @@
+#include "app/cluster_copy.h"
+
+#include "services/replication/copier.h"
+#include "services/replication/selection.h"
+#include "session/contexts/context_store.h"
+#include "session/external/external_session.h"
+#include "session/local/control/attach.h"
+#include "session/local/control/cluster_access.h"
+#include "session/schemas/schema_copy.h"
+
+#include <condition_variable>
+#include <mutex>
+#include <utility>
+
+namespace app {
+namespace {
+
+using CopyCallback = std::function<void(const api::CopyProgress&)>;
+
+/// Sends commands to one side of a copy, and waits for their responses.
+class CopySession {
+public:
+    CopySession(std::unique_ptr<api::Session> session, std::stop_token stop)
+        : stop_(std::move(stop)), session_(std::move(session)) {
+        session_->set_wake([this] {
+            const std::lock_guard lock(mutex_);
+            has_updates_ = true;
+            updated_.notify_one();
+        });
+    }
+
+    /// After a stop it still waits for about two seconds, so that the registry's mode can be restored.
+    api::ResponseBody operator()(api::Command command) {
+        const api::RequestId id = session_->submit(std::move(command));
+        for (int waits_after_stop = 0; waits_after_stop < 20; waits_after_stop += stop_.stop_requested()) {
+            api::Batch batch = session_->drain();
+            for (api::Response& response : batch.responses)
+                if (response.request_id == id) return std::move(response.body);
+            std::unique_lock lock(mutex_);
+            updated_.wait_for(lock, std::chrono::milliseconds(100),
+                              [this] { return std::exchange(has_updates_, false); });
+        }
+        return api::Failed{kafka::ErrorCode::operation_not_attempted, "Stopped."};
+    }
+
+private:
+    const std::stop_token stop_;
+    std::mutex mutex_;
+    std::condition_variable updated_;
+    bool has_updates_ = false;
+    std::unique_ptr<api::Session> session_; ///< Last, because its thread uses the other members.
+};
+
+base::Result<std::unique_ptr<api::Session>> open_for_copy(const api::ClusterRef& cluster) {
+    if (cluster.context.empty()) return local::attach_to(cluster.data_dir, false);
+    auto context = contexts::ContextStore().load(cluster.context);
+    if (!context) return context.error();
+    external::SessionOptions options;
+    options.context = std::move(*context);
+    options.polls = false;
+    return external::open_session(std::move(options));
+}
+
+/// Sets the final phase of `progress`.
+void copy_registry(const api::ClusterRef& from, const api::ClusterRef& to, const std::stop_token& stop,
+                   const CopyCallback& on_progress, api::CopyProgress& progress) {
+    std::chrono::steady_clock::time_point next_report;
+    const auto may_continue = [&]() -> base::Result<> {
+        if (stop.stop_requested()) return base::Error(kafka::ErrorCode::operation_not_attempted);
+        if (std::chrono::steady_clock::now() < next_report) return {};
+        next_report = std::chrono::steady_clock::now() + std::chrono::milliseconds(250);
+        on_progress(progress);
+        return local::check_write_access(to);
+    };
+    const auto done = [&]() -> base::Result<> {
+        auto source = open_for_copy(from), target = open_for_copy(to);
+        if (!source || !target) return (source ? target : source).error();
+        CopySession reader(std::move(*source), stop), writer(std::move(*target), stop);
+        return schemas::copy_schemas(std::ref(reader), std::ref(writer), may_continue, progress);
+    }();
+    using enum api::CopyPhase;
+    progress.phase = done ? finished : stop.stop_requested() ? stopped : failed;
+    if (progress.phase == failed) progress.failure = done.error().detail;
+}
+
+api::CopyProgress failed_copy(std::string message) {
+    api::CopyProgress progress;
+    progress.phase = api::CopyPhase::failed;
+    progress.failure = std::move(message);
+    return progress;
+}
+
+} // namespace
+
+api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRef& to,
+                               const api::CopyOptions& options, const std::stop_token& stop,
+                               const CopyCallback& on_progress) {
+    if (const auto valid = replication::check_patterns(options.topic_patterns); !valid)
+        return failed_copy(valid.error().detail);
+    auto source = local::client_options_for(from, local::AccessMode::read);
+    if (!source) return failed_copy("Cannot use the source: " + source.error().detail);
+    auto target = local::client_options_for(to, local::AccessMode::write);
+    if (!target) return failed_copy("Cannot use the target: " + target.error().detail);
+    api::CopyProgress registry;
+    if (options.schemas) {
+        copy_registry(from, to, stop, on_progress, registry);
+        if (registry.phase != api::CopyPhase::finished || options.topic_patterns.empty()) return registry;
+    }
+    const auto with_schemas = [&](api::CopyProgress progress) {
+        progress.schemas = registry.schemas;
+        progress.warnings.insert(progress.warnings.begin(), registry.warnings.begin(),
+                                 registry.warnings.end());
+        return progress;
+    };
+    api::CopyProgress result = with_schemas(replication::copy(
+        std::move(*source), std::move(*target), options, stop,
+        [&](const api::CopyProgress& progress) { on_progress(with_schemas(progress)); },
+        [&] { return local::check_write_access(to); }));
+    if (options.schemas && result.phase == api::CopyPhase::finished) {
+        // The copied records may use schemas that were registered meanwhile.
+        result.phase = api::CopyPhase::verifying;
+        copy_registry(from, to, stop, on_progress, result);
+    }
+    return result;
+}
+
+} // namespace app
