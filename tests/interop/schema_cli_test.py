@@ -1,0 +1,180 @@
+#!/usr/bin/env python3
+"""Tests `ripariumctl schema`, the registries of contexts, and schemas in copies and cluster files."""
+import base64
+import http.server
+import json
+import os
+import pathlib
+import ssl
+import subprocess
+import threading
+import unittest
+import unittest.mock
+
+import aws
+from server import CTL, Folder, Server
+
+CURRENCY = json.dumps({'type': 'enum', 'name': 'Currency', 'symbols': ['EUR']})
+
+
+def record(**fields):
+    return json.dumps({'type': 'record', 'name': 'Order', 'fields': [{'name': name, 'type': kind} for name, kind in fields.items()]})
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(Folder()))
+        self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CONFIG_HOME=str(self.folder / 'config'), XDG_STATE_HOME=str(self.folder / 'state')))
+
+    def ctl(self, line, stdin='', code=0):
+        done = subprocess.run([CTL, *line.split()], input=stdin, capture_output=True, text=True, timeout=60, cwd=self.folder)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return json.loads(done.stdout) if '-o json' in line else done.stdout + done.stderr
+
+    def cluster(self, name):
+        """Starts a cluster with a registry, and returns the options that reach both from outside."""
+        server = self.enterContext(Server('--preset', 'single', '--schema-registry', '--data-dir', str(self.folder / name)))
+        return f'-b {server.bootstrap}', f'--schema-registry-url {server.ready["schema_registry"]}'
+
+    def register(self, where, subject, text, code=0):
+        return self.ctl(f'schema register {subject} - --type avro {where}', text, code)
+
+    def declare(self, *schemas, **more):
+        (self.folder / 'shop.json').write_text(json.dumps({'name': 'shop', 'preset': 'single', 'schemas': schemas, **more}))
+
+
+class Confluent(Case):
+    def test_the_commands_work_with_a_folder_a_context_and_a_url_alone(self):
+        brokers, url = self.cluster('a')
+        self.ctl(f'context add outside {brokers} {url}')
+        self.assertIn('read-only', self.register('--context outside', 's', record(), code=1))
+        self.register('-d a', 'shop/s', record(id='int'))
+        for where in '-d a', '--context outside', url:
+            self.assertEqual(json.loads(self.ctl(f'schema get --id 1 {where}')), json.loads(record(id='int')))
+            check = f'schema check shop/s - --type avro {where}'
+            self.ctl(check, record(id='long'))
+            self.assertIn('version 1', self.ctl(check, record(id='string'), code=1))
+            self.assertIn('line 2', self.ctl(check, '{\n!', code=1))
+        self.assertRegex(self.ctl(f'schema config shop/s --compatibility none {url}'), 'NONE +subject')
+        self.ctl(f'schema delete shop/s {url}')
+        self.assertIn('shop/s (deleted)', self.ctl(f'schema list --deleted {url}'))
+        self.ctl(f'schema delete shop/s --permanent {url}')
+        self.ctl(f'schema get --id 1 {url}', code=1)
+
+    def test_a_copy_keeps_ids_versions_and_deletions_and_refuses_conflicts(self):
+        for name in 'ab':
+            self.ctl(f'context add {name} --read-write ' + ' '.join(self.cluster(name)))
+        a, b, copy = '--context a', '--context b', 'copy --from a --to b --schemas'
+        self.register(a, 'gone', '"int"')
+        self.ctl(f'schema delete gone --permanent {a}')
+        self.register(a, 'z', CURRENCY)
+        for kind in 'int', 'long':
+            self.register(f'{a} --reference Currency=z', 'orders', record(id=kind, currency='Currency'))
+        self.ctl(f'schema delete orders --version 1 {a}')
+        self.ctl(f'schema config orders --compatibility FULL {a}')
+        self.assertEqual([self.ctl(f'{copy} -o json')['schemas'] for _ in range(2)], [3, 0])
+        for command in 'list', 'list orders --deleted', 'config orders', 'config':
+            self.assertEqual(self.ctl(f'schema {command} {a}'), self.ctl(f'schema {command} {b}'))
+        self.assertIn('No topic', self.ctl('copy --from a --to b --topic _schemas', code=1))
+        self.register(a, 'y', '"long"')
+        self.register(a, 'first', '"float"')
+        self.register(b, 'other', '"string"')
+        self.assertIn('Schema ID 5', self.ctl(copy, code=1))
+        self.assertNotIn('first', self.ctl(f'schema list {b}'))
+
+    def test_a_file_is_applied_dumped_compared_and_pruned(self):
+        self.ctl('context add a --read-write ' + ' '.join(self.cluster('a')))
+        apply = 'apply -f shop.json --context a'
+        schemas = ({'subject': 'orders', 'file': 'order.avsc', 'references': [{'name': 'Currency', 'subject': 'currency'}]},
+                   {'subject': 'currency', 'schema': CURRENCY, 'compatibility': 'FULL'})
+        self.declare(*schemas)
+        for version, kind in enumerate(('int', 'long'), 1):
+            (self.folder / 'order.avsc').write_text(record(id=kind, currency='Currency'))
+            self.assertIn(f'version.{version}', self.ctl(apply))
+            self.assertIn('No changes', self.ctl(apply))
+        (self.folder / 'dump.json').write_text(json.dumps(self.ctl('dump --context a -o json')))
+        self.assertIn('No changes', self.ctl('apply -f dump.json --prune --context a'))
+        self.ctl('compare dump.json shop.json')
+        (self.folder / 'order.avsc').write_text(record(id='string', currency='Currency'))
+        self.assertIn('~ schema orders', self.ctl('compare a shop.json', code=1))
+        self.declare(*schemas, topics=[{'name': 'never'}])
+        self.assertRegex(self.ctl(apply, code=1), r'schemas\[0\].*version 2')
+        self.assertNotIn('never', self.ctl('topic list --context a'))
+        self.declare()
+        self.ctl(f'{apply} --prune')
+        self.assertEqual(self.ctl('schema list --context a -o json'), [])
+
+    def test_declared_schemas_exist_at_start_and_a_clone_keeps_their_ids(self):
+        self.declare({'subject': 'z', 'schema': CURRENCY}, {'subject': 'a', 'schema': record()})
+        with Server(str(self.folder / 'shop.json')):
+            original = self.ctl('schema list -d shop.data -o json')
+            self.ctl('clone --from shop.data twin.yaml')
+        self.assertEqual([item['id'] for item in original], [2, 1])
+        with Server(str(self.folder / 'twin.yaml')):
+            self.assertEqual(self.ctl('schema list -d twin.data -o json'), original)
+
+
+class Safety(Case):
+    def test_a_file_cannot_publish_other_files_or_declare_invalid_schemas(self):
+        (self.folder / 'link.avsc').symlink_to(CTL)
+        (self.folder / '.hidden.avsc').write_text(CURRENCY)
+        (self.folder / 'keys.json').write_text('{"password": "secret"}')
+        os.mkfifo(self.folder / 'pipe.avsc')
+        for schema, message in (({'file': 'link.avsc'}, 'folder or below'), ({'file': '.hidden.avsc'}, 'hidden'),
+                                ({'file': 'pipe.avsc'}, 'regular file'), ({'file': 'keys.json'}, 'does not look like'),
+                                ({}, 'either a file'), ({'schema': '{\n!'}, 'line 2'),
+                                ({'schema': CURRENCY, 'references': [{'name': 'n', 'subject': 's'}]}, 'cycle')):
+            self.declare({'subject': 's', **schema})
+            self.assertIn(message, self.ctl('document validate shop.json', code=1))
+
+    def test_a_context_sends_its_certificate_and_password_only_to_its_registry(self):
+        subprocess.run('openssl req -x509 -newkey ed25519 -nodes -keyout key.pem -out cert.pem -subj /CN=r -addext subjectAltName=IP:127.0.0.1'.split(),
+                       cwd=self.folder, check=True, capture_output=True)
+        seen = set()
+
+        class Registry(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                seen.add(self.headers['Authorization'])
+                self.wfile.write(b'HTTP/1.0 200 OK\r\nContent-Length: 2\r\n\r\n[]')
+
+        tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=self.folder / 'cert.pem')
+        tls.load_cert_chain(self.folder / 'cert.pem', self.folder / 'key.pem')
+        tls.verify_mode = ssl.CERT_REQUIRED
+        registry = self.enterContext(http.server.HTTPServer(('127.0.0.1', 0), Registry))
+        registry.socket = tls.wrap_socket(registry.socket, server_side=True)
+        threading.Thread(target=registry.serve_forever, args=(0.01,), daemon=True).start()
+        self.addCleanup(registry.shutdown)
+        server = self.enterContext(Server('--preset', 'single', '--data-dir', str(self.folder / 'a')))
+        self.ctl(f'context add c -b {server.bootstrap} --schema-registry-url http://127.0.0.1:1,https://127.0.0.1:{registry.server_port}/ '
+                 '--schema-registry-username al -X schema.registry.ssl.certificate.location=cert.pem -X schema.registry.ssl.key.location=key.pem', 'hunter2\n')
+        self.assertIn('not trusted', self.ctl('schema list --context c', code=1))
+        self.ctl('context set c --schema-registry-ca cert.pem')
+        self.ctl('schema list --context c')
+        self.assertEqual(seen, {'Basic ' + base64.b64encode(b'al:hunter2').decode()})
+        self.assertNotIn('hunter2', str(self.ctl('context list -o json')))
+        self.ctl('schema list --context c --schema-registry-url http://127.0.0.1:2', code=2)
+
+
+class Glue(Case):
+    def test_a_context_manages_a_glue_registry_and_an_msk_cluster_resolves_its_ids(self):
+        account = self.enterContext(aws.Account(str(self.folder / 'account')))
+        os.environ.update(account.root)
+        account.client('glue').create_registry(RegistryName='shop')
+        arn = account.create('msk', Provisioned=aws.provisioned(**aws.PLAIN))
+        self.ctl(f'context add g -b {account.brokers(arn)} --read-write --glue-registry shop --glue-endpoint {account.endpoint}')
+        self.declare({'subject': 'orders', 'schema': record(id='int'), 'compatibility': 'BACKWARD_TRANSITIVE'})
+        self.ctl('apply -f shop.json --context g')
+        self.assertIn('No changes', self.ctl('apply -f shop.json --context g'))
+        second = self.register('--context g -o json', 'orders', record(id='long'))
+        self.assertIn('version 1', self.ctl('schema check orders - --type avro --context g', record(id='string'), code=1))
+        self.assertIn('FAILURE', self.register('--context g', 'orders', record(id='string'), code=1))
+        self.assertEqual([item['version'] for item in self.ctl('schema list orders --context g -o json')], [1, 2])
+        for where in '--context g', '-d ' + account.data_dir('msk'):
+            self.assertEqual(self.ctl(f'schema get --id {second["guid"]} {where}').strip(), record(id='long'))
+        self.assertIn('permanently', self.ctl('schema delete orders --context g', code=1))
+        self.ctl('schema delete orders --permanent --context g')
+        self.assertEqual(self.ctl('schema list --context g -o json'), [])
+
+
+if __name__ == '__main__':
+    unittest.main()
