@@ -1,4 +1,5 @@
 #include "session/schemas/confluent_client.h"
+#include "serde/schema/guid.h"
 
 #include "api/analysis/schema_graph.h"
 #include "aws/iam/sigv4.h"
@@ -232,7 +233,7 @@ ConfluentClient::register_schema(const api::RegisterSchema& command, Stop stop) 
     if (!object.contains("id")) return unexpected_response();
     const api::RegisteredSchemaResponse response{int32_of(object.if_contains("version")),
                                                  int32_of(object.if_contains("id")),
-                                                 parse_guid(base::text_at(object, "guid"))};
+                                                 serde::parse_guid(base::text_at(object, "guid"))};
     if (response.version > 0) return response;
     // Older servers return only the ID.
     const auto found = find_schema(command, stop);

@@ -1,4 +1,5 @@
 #include "session/schemas/confluent_json.h"
+#include "serde/schema/guid.h"
 
 #include "serde/schema/schema.h"
 
@@ -81,7 +82,7 @@ base::Result<api::SchemaVersion> parse_version(const base::Json& json) {
     api::SchemaVersion version{base::text_at(object, "subject"),
                                int32_of(object.if_contains("version")),
                                int32_of(object.if_contains("id")),
-                               parse_guid(base::text_at(object, "guid")),
+                               serde::parse_guid(base::text_at(object, "guid")),
                                {*type, base::text_at(object, "schema"), {}},
                                base::flag_at(object, "deleted")};
     for (const base::Json& element : references) {

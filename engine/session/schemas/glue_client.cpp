@@ -1,4 +1,5 @@
 #include "session/schemas/glue_client.h"
+#include "serde/schema/guid.h"
 
 #include "serde/schema/compatibility.h"
 
@@ -153,7 +154,7 @@ base::Result<api::SchemaResponse> GlueClient::get_schema(const api::GetSchema& c
     return api::SchemaResponse{{arn.substr(arn.rfind('/') + 1),
                                 glue_version_of(*output),
                                 0,
-                                parse_guid(base::text_at(*output, "SchemaVersionId")),
+                                serde::parse_guid(base::text_at(*output, "SchemaVersionId")),
                                 {*type, text, {}},
                                 false},
                                {*type, text, {}},
@@ -199,7 +200,7 @@ GlueClient::await_available(const api::RegisterSchema& command, const std::strin
         if (!version) return version.error();
         const std::string status = base::text_at(*version, "Status");
         if (status == "AVAILABLE")
-            return api::RegisteredSchemaResponse{glue_version_of(*version), 0, parse_guid(version_id)};
+            return api::RegisteredSchemaResponse{glue_version_of(*version), 0, serde::parse_guid(version_id)};
         if (status != "PENDING") { // Glue gives no reason.
             std::string message =
                 fmt::format("AWS Glue gave the schema version the status {}.", sdk::message_excerpt(status));

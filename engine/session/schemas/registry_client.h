@@ -46,8 +46,6 @@ bool is_not_found(const base::Result<T>& result) {
 
 /// The bytes in the texts and the names of a definition.
 std::size_t size_of(const serde::SchemaDefinition& definition);
-/// Parses the RFC 4122 form. Returns zero if `text` is not in it.
-base::Uuid parse_guid(std::string_view text);
 /// The error for a response that is malformed or exceeds a limit.
 base::Error unexpected_response();
 
