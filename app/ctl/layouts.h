@@ -16,6 +16,8 @@ inline constexpr Option timings_option{
     "--timings", "fast|kafka",
     "Use short heartbeats and timeouts (default), or Apache Kafka's defaults and a "
     "constant delay after failed logins"};
+inline constexpr Option schema_registry_option{"--schema-registry", "",
+                                               "Serve Confluent's Schema Registry API on port 8081"};
 inline constexpr Option threads_option{
     "--threads", "N", "Number of event loop threads for the nodes (default: based on the number of cores)"};
 

@@ -1,4 +1,5 @@
 #include "app/ctl/status_text.h"
+#include "base/json_members.h"
 
 #include "app/ctl/output.h"
 
@@ -323,8 +324,12 @@ std::string status_text(const json::object& status) {
                         out += fmt::format("  {}{}  {}\n", lead, one.key_c_str(),
                                            one.value().as_string().c_str());
         if (row.contains("default_port")) out += fmt::format("  also at {}\n", text(row, "default_port"));
-        if (row.contains("default_port_problem"))
-            out += fmt::format("  {}\n", text(row, "default_port_problem"));
+        if (row.contains("schema_registry"))
+            out += fmt::format("  schema registry  {}\n", text(row, "schema_registry"));
+        for (const std::string& url : base::texts_at(row, "schema_registry_other_urls"))
+            out += fmt::format("  schema registry  {}\n", url);
+        for (const char* problem : {"default_port_problem", "schema_registry_problem"})
+            if (row.contains(problem)) out += fmt::format("  {}\n", text(row, problem));
         for (const json::object* rule : list(row, "network_rules"))
             out += fmt::format("  firewall allows {}\n", text(*rule, "rule"));
         if (text(row, "network_rules") == "[]") out += "  firewall allows no clients\n";

@@ -6,6 +6,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "serde/schema/guid.h"
 #include "session/contexts/registry_settings.h"
 #include "session/local/document/schema_section.h"
 
@@ -158,7 +159,7 @@ int schema_get(const Invocation& call) {
     const auto version = schema_version_option(call);
     if (!version) return exit_usage;
     api::GetSchema command{{}, call.has("--id") ? "" : call.arguments[0], *version};
-    if (const base::Uuid guid = schemas::parse_guid(call.value("--id").value_or("")); !guid.is_zero()) {
+    if (const base::Uuid guid = serde::parse_guid(call.value("--id").value_or("")); !guid.is_zero()) {
         command.id = guid;
     } else if (call.has("--id")) {
         const auto id = positive_int_option(call, "--id", 1);

@@ -151,6 +151,12 @@ json::object row_json(const api::ClusterRow& row) {
     if (!row.address_note.empty()) object["address_note"] = row.address_note;
     if (row.default_port.listening) object["default_port"] = default_kafka_address;
     if (!row.default_port.problem.empty()) object["default_port_problem"] = row.default_port.problem;
+    const api::SchemaRegistryRow& registry = row.schema_registry;
+    if (!registry.url.empty()) object["schema_registry"] = registry.url;
+    if (!registry.other_urls.empty())
+        object["schema_registry_other_urls"] =
+            json::array(registry.other_urls.begin(), registry.other_urls.end());
+    if (!registry.problem.empty()) object["schema_registry_problem"] = registry.problem;
     add_listeners_json(object, row.security);
     if (const auto& names = row.watch.alarms; !names.empty())
         object["alarms"] = json::array(names.begin(), names.end());

@@ -108,7 +108,8 @@ void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) 
 } // namespace
 
 DocumentField::Words layout_keys() {
-    return {"name", "preset", "azs", "listeners", "network_rules", "addresses", "broker_config"};
+    return {"name",          "preset",    "azs",           "listeners",
+            "network_rules", "addresses", "broker_config", "schema_registry"};
 }
 
 std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root) {
@@ -129,6 +130,7 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
     if (const auto field = root["listeners"]) read_listeners(field, layout);
     if (const auto field = root["network_rules"]) read_network_rules(field, layout);
     if (const auto field = root["broker_config"]) read_broker_config(field, layout);
+    if (const auto field = root["schema_registry"]) layout.schema_registry = field.boolean();
     if (const auto field = root["addresses"]) read_range(field, layout);
     if (const auto problems = api::problems_of(layout); !problems.empty())
         root.at_path(problems[0].path).fail(problems[0].message);
@@ -154,6 +156,7 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
         DocumentNode& rules = root.add("network_rules", Kind::list);
         for (const std::string& rule : *layout.network_rules) rules.add({}, Kind::string, rule);
     }
+    if (layout.schema_registry) root.add("schema_registry", Kind::boolean, "true");
     if (layout.address_range > 0) root.add("addresses", Kind::string, range_text(layout.address_range));
     DocumentNode& config = root.add("broker_config", Kind::map);
     for (const auto& [key, value] : layout.broker_config) config.add(key, Kind::string, value);

@@ -28,15 +28,18 @@ void LocalAdminService::on_brokers_changed() {
 }
 
 void LocalAdminService::connect() {
-    const std::vector<node::Config> brokers = cluster_.active_broker_configs();
-    listener_ = brokers.front().in_cluster_listener;
+    listener_ = cluster_.active_config(cluster_.plan.brokers.front()).in_cluster_listener;
+    admin_.connect(client_options());
+}
+
+client::ClusterOptions LocalAdminService::client_options() const {
     client::ClusterOptions options;
-    for (const node::Config& broker : brokers)
+    for (const node::Config& broker : cluster_.active_broker_configs())
         for (const node::Listener& listener : broker.listeners)
             if (listener.name == listener_) options.bootstrap.push_back(listener.endpoint);
     options.connection.observed_links = cluster_.fleet->shared_links();
     options.connection.tls = cluster_.plan.brokers.front().in_cluster_tls;
-    admin_.connect(std::move(options));
+    return options;
 }
 
 /// After a start, the first broker that came online leads every partition. The controller would correct that

@@ -20,6 +20,9 @@ public:
     void on_stopped() override { cluster_.row.hanging.clear(); }
     void on_brokers_changed() override;
 
+    /// The options of a client that the brokers trust like a node. REQUIRES: start() was called.
+    client::ClusterOptions client_options() const;
+
 private:
     void connect();
     void elect_preferred_leaders();

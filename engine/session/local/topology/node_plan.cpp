@@ -159,12 +159,16 @@ base::Result<std::string> public_host(api::ListenerReach reach) {
                            : "This machine is not connected to a network. Connect it first.");
 }
 
+int first_public_port(const net::Endpoint& endpoint) {
+    // Ports 10000 to 29999 are below the kernel's ephemeral range.
+    const auto place = net::address_parts_of(endpoint);
+    return 10'000 + (place ? (place->range + 10) % 20 : 0) * 1000;
+}
+
 void add_public_listeners(node::Config& node, const api::ListenerPlan& plan, const std::string& host) {
     drop_public_listeners(node);
     if (host.empty()) return;
-    // Ports 10000 to 29999 are below the kernel's ephemeral range.
-    const auto place = net::address_parts_of(node.endpoint);
-    const int first = 10'000 + (place ? (place->range + 10) % 20 : 0) * 1000 + node.id.value * 10;
+    const int first = first_public_port(node.endpoint) + node.id.value * 10;
     for (const api::ListenerKind kind : api::listener_kinds) {
         const auto own =
             std::ranges::find(node.listeners, std::string(listener_name(kind)), &node::Listener::name);

@@ -64,6 +64,8 @@ void move_to(node::Config& node, const net::Endpoint& endpoint);
 /// Returns this machine's address for `reach`, or "" for `machine`. Queries the kernel, and fails if there is
 /// none.
 base::Result<std::string> public_host(api::ListenerReach reach);
+/// The start of the 1000 public ports of the cluster that has this address.
+int first_public_port(const net::Endpoint& endpoint);
 /// Adds a copy at `host` of each listener that `plan` makes public, unless `host` is empty. All brokers share
 /// that host, so they differ by port: 10012 is port 9092 of broker 1 in 127.10, and 11036 is port 9096 of
 /// broker 3 in 127.11 (decision 0036).

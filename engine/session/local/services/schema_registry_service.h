@@ -1,0 +1,56 @@
+#pragma once
+// SchemaRegistryService runs the cluster's schema registry while the layout enables it. The registry is as
+// open as the cluster's most open listener. Thread: control. Source: decision 0083.
+
+#include "services/schema_registry/server.h"
+#include "session/local/services/local_admin_service.h"
+#include "session/local/services/security_service.h"
+#include "session/schemas/schema_service.h"
+
+namespace local {
+
+class SchemaRegistryService final : public ClusterService {
+public:
+    SchemaRegistryService(ClusterContext& cluster, SecurityService& security, const LocalAdminService& admin,
+                          schemas::SchemaService& client)
+        : cluster_(cluster), security_(security), admin_(admin), client_(client) {}
+
+    void register_commands(router::CommandRouter& router) override;
+    base::Result<> prepare() override;
+    void start() override;
+    void tick() override;
+    void on_stopping() override;
+    void update_row() override;
+    void on_brokers_changed() override;
+
+private:
+    struct Listener {
+        net::Endpoint requested;
+        std::string url;
+    };
+
+    base::Result<> enable(bool enabled);
+    schema_registry::LogConnection log_connection() const;
+    base::Result<> configure_access(const std::string& host);
+    void open_listeners();
+    base::Result<> listen(const net::Endpoint& endpoint);
+    /// The cluster that answers on localhost:9092 also answers on localhost:8081.
+    void follow_default_port();
+    std::string current_problem() const;
+    void publish();
+
+    ClusterContext& cluster_;
+    SecurityService& security_;
+    const LocalAdminService& admin_;
+    schemas::SchemaService& client_;
+    std::optional<bool> choice_for_next_start_;
+    api::ListenerPlan plan_; ///< The plan that the listeners were opened for.
+    schema_registry::AccessConfig access_;
+    std::vector<Listener> listeners_; ///< The first has the registry's main URL.
+    std::string listener_problem_;
+    int localhost_attempts_ = 0;
+    std::pair<base::TopicId, std::int64_t> seen_log_end_;
+    std::unique_ptr<schema_registry::Server> server_;
+};
+
+} // namespace local
