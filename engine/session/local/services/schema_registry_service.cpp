@@ -1,6 +1,7 @@
 #include "session/local/services/schema_registry_service.h"
 
 #include "base/log.h"
+#include "session/local/topology/document.h"
 #include "session/schemas/confluent_client.h"
 
 #include <algorithm>
@@ -18,6 +19,16 @@ bool registry_needs_password(const api::ListenerPlan& plan) {
     return !plan.allows_unauthenticated() && !accepts_only_certificates(plan);
 }
 
+base::Result<> save_choice_in_document(ClusterContext& cluster, bool enabled) {
+    const std::filesystem::path& document = cluster.options.document;
+    if (document.empty() || is_hand_written(document)) return {};
+    auto layout = load_document(document);
+    if (!layout) return layout.error();
+    layout->schema_registry = enabled;
+    const auto lock = cluster.data_dir.lock();
+    return lock ? save_document(document, *layout) : lock.error();
+}
+
 } // namespace
 
 void SchemaRegistryService::register_commands(router::CommandRouter& router) {
@@ -29,9 +40,11 @@ base::Result<> SchemaRegistryService::enable(bool enabled) {
     if (cluster_.fleet && cluster_.row.state != api::ClusterState::running)
         return base::Error(kafka::ErrorCode::operation_not_attempted,
                            "The cluster is starting or stopping. Try again in a moment.");
+    if (!cluster_.fleet)
+        if (const auto saved = save_choice_in_document(cluster_, enabled); !saved) return saved;
     const bool previous = std::exchange(cluster_.layout.schema_registry, enabled);
     if (!cluster_.fleet) {
-        choice_for_next_start_ = enabled; // The data folder can be written only while it is locked.
+        choice_for_next_start_ = enabled; // A start reloads the layout, and then saves it.
     } else if (const auto saved = cluster_.save_topology(); !saved) {
         cluster_.layout.schema_registry = previous;
         return saved;
