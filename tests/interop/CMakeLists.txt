@@ -39,7 +39,7 @@ foreach(file ${interop_tests})
 endforeach()
 
 # Longer runs of the fault tests. Each run uses a new seed and prints it.
-foreach(name faults kill transactions)
+foreach(name faults kill schema_registry transactions)
     add_test(NAME "interop/${name}_long" COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")
     set_tests_properties("interop/${name}_long" PROPERTIES LABELS slow TIMEOUT 3600 RUN_SERIAL ON
                          ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin;FAULT_ROUNDS=40;KILL_CYCLES=200;COPY_RUNS=20")

@@ -13,7 +13,7 @@ import source
 import structure
 
 FOLDERS = ('app', 'engine', 'ui', 'tests')
-ASIO_HOMES = ('net', 'client', 'replication', 'node', 'controller', 'broker', 'ipc', 'admin', 'external', 'local')
+ASIO_HOMES = ('net', 'client', 'replication', 'schema_registry', 'node', 'controller', 'broker', 'ipc', 'admin', 'external', 'local')
 # Which headers of other libraries may be included, and by whom: pattern, folders, only in .cpp files, why.
 LIBRARIES = [
     (r'boost/asio', ASIO_HOMES + ('http',), False, 'Asio lives in net, http, client, the nodes and the sessions'),

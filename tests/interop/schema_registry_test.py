@@ -1,0 +1,163 @@
+#!/usr/bin/env python3
+"""Tests the schema registry of a running cluster: durability, faults, its topic and security."""
+import base64
+import concurrent.futures
+import http.client
+import itertools
+import json
+import os
+import pathlib
+import ssl
+import subprocess
+import threading
+import unittest
+import urllib.parse
+
+from raw_client import until
+from server import CTL, Folder, Server
+
+
+class Registry:
+    """One connection to a registry."""
+
+    def __init__(self, server, tls=None, login=None):
+        address = urllib.parse.urlsplit(server.ready['schema_registry']).netloc
+        self.connection = http.client.HTTPSConnection(address, timeout=60, context=tls) if tls else http.client.HTTPConnection(address, timeout=60)
+        self.headers = {'Authorization': 'Basic ' + base64.b64encode(login.encode()).decode()} if login else {}
+
+    def __del__(self):
+        self.connection.close()
+
+    def send(self, method, path, body=None, **headers):
+        self.connection.request(method, path, body and json.dumps(body), {**self.headers, **headers})
+        return json.loads(self.connection.getresponse().read())
+
+    def register(self, name, subject=None, doc=''):
+        schema = json.dumps({'type': 'record', 'name': name, 'doc': doc, 'fields': []})
+        return self.send('POST', f'/subjects/{subject or name}/versions', {'schema': schema})
+
+
+class SchemaRegistry(unittest.TestCase):
+    def setUp(self):
+        self.folder = self.enterContext(Folder())
+
+    def serve(self, *options):
+        server = Server('--data-dir', self.folder, *options).start()
+        self.addCleanup(server.log.close)
+        self.addCleanup(lambda: server.process.poll() is None and self.assertEqual(server.stop(), 0, server.stderr()))
+        return server
+
+    def ctl(self, line, stdin='', check=True):
+        done = subprocess.run([CTL, *line.split(), '--data-dir', self.folder], input=stdin, capture_output=True, text=True, timeout=90)
+        self.assertFalse(check and done.returncode, done.stderr)
+        return done.stdout.strip()
+
+    def leader(self):
+        return json.loads(self.ctl('topic describe _schemas -o json'))['partitions'][0]['leader']
+
+    def test_no_id_is_lost_or_reused_with_16_writers_killed_leaders_and_kill_9(self):
+        returned, numbers, progress = [], itertools.count(), threading.Condition()
+
+        def write(server):
+            registry = Registry(server)
+            for number in numbers:
+                try:
+                    response = registry.register(f'R{number}', f's{number % 50}')
+                except (OSError, http.client.HTTPException):
+                    return
+                with progress:
+                    if 'id' in response:
+                        returned.append((response['id'], f's{number % 50}', response['version'], f'R{number}'))
+                    progress.notify()
+
+        def await_writes():
+            with progress:
+                goal = len(returned) + 40
+                self.assertTrue(progress.wait_for(lambda: len(returned) >= goal, 90))
+
+        server = self.serve('--preset', 'ha', '--schema-registry')
+        Registry(server).send('PUT', '/config', {'compatibility': 'NONE'})
+        for cycle in range(int(os.environ.get('KILL_CYCLES', 3))):
+            with concurrent.futures.ThreadPoolExecutor(16) as pool:
+                writers = [pool.submit(write, server) for _ in range(16)]
+                try:
+                    await_writes()
+                    self.ctl(f'broker {"freeze" if cycle % 3 == 2 else "kill"} {self.leader()}')
+                    await_writes()
+                finally:
+                    server.kill()
+            for writer in writers:
+                writer.result()
+            server = self.serve()
+            stored = [(one['id'], one['subject'], one['version'], json.loads(one['schema'])['name']) for one in Registry(server).send('GET', '/schemas')]
+            self.assertEqual(set(returned) - set(stored), set())
+            self.assertEqual(len({entry[0] for entry in stored}), len(stored))
+            self.assertNotIn('Damaged', server.stderr())
+
+    def test_known_schemas_are_served_while_a_write_waits_for_the_brokers(self):
+        server = self.serve('--preset', 'single', '--schema-registry')
+        registry = Registry(server)
+        registry.register('A')
+        self.ctl('broker kill 1')
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            waiting = pool.submit(Registry(server).register, 'B')
+            self.assertEqual(registry.register('A')['id'], 1)
+            self.assertEqual(registry.send('GET', '/subjects'), ['A'])
+            self.ctl('broker start 1')
+            self.assertEqual(waiting.result()['id'], 2)
+
+    def test_a_damaged_record_and_a_deleted_topic_are_reported(self):
+        registry = Registry(self.serve('--preset', 'single', '--schema-registry'))
+        self.ctl('topic create _schemas')
+        registry.register('A')
+        self.assertIn('compact', self.ctl('topic describe _schemas'))
+        self.ctl('produce _schemas --json', '{"key": "nonsense", "value": "x"}\n')
+        until(lambda: 'offset 2' in self.ctl('status', check=False), 'the report')
+        self.assertEqual(registry.register('B')['id'], 2)
+        self.ctl('topic delete _schemas --yes')
+        self.assertEqual(registry.register('C')['id'], 3)
+        self.assertEqual(registry.send('GET', '/subjects'), ['C'])
+        self.assertIn('schemas were lost', self.ctl('status', check=False))
+
+    def test_web_pages_huge_schemas_and_blocked_addresses_are_refused(self):
+        server = self.serve('--preset', 'single', '--schema-registry')
+        self.assertEqual(Registry(server).send('GET', '/subjects', Origin='https://example.com')['error_code'], 403)
+        self.assertEqual(Registry(server).send('GET', '/subjects', Host='example.com:8081')['error_code'], 403)
+        self.assertEqual(Registry(server).register('A', doc='x' * 3_000_000)['error_code'], 42201)
+        self.ctl('firewall set 127.0.0.0/8:9092')
+        self.assertRaises(OSError, Registry(server).send, 'GET', '/subjects')
+
+    def test_a_scram_cluster_requires_tls_and_a_current_password(self):
+        server = self.serve('--preset', 'single', '--schema-registry', '--listeners', 'scram')
+        tls = ssl.create_default_context(cafile=server.ready['ca'])
+        alice = Registry(server, tls, 'alice:' + self.ctl('user add alice'))
+        self.assertEqual(alice.register('A', doc='x' * 200_000)['id'], 1)
+        for login in (None, 'alice:wrong', 'alice:', 'nobody:x'):
+            self.assertEqual(Registry(server, tls, login).send('GET', '/subjects')['error_code'], 401)
+        self.assertRaises((OSError, http.client.HTTPException), Registry(server).send, 'GET', '/subjects')
+        login = 'alice:' + self.ctl('user password alice')
+        self.assertEqual(alice.send('GET', '/subjects')['error_code'], 401)
+        server.stop()
+        alice = Registry(self.serve(), tls, login)
+        self.assertEqual(alice.send('GET', '/subjects'), ['A'])
+        self.ctl('user remove alice --yes')
+        self.assertEqual(alice.send('GET', '/subjects')['error_code'], 401)
+
+    def test_switching_to_mutual_tls_requires_a_client_certificate(self):
+        server = self.serve('--preset', 'single', '--schema-registry')
+        self.ctl('listeners mtls')
+        files = pathlib.Path(self.enterContext(Folder())) / 'app'
+        self.ctl(f'certificate issue --name CN=app --out {files}')
+        tls = ssl.create_default_context(cafile=files / 'ca.pem')
+        for context in (None, tls):
+            self.assertRaises((OSError, http.client.HTTPException), Registry(server, context).send, 'GET', '/subjects')
+        tls.load_cert_chain(files / 'app.pem')
+        self.assertEqual(Registry(server, tls).register('A')['id'], 1)
+
+    def test_run_exports_the_url(self):
+        output = subprocess.check_output([CTL, 'run', '--preset', 'single', '--schema-registry', '--', 'printenv', 'SCHEMA_REGISTRY_URL'], text=True, timeout=60)
+        self.assertRegex(output, r'^http://127\.\d+\.0\.1:8081$')
+
+
+if __name__ == '__main__':
+    unittest.main()
