@@ -9,6 +9,11 @@ from serializers import ORDER, TYPES
 from server import CTL, serve
 
 
+def order_options(kind):
+    """Order is not the first message of its .proto file."""
+    return ['--value-subject', f'{kind}-value', *(['--value-message', 'shop.Order'] if kind == 'PROTOBUF' else [])]
+
+
 class SchemaRecords(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -49,13 +54,13 @@ class SchemaRecords(unittest.TestCase):
         self.create('invalid')
         wrong = json.dumps({**ORDER, 'total': {'currency': 'VND', 'cents': True}}).encode()
         for kind in TYPES:
-            self.assertIn(b'$.total.cents', self.ctl('produce', 'invalid', '--value-subject', f'{kind}-value', stdin=wrong, code=1).stderr)
+            self.assertIn(b'$.total.cents', self.ctl('produce', 'invalid', *order_options(kind), stdin=wrong, code=1).stderr)
         self.assertEqual(self.ctl('consume', 'invalid').stdout, b'')
 
     def test_python_reads_samples(self):
         for kind in TYPES:
             self.create(kind)
-            self.ctl('produce', kind, '--value-subject', f'{kind}-value', '--sample', '1')
+            self.ctl('produce', kind, *order_options(kind), '--sample', '1')
             self.assertIsInstance(self.python.read(kind, kind, self.ctl('consume', kind, '--raw', '--format', '%s').stdout), dict)
 
     def test_a_load_generator_writes_records_of_the_subject(self):
