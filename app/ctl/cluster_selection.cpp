@@ -115,6 +115,9 @@ base::Result<> check_option_conflicts(const Invocation& call) {
 constexpr const char* registry_variable = "SCHEMA_REGISTRY_URL";
 
 void apply_registry_variable(api::Context& context) {
+    // The registry belongs to the cluster that the environment names. Its IDs mean other schemas elsewhere.
+    const char* const servers = std::getenv(bootstrap_variable);
+    if (servers && !context.bootstrap_servers.empty() && context.bootstrap_servers != servers) return;
     if (const char* url = std::getenv(registry_variable);
         url && !context.properties.contains("glue.registry.name"))
         context.properties.emplace("schema.registry.url", url);
