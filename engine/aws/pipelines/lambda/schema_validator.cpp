@@ -1,6 +1,7 @@
 #include "aws/pipelines/lambda/schema_validator.h"
 
 #include "serde/decoder.h"
+#include "serde/schema/schema_cache.h"
 
 #include <fmt/format.h>
 
@@ -95,17 +96,18 @@ base::Result<serde::SchemaPtr> SchemaValidator::find_schema(const serde::SchemaI
         return schema_violation(
             fmt::format("has the schema {}, which is not in the registry", serde::schema_id_text(id)));
     if (!source) return base::Error(kafka::ErrorCode::network_exception, source.error().detail);
-    const auto schema = serde::parse_schema(*source);
-    if (!schema)
+    // This accepts the illegal Avro names and defaults that other registries hold.
+    const serde::ResolvedSchema resolved(serde::SchemaLookup{.id = id, .source = *source});
+    if (!resolved.schema)
         return schema_violation(fmt::format("has the schema {}, which cannot be parsed: {}",
-                                            serde::schema_id_text(id), serde::describe(schema.error())));
+                                            serde::schema_id_text(id), resolved.error));
     if (cache_.size() >= max_cached_schemas || cached_bytes_ > max_cached_schema_bytes) {
         cache_.clear();
         cached_bytes_ = 0;
     }
     cached_bytes_ += source->text.size();
     for (const auto& dependency : source->dependencies) cached_bytes_ += dependency.second.size();
-    return cache_[id] = *schema;
+    return cache_[id] = resolved.schema;
 }
 
 } // namespace pipelines
