@@ -2,6 +2,7 @@
 
 #include "io/net/completion_token.h"
 #include "kafka/client/group_session.h"
+#include "kafka/client/scan/schema_resolver.h"
 
 #include <boost/asio/co_spawn.hpp>
 
@@ -97,13 +98,20 @@ Awaitable<base::Result<>> GroupReader::State::read(TopicPartitions assignment) {
 }
 
 void GroupReader::State::consume_page(ScanPage page) {
+    // A commit would skip the records that could not be searched during a registry outage.
+    if (const auto& schemas = what.query.schemas;
+        schemas && schemas->is_unavailable() && schemas->undecodable > 0) {
+        stopping = true;
+        failure = base::Error(kafka::ErrorCode::resource_not_found,
+                              "The search needs the schema registry. " + schemas->undecodable_reason);
+    }
     const std::size_t taken = page.records.empty() || stopping ? 0 : take(page.records);
     for (std::size_t i = 0; i < taken; ++i)
         uncommitted_offsets[page.records[i].partition] = page.records[i].offset + 1;
     if (taken < page.records.size()) stopping = true;
     if (page.finished) {
         reading = false;
-        failure = std::move(page.failure);
+        if (!failure) failure = std::move(page.failure);
         // Also skip the filtered records and transaction markers after the last match.
         if (page.next.empty() && !page.cancelled && !failure && !stopping)
             for (const ScanCursor& end : page.ends) uncommitted_offsets[end.partition] = end.offset;

@@ -259,8 +259,11 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
             ScanPosition* const at = entry.mapped();
             if (data.error_code == static_cast<std::int16_t>(kafka::ErrorCode::offset_out_of_range)) {
                 const auto skipped = co_await skip_to_start(*at);
-                if (!skipped) co_return skipped.error();
-                collect_records(*at, BatchScan(), live);
+                // Returning here would lose `live`, whose positions have already advanced.
+                if (skipped)
+                    collect_records(*at, BatchScan(), live);
+                else
+                    bad = skipped.error();
                 continue;
             }
             bytes_read += static_cast<std::int64_t>(data.records.size());
