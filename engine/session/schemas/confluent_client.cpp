@@ -53,6 +53,11 @@ base::Result<base::Json> ConfluentClient::call(const char* method, const std::st
                                                const base::JsonObject& body) const {
     if (target.find("/subjects//") != target.npos || target == "/subjects/")
         return base::Error(kafka::ErrorCode::invalid_request, "The subject is empty. Give it a name.");
+    // A server that normalizes paths would take /mode/. for the global mode (RFC 3986, section 5.2.4).
+    const std::string path = target.substr(0, target.find('?')) + '/';
+    if (path.find("/./") != path.npos || path.find("/../") != path.npos)
+        return base::Error(kafka::ErrorCode::invalid_request,
+                           "A subject cannot be named '.' or '..'. Use another name.");
     http::ClientRequest request = prototype_;
     request.method = method;
     if (!body.empty()) request.body = base::json_text(body);

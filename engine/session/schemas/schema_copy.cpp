@@ -130,6 +130,12 @@ void SchemaCopier::check_conflicts() const {
 void SchemaCopier::check_modes() {
     for (const api::SchemaVersion& it : source_.versions) {
         check_continue();
+        // In Confluent's API, the settings of these names are those of the registry or of a whole context.
+        if (it.subject == "__GLOBAL" ||
+            (it.subject.starts_with(":.") && it.subject.find(':', 1) >= it.subject.size() - 1))
+            refuse_copy(fmt::format("The source has a subject with the reserved name {}. No schema was "
+                                    "copied. Delete that subject permanently.",
+                                    it.subject));
         if (!target_settings_.contains(it.subject))
             target_settings_[it.subject] = target_.settings(it.subject);
         const auto& [global, subject] = target_settings_[it.subject];
