@@ -115,6 +115,27 @@ class Confluent(Case):
 
 
 class Safety(Case):
+    def test_a_subject_cannot_address_the_global_settings(self):
+        for subject in '.', '..':
+            self.assertIn('cannot be named', self.ctl(f'schema config {subject} --mode IMPORT --schema-registry-url http://127.0.0.1:1', code=1))
+
+    def test_the_registry_of_the_environment_is_not_used_for_other_brokers(self):
+        brokers, url = self.cluster('a')
+        self.register(url, 's', record(id='int'))
+        self.ctl(f'topic create t {brokers}')
+        for servers, code in (brokers.split()[1], 0), ('127.0.0.1:1', 1):
+            os.environ.update(KAFKA_BOOTSTRAP_SERVERS=servers, SCHEMA_REGISTRY_URL=url.split()[1])
+            self.ctl(f'produce t --value-subject s --sample 1 {brokers}', code=code)
+
+    def test_a_group_does_not_skip_what_it_cannot_search_during_an_outage(self):
+        brokers, url = self.cluster('a')
+        self.register(url, 's', record(id='int'))
+        self.ctl(f'topic create t {brokers}')
+        self.ctl(f'produce t --value-subject s {brokers} {url}', '{"id": 4711}\n')
+        consume = f'consume t --group g --grep 4711 {brokers}'
+        self.assertIn('schema registry', self.ctl(f'{consume} --schema-registry-url http://127.0.0.1:1', code=1))
+        self.assertIn('4711', self.ctl(f'{consume} {url}'))
+
     def test_a_file_cannot_publish_other_files_or_declare_invalid_schemas(self):
         (self.folder / 'link.avsc').symlink_to(CTL)
         (self.folder / '.hidden.avsc').write_text(CURRENCY)
