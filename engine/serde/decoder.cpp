@@ -232,6 +232,9 @@ std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const SchemaCa
 
 Decoded Decoder::decode(Bytes bytes, const DecodeContext& context, std::size_t limit) const {
     const auto frame = parse_frame(bytes, context.schema_header);
+    // The rest of a bare value that starts with 00 can also match the schema, with other field values.
+    if (schema_ && frame && frame->doubtful)
+        if (Decoded bare = decode_as(format_, bytes, limit); bare.tried.empty() && !bare.cut) return bare;
     std::optional<Decoded> framed = frame ? decode_framed(*frame, context.schemas, limit) : std::nullopt;
     if (framed && framed->tried.empty()) return std::move(*framed);
     // A number or a bare Avro value can start like a frame. A guess must not hide a likely frame, though.

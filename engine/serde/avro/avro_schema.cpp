@@ -1,6 +1,7 @@
 #include "serde/avro/avro_schema.h"
 
 #include "serde/avro/operations.h"
+#include "serde/schema/utf8_json.h"
 
 namespace serde {
 
@@ -39,7 +40,7 @@ void AvroSchema::decode(ByteReader& in, JsonWriter& out, MessageIndex) const {
 }
 
 SchemaResult<std::vector<base::Byte>> AvroSchema::encode(std::string_view json, MessageIndex) const {
-    const auto tree = parse_json(std::string(json));
+    const auto tree = parse_utf8_json(json);
     if (!tree) return tree.error();
     return avro::encode(graph_, *tree);
 }

@@ -5,6 +5,7 @@
 #include "serde/json_schema/loader.h"
 #include "serde/json_schema/sampler.h"
 #include "serde/json_schema/validator.h"
+#include "serde/schema/utf8_json.h"
 
 namespace serde::json_schema {
 namespace {

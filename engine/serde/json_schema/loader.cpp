@@ -1,8 +1,8 @@
 #include "serde/json_schema/loader.h"
 
-#include "base/utf8.h"
 #include "serde/json_schema/keywords.h"
 #include "serde/json_schema/uri.h"
+#include "serde/schema/utf8_json.h"
 
 #include <fmt/format.h>
 
@@ -35,15 +35,6 @@ std::pair<std::string, std::string> split_fragment(const std::string& uri) {
 }
 
 } // namespace
-
-SchemaResult<JsonTree> parse_utf8_json(std::string_view text) {
-    for (std::string_view rest = text; !rest.empty();) {
-        const std::size_t before = rest.size();
-        if (base::take_utf8(rest) == base::replacement_character && rest.size() + 1 == before)
-            return error_at(text, text.size() - before, "invalid JSON: the text is not UTF-8");
-    }
-    return parse_json(std::string(text));
-}
 
 void Document::fail(std::uint32_t node, const std::string& message) const {
     throw_in_document(name, error_at(tree, node, message));

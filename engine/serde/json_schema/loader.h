@@ -9,9 +9,6 @@ namespace serde::json_schema {
 
 enum class Draft { v4, v6, v7, v2019_09, v2020_12 };
 
-/// Parses JSON and also rejects invalid UTF-8.
-SchemaResult<JsonTree> parse_utf8_json(std::string_view text);
-
 struct Document {
     std::string name; ///< The name of the reference; empty for the schema itself.
     JsonTree tree;

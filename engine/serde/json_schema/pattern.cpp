@@ -13,24 +13,39 @@ namespace {
 constexpr std::int64_t max_pattern_memory = 128 << 10;
 constexpr int max_pattern_instructions = 11'000; // What fits into that memory.
 
+/// Returns the character if `text` starts with the two escapes of a UTF-16 surrogate pair, or else 0.
+unsigned escaped_surrogate_pair(std::string_view text) {
+    if (text.size() < 12 || !text.starts_with("\\u") || text.substr(6, 2) != "\\u") return 0;
+    unsigned high = 0, low = 0;
+    std::from_chars(text.data() + 2, text.data() + 6, high, 16);
+    std::from_chars(text.data() + 8, text.data() + 12, low, 16);
+    if ((high & 0xfc00U) != 0xd800 || (low & 0xfc00U) != 0xdc00) return 0;
+    return 0x10000 + ((high - 0xd800) << 10U) + (low - 0xdc00);
+}
+
 /// Rewrites the syntax that RE2 spells differently.
 std::string to_re2_syntax(std::string_view rest) {
     static constexpr std::pair<std::string_view, std::string_view> spellings[] = {
         {"(?<=", "(?<="}, {"(?<!", "(?<!"}, {"(?<", "(?P<"}, {"[^]", "[\\s\\S]"}, {"\\p{Letter}", "\\pL"}};
     std::string out;
+    bool in_class = false;
     while (!rest.empty()) {
         std::size_t size = rest.size() > 1 && rest[0] == '\\' ? 2 : 1;
         std::string token(rest.substr(0, size));
-        if (token == "\\u" && rest.size() >= 6) {
+        if (const unsigned character = escaped_surrogate_pair(rest)) {
+            size = 12;
+            token = fmt::format("\\x{{{:x}}}", character);
+        } else if (token == "\\u" && rest.size() >= 6) {
             size = rest[2] == '{' ? 2 : 6;
             token = size == 2 ? "\\x" : fmt::format("\\x{{{}}}", rest.substr(2, 4));
         }
         for (const auto& [from, to] : spellings) {
-            if (!rest.starts_with(from)) continue;
+            if (!rest.starts_with(from) || (in_class && from[0] != '\\')) continue;
             size = from.size();
             token = to;
             break;
         }
+        if (token == "[" || token == "]") in_class = token == "[";
         out += token;
         rest.remove_prefix(size);
     }

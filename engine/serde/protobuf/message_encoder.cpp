@@ -1,8 +1,10 @@
 #include "base/text.h"
 #include "serde/avro/scalars.h"
+#include "serde/json_schema/values.h"
 #include "serde/json_tree.h"
 #include "serde/protobuf/json_mapping.h"
 #include "serde/protobuf/wire_format.h"
+#include "serde/schema/utf8_json.h"
 
 #include <cmath>
 #include <fmt/format.h>
@@ -20,7 +22,14 @@ std::string encode_time(std::int64_t seconds, std::int64_t nanos) {
 
 std::optional<std::string> encode_timestamp(const std::string& text) {
     google::protobuf::Timestamp time;
-    if (!google::protobuf::util::TimeUtil::FromString(text, &time)) return {};
+    // An offset can move the time out of range. libprotobuf 3 then throws or accepts it, depending on its
+    // build.
+    try {
+        if (!google::protobuf::util::TimeUtil::FromString(text, &time)) return {};
+    } catch (const std::exception&) {
+        return {};
+    }
+    if (time.seconds() < min_timestamp_seconds || time.seconds() > max_timestamp_seconds) return {};
     return encode_time(time.seconds(), time.nanos());
 }
 
@@ -39,12 +48,12 @@ std::optional<std::string> encode_duration(std::string_view text) {
     return encode_time(sign * static_cast<std::int64_t>(*seconds), sign * static_cast<std::int64_t>(*nanos));
 }
 
-/// Also accepts an integer that is written like 5.0 or 1e3, if a double holds it exactly.
+/// Also accepts an integer that is written like 5.0 or 1e3. It never rounds.
 std::optional<std::uint64_t> parse_json_number(FieldType type, const std::string& text) {
     if (const auto bits = parse_number(type, text)) return bits;
     const auto real = avro::parse_number<double>(text);
-    if (!real || *real != std::trunc(*real) || std::abs(*real) >= 0x1p53) return {};
-    return parse_number(type, std::to_string(static_cast<std::int64_t>(*real)));
+    if (!real || !std::isfinite(*real) || std::abs(*real) >= 0x1p53) return {};
+    return parse_number(type, json_schema::Decimal(text).text());
 }
 
 /// For other fields, null means that the field is absent.
@@ -226,7 +235,7 @@ private:
 
 SchemaResult<std::vector<base::Byte>> encode_message(const TypeTable& types, const MessageType& type,
                                                      std::string_view json) {
-    const auto tree = parse_json(std::string(json));
+    const auto tree = parse_utf8_json(json);
     if (!tree) return tree.error();
     try {
         const std::string bytes = MessageEncoder(types, *tree).encode(type, 0, 0);

@@ -1,14 +1,36 @@
 #include "serde/schema/schema.h"
 
+#include "base/utf8.h"
 #include "serde/avro/avro_schema.h"
 #include "serde/json_schema/json_schema.h"
 #include "serde/json_tree.h"
 #include "serde/protobuf/protobuf_schema.h"
+#include "serde/schema/utf8_json.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 
 namespace serde {
+namespace {
+
+/// A registry stores the canonical text and parses it again later. Escapes and numbers can make that text
+/// longer than `text`, and Avro's forward references can make it deeper.
+SchemaResult<SchemaPtr> check_storable(SchemaResult<SchemaPtr> schema, std::string_view text) {
+    constexpr std::size_t max_growth = 32;
+    const auto containers = std::ranges::count(text, '{') + std::ranges::count(text, '[');
+    const bool is_small = text.size() < max_schema_bytes / max_growth &&
+                          static_cast<std::size_t>(containers) < JsonLimits().max_depth;
+    if (!schema || is_small) return schema;
+    std::string stored = (*schema)->canonical_text(false);
+    if (stored.size() > max_schema_bytes)
+        return SchemaError{fmt::format("in canonical form, the schema is larger than the limit of {} bytes",
+                                       max_schema_bytes)};
+    if (!parse_json(std::move(stored)))
+        return SchemaError{"in canonical form, the schema is nested too deeply"};
+    return schema;
+}
+
+} // namespace
 
 void throw_exception_from_error(const SchemaError& error, const boost::source_location&) {
     throw std::runtime_error(describe(error));
@@ -36,6 +58,15 @@ SchemaResult<JsonTree> parse_json(std::string text) {
     return std::get<JsonTree>(std::move(parsed));
 }
 
+SchemaResult<JsonTree> parse_utf8_json(std::string_view text) {
+    for (std::string_view rest = text; !rest.empty();) {
+        const std::size_t before = rest.size();
+        if (base::take_utf8(rest) == base::replacement_character && rest.size() + 1 == before)
+            return error_at(text, text.size() - before, "invalid JSON: the text is not UTF-8");
+    }
+    return parse_json(std::string(text));
+}
+
 SchemaError error_at(const JsonTree& tree, std::uint32_t node, std::string message) {
     SchemaError error = error_at(tree.text(), tree.node(node).raw_at, std::move(message));
     for (; node != 0; node = tree.node(node).parent)
@@ -57,7 +88,7 @@ SchemaResult<SchemaPtr> parse_schema(const SchemaSource& source) {
     case SchemaType::avro: {
         const auto schema = AvroSchema::parse(source);
         if (!schema) return schema.error();
-        return SchemaPtr(*schema);
+        return check_storable(SchemaPtr(*schema), source.text);
     }
     case SchemaType::protobuf: {
         const auto schema = ProtobufSchema::parse(source);
@@ -65,7 +96,7 @@ SchemaResult<SchemaPtr> parse_schema(const SchemaSource& source) {
         return SchemaPtr(*schema);
     }
     case SchemaType::json:
-        return parse_json_schema(source);
+        return check_storable(parse_json_schema(source), source.text);
     }
     return SchemaError{"unknown schema type"};
 }

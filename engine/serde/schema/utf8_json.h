@@ -1,0 +1,11 @@
+// Strict parsing of JSON input. Any thread. Private to engine/serde.
+#pragma once
+
+#include "serde/schema/schema.h"
+
+namespace serde {
+
+/// Parses JSON and also rejects invalid UTF-8.
+SchemaResult<JsonTree> parse_utf8_json(std::string_view text);
+
+} // namespace serde
