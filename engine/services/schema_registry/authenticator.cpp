@@ -11,7 +11,7 @@
 namespace schema_registry {
 namespace {
 
-constexpr std::size_t max_pending_logins = 128;
+constexpr std::size_t max_pending_logins = 128, max_remembered_connections = 4096;
 constexpr auto first_failure_delay = std::chrono::milliseconds(100);
 
 bool matches_password(const security::ScramCredentials& credentials, const std::string& password) {
@@ -39,15 +39,16 @@ void Authenticator::check(const http::Request& request, const UserLookup& users,
     const std::size_t colon = user_info.find(':');
     if (colon == std::string::npos) return done(Outcome::rejected);
 
-    Attempt attempt{request.remote.host, user_info.substr(0, colon), user_info.substr(colon + 1)};
+    Attempt attempt{request.remote, user_info.substr(0, colon), user_info.substr(colon + 1)};
     attempt.credentials = users(attempt.user);
     attempt.proof = security::hmac(security::Digest::sha256, proof_key_, *decoded);
     for (const auto& [mechanism, credential] : attempt.credentials)
         attempt.proof.insert(attempt.proof.end(), credential.keys.stored_key.begin(),
                              credential.keys.stored_key.end());
-    if (const auto known = accepted_proofs_.find(attempt.user);
+    if (const auto known = accepted_proofs_.find(attempt.remote);
         known != accepted_proofs_.end() && security::constant_time_equal(known->second, attempt.proof))
         return done(Outcome::accepted);
+    accepted_proofs_.erase(attempt.remote);
     if (pending_ == max_pending_logins) return done(Outcome::overloaded);
     ++pending_;
     hasher_.post([this, attempt = std::move(attempt), done = std::move(done)] {
@@ -57,16 +58,20 @@ void Authenticator::check(const http::Request& request, const UserLookup& users,
 }
 
 void Authenticator::on_verified(const Attempt& attempt, bool valid, const Callback& done) {
+    --pending_;
     if (valid) {
-        --pending_;
-        failures_.forget(attempt.host, attempt.user);
-        accepted_proofs_[attempt.user] = attempt.proof;
+        if (accepted_proofs_.size() >= max_remembered_connections) accepted_proofs_.clear();
+        failures_.forget(attempt.remote.host, attempt.user);
+        accepted_proofs_[attempt.remote] = attempt.proof;
         return done(Outcome::accepted);
     }
+    if (delayed_ == max_pending_logins) return done(Outcome::rejected); // Each delay holds a request body.
+    ++delayed_;
     const auto delay = std::make_shared<boost::asio::steady_timer>(
-        loop_.context(), failures_.wait(attempt.host, attempt.user, first_failure_delay, loop_.turn_time()));
+        loop_.context(),
+        failures_.wait(attempt.remote.host, attempt.user, first_failure_delay, loop_.turn_time()));
     delay->async_wait([this, delay, done](boost::system::error_code) {
-        --pending_;
+        --delayed_;
         done(Outcome::rejected);
     });
 }

@@ -26,7 +26,8 @@ public:
 
 private:
     struct Attempt {
-        std::string host, user, password;
+        net::Endpoint remote;
+        std::string user, password;
         security::ScramCredentials credentials;
         std::vector<base::Byte> proof; ///< A keyed hash of the password and the credentials.
     };
@@ -34,9 +35,10 @@ private:
 
     net::Loop& loop_;
     const std::vector<base::Byte> proof_key_;
-    std::map<std::string, std::vector<base::Byte>> accepted_proofs_; ///< By user.
+    /// By connection, so that another client cannot test passwords against it without the cost of a login.
+    std::map<net::Endpoint, std::vector<base::Byte>> accepted_proofs_;
     security::FailedLogins failures_;
-    std::size_t pending_ = 0;
+    std::size_t pending_ = 0, delayed_ = 0;
     net::Loop hasher_{"registry-auth"};
 };
 
