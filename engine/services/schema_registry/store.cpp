@@ -8,6 +8,7 @@ namespace schema_registry {
 namespace {
 
 constexpr std::size_t max_pending_requests = 256;
+constexpr std::size_t max_queued_writes = 128; // The other slots stay free for reads during an outage.
 constexpr auto request_timeout = std::chrono::seconds(15);
 constexpr auto evaluation_timeout = std::chrono::seconds(5);
 constexpr auto retry_delay = std::chrono::milliseconds(100);
@@ -68,6 +69,9 @@ void Store::submit(Operation operation, http::Request request, http::Responder r
                                                "Too many requests are waiting. Try again later."));
     loop_.post([this, pending] {
         if (loaded_) evaluate(*pending);
+        if (loaded_ && queue_.size() >= max_queued_writes)
+            finish(*pending,
+                   error_response(ErrorCode::overloaded, "Too many changes are waiting. Try again later."));
         if (!pending->respond) return;
         queue_.push_back(pending);
         if (!expiry_timer_.armed()) expire_requests();
