@@ -123,7 +123,7 @@ client::Awaitable<base::Result<>> Store::step() {
     if (!read) co_return read;
     if (!loaded_) on_loaded();
     if (!queue_.empty() && !has_written_barrier_) {
-        const LogRecords barrier(1, NoopRecord());
+        const LogRecords barrier(1, NoopRecord{state_.max_id()});
         const auto written = co_await log_.append(barrier);
         has_written_barrier_ = written.has_value();
         co_return written;
@@ -177,8 +177,9 @@ void Store::apply(std::int64_t offset, const EncodedRecord& encoded) {
     const base::Result<> applied = record ? state_.apply(std::move(*record)) : record.error();
     ++status_.revision;
     if (applied) return;
+    (void)state_.apply(NoopRecord{salvage_id(encoded)}); // Data may have been written with that ID.
     status_.damage = fmt::format("Damaged records in _schemas were skipped: {}. The last is at offset {}: {} "
-                                 "Register any missing schema again.",
+                                 "Import any missing schema with its old ID.",
                                  ++skipped_records_, offset, applied.error().detail);
 }
 

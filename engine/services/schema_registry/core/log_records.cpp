@@ -6,6 +6,7 @@
 #include "services/schema_registry/core/errors.h"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 #include <utility>
 
@@ -155,6 +156,17 @@ base::Result<LogRecord> decode(const EncodedRecord& record) {
     } catch (const RegistryError& error) {
         return base::Error(kafka::ErrorCode::corrupt_message, error.message);
     }
+}
+
+std::int32_t salvage_id(const EncodedRecord& record) {
+    constexpr std::string_view member = R"("id":)";
+    if (!record.value || record.key.find(R"("SCHEMA")") == std::string::npos) return 0;
+    const std::size_t at = record.value->find(member);
+    if (at == std::string::npos) return 0;
+    std::int32_t id = 0;
+    std::from_chars(record.value->data() + at + member.size(), record.value->data() + record.value->size(),
+                    id);
+    return id;
 }
 
 serde::SchemaDefinition read_definition(const JsonObject& object) {

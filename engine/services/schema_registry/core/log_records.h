@@ -61,6 +61,8 @@ struct EncodedRecord {
 EncodedRecord encode(const LogRecord& record);
 /// A record of an unknown type becomes a NoopRecord. Fails with CORRUPT_MESSAGE and the reason.
 base::Result<LogRecord> decode(const EncodedRecord& record);
+/// Returns the schema ID in a record that decode() rejects, or 0 if none is readable.
+std::int32_t salvage_id(const EncodedRecord& record);
 
 // The records and the REST API share these JSON members.
 
