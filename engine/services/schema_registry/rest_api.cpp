@@ -193,6 +193,10 @@ Reply get_config(const Call& call) {
 
 Reply put_config(const Call& call) {
     const JsonObject body = call.body();
+    for (const char* name : {"alias", "compatibilityGroup"})
+        if (!base::text_at(body, name).empty())
+            throw RegistryError{ErrorCode::not_permitted,
+                                fmt::format("This registry does not support '{}'. Remove it.", name)};
     SubjectConfig changes;
     if (const base::Json* normalize = body.if_contains("normalize"); normalize && normalize->is_bool())
         changes.normalize = normalize->get_bool();
