@@ -96,7 +96,7 @@ void SchemaRegistryService::tick() {
 void SchemaRegistryService::on_brokers_changed() {
     if (!server_) return;
     server_->store().reconnect(log_connection());
-    if (plan_ != cluster_.layout.listeners) open_listeners();
+    if (plan_ != cluster_.layout.listeners || public_host_ != cluster_.public_host) open_listeners();
     publish();
 }
 
@@ -134,6 +134,7 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
 void SchemaRegistryService::open_listeners() {
     for (const Listener& listener : std::exchange(listeners_, {})) server_->close(listener.requested);
     plan_ = cluster_.layout.listeners;
+    public_host_ = cluster_.public_host;
     listener_problem_.clear();
     localhost_attempts_ = 0;
     const std::int32_t range = cluster_.addresses.plan.range;

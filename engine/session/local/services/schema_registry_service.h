@@ -44,7 +44,8 @@ private:
     const LocalAdminService& admin_;
     schemas::SchemaService& client_;
     std::optional<bool> choice_for_next_start_;
-    api::ListenerPlan plan_; ///< The plan that the listeners were opened for.
+    api::ListenerPlan plan_;  ///< The plan that the listeners were opened for.
+    std::string public_host_; ///< The public address that they were opened for.
     schema_registry::AccessConfig access_;
     std::vector<Listener> listeners_; ///< The first has the registry's main URL.
     std::string listener_problem_;
