@@ -212,8 +212,9 @@ bool selects_only_registry(const Invocation& call) {
     if (call.command->section != section::schemas || call.has("--context") || call.has("--data-dir"))
         return false;
     if (call.has("--schema-registry-url")) return true;
-    const auto name = selected_context_name(call);
-    return std::getenv(registry_variable) && !std::getenv(data_dir_variable) && name && name->empty();
+    // Like the other variables, it takes precedence over the current context.
+    return std::getenv(registry_variable) && !std::getenv(data_dir_variable) &&
+           !std::getenv(context_variable);
 }
 
 base::Result<api::Context> registry_context_of(const Invocation& call) {

@@ -115,6 +115,15 @@ class Confluent(Case):
 
 
 class Safety(Case):
+    def test_the_variable_overrides_the_current_context_and_run_does_not_pass_it_on(self):
+        brokers, url = self.cluster('a')
+        self.ctl(f'context add prod {brokers} --schema-registry-url http://127.0.0.1:1')
+        self.assertIn('Schema registry', self.ctl('context test prod', code=1))
+        self.ctl('context use prod')
+        os.environ['SCHEMA_REGISTRY_URL'] = url.split()[1]
+        self.register('', 's', record())
+        self.assertEqual(self.ctl('run --preset single -- printenv SCHEMA_REGISTRY_URL', code=1), '')
+
     def test_a_subject_cannot_address_the_global_settings(self):
         for subject in '.', '..':
             self.assertIn('cannot be named', self.ctl(f'schema config {subject} --mode IMPORT --schema-registry-url http://127.0.0.1:1', code=1))

@@ -9,6 +9,8 @@
 #include "session/contexts/client_options.h"
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
+#include "session/contexts/registry_settings.h"
+#include "session/schemas/registry_client.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -142,6 +144,14 @@ std::string connection_step_text(const api::ConnectionStepResult& result) {
     return text + '\n';
 }
 
+base::Result<> test_schema_registry(const api::Context& context) {
+    const auto client = contexts::registry_client(context);
+    if (!client) return client.error();
+    if (!*client) return {};
+    const auto listed = (*client)->list_subjects({}, {});
+    return listed ? base::Result<>() : listed.error();
+}
+
 int context_test(const Invocation& call) {
     const auto listed = context_to_test(call);
     if (!listed) return usage_error(listed.error().detail);
@@ -163,6 +173,8 @@ int context_test(const Invocation& call) {
                          {"duration_ms", result.duration_ms}});
     }
     if (call.wants_json() && print_json(steps) != 0) return exit_failed;
+    if (const auto usable = failed_step ? base::Result<>() : test_schema_registry(*context); !usable)
+        return report_failure("Schema registry: " + printable(usable.error().detail));
     return failed_step
                ? report_failure(fmt::format("The connection test failed at the step {}.", failed_step))
                : report_done("The connection works.");

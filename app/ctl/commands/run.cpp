@@ -224,6 +224,7 @@ public:
             return *exit_code_;
         }
         ::unsetenv(context_variable);
+        ::unsetenv("SCHEMA_REGISTRY_URL"); // It belongs to another cluster.
         ::setenv(bootstrap_variable, text("bootstrap").c_str(), 1);
         ::setenv(data_dir_variable, text("data_dir").c_str(), 1);
         if (info.contains("schema_registry"))
