@@ -169,6 +169,9 @@ void SchemaCopier::copy_versions() {
         const api::SchemaVersion &it = source_.versions[index], *existing = target_.find(it);
         if (!existing) import_version(index);
         if (!it.deleted || (existing && existing->deleted)) continue;
+        if (existing)
+            warn(fmt::format("Version {} of subject {} is soft-deleted on the source, and now on the target.",
+                             it.version, it.subject));
         // A later version may repeat a deleted schema, so it is deleted at once unless a referrer needs it.
         const api::DeleteSchema deletion{it.subject, it.version, false};
         if (referenced.contains(index))
@@ -209,7 +212,8 @@ void SchemaCopier::copy_levels() {
         check_continue();
         const auto from = source_.settings(subject), to = target_.settings(subject);
         auto level = from.subject.compatibility;
-        if (!level && from.global.compatibility != to.global.compatibility) level = from.global.compatibility;
+        if (!level && (to.subject.compatibility || from.global.compatibility != to.global.compatibility))
+            level = from.global.compatibility;
         if (level && level != to.subject.compatibility)
             target_.request(api::SetSchemaCompatibility{subject, level});
     }
