@@ -115,6 +115,15 @@ class Confluent(Case):
 
 
 class Safety(Case):
+    def test_a_dump_restores_versions_that_are_older_than_the_level(self):
+        self.cluster('a')
+        self.ctl('schema config s --compatibility NONE -d a')
+        for kind in 'long', 'int':
+            self.register('-d a', 's', record(id=kind))
+        self.ctl('schema config s --compatibility FULL -d a')
+        (self.folder / 'dump.yaml').write_bytes(subprocess.check_output([CTL, 'dump', '-d', self.folder / 'a']))
+        self.assertIn('FULL', self.ctl(f'run -f dump.yaml -- {CTL} schema config s'))
+
     def test_the_variable_overrides_the_current_context_and_run_does_not_pass_it_on(self):
         brokers, url = self.cluster('a')
         self.ctl(f'context add prod {brokers} --schema-registry-url http://127.0.0.1:1')

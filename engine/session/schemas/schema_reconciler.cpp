@@ -38,6 +38,7 @@ public:
 private:
     struct Subject {
         bool exists = false, declared = false, changes_level = false;
+        bool has_incompatible_history = false; ///< Its versions are registered at the level NONE.
         std::optional<CompatibilityLevel> level;
         std::vector<api::FieldChange> fields;
         std::string impossible;
@@ -156,7 +157,10 @@ base::Result<> SchemaReconciler::check_version(const api::SchemaSpec& spec, Subj
         if (!earlier || (version != latest && !serde::is_transitive(*subject.level))) continue;
         const auto compatible =
             first_incompatibility(serde::check_compatibility(*subject.level, **schema, *earlier, version));
-        if (!compatible) return compatible;
+        if (compatible) continue;
+        // The numbered versions of a dump may be older than the subject's level.
+        if (subject.exists || !spec.version) return compatible;
+        subject.has_incompatible_history = subject.changes_level = true;
     }
     subject.earlier[latest + 1] = *schema;
     subject.fields.push_back({fmt::format("version.{}", latest + 1), std::nullopt,
@@ -218,7 +222,8 @@ base::Result<> SchemaReconciler::check_applicable() const {
 base::Result<> SchemaReconciler::apply_level(const std::string& name) {
     Subject& subject = subjects_[name];
     if (!std::exchange(subject.changes_level, false)) return {};
-    return client_.set_compatibility({name, subject.level}, stop_);
+    return client_.set_compatibility(
+        {name, subject.has_incompatible_history ? CompatibilityLevel::none : subject.level}, stop_);
 }
 
 base::Result<> SchemaReconciler::apply() {
@@ -234,6 +239,9 @@ base::Result<> SchemaReconciler::apply() {
         }
         if (!done) return base::Error(done.error().code, located(name, done.error().detail));
     }
+    for (const auto& [name, subject] : subjects_)
+        if (subject.has_incompatible_history)
+            if (const auto set = client_.set_compatibility({name, subject.level}, stop_); !set) return set;
     return prune();
 }
 
