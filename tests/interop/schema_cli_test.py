@@ -115,6 +115,12 @@ class Confluent(Case):
 
 
 class Safety(Case):
+    def test_a_copy_without_the_schemas_warns(self):
+        self.register(self.cluster('a')[1], 's', record())
+        self.cluster('b')
+        self.ctl('topic create t -d a')
+        self.assertIn('add --schemas', self.ctl('copy --from a --to b --topic t'))
+
     def test_a_dump_restores_versions_that_are_older_than_the_level(self):
         self.cluster('a')
         self.ctl('schema config s --compatibility NONE -d a')

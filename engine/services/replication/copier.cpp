@@ -1,4 +1,5 @@
 #include "services/replication/copier.h"
+#include "api/commands/schema_commands.h"
 
 #include "services/replication/pipeline.h"
 #include "services/replication/selection.h"
@@ -175,6 +176,9 @@ std::map<std::string, std::size_t> Copier::matching_topics() const {
 }
 
 void Copier::select_topics() {
+    if (!state_.options.schemas && source_.find(std::string(api::schemas_topic)))
+        state_.warn("The source has a schema registry, and its schemas are not copied. In another registry, "
+                    "the IDs in the records can mean other schemas. To copy them, add --schemas.");
     const auto matching = matching_topics();
     for (auto it = state_.topics.begin(); it != state_.topics.end();) {
         if (matching.contains(it->first)) {
