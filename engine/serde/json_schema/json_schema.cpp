@@ -10,6 +10,21 @@
 namespace serde::json_schema {
 namespace {
 
+/// Writes line breaks and tabs as Confluent's registry does, because the text determines the GUID.
+std::string with_short_escapes(std::string_view json) {
+    constexpr std::string_view prefix = "u000", digits = "89acd", letters = "btnfr";
+    std::string out;
+    for (std::size_t at = 0; at < json.size(); ++at) {
+        out += json[at];
+        if (json[at] != '\\') continue;
+        const std::size_t index =
+            json.substr(++at).starts_with(prefix) ? digits.find(json[at + prefix.size()]) : digits.npos;
+        out += index == digits.npos ? json[at] : letters[index];
+        if (index != digits.npos) at += prefix.size();
+    }
+    return out;
+}
+
 class JsonSchema final : public Schema {
 public:
     explicit JsonSchema(const SchemaSource& source) : tree_(Loader(model_).load(source)) {}
@@ -22,7 +37,7 @@ public:
     }
 
     std::string canonical_text(bool normalize) const override {
-        return print(tree_, 0, normalize ? PrintStyle::sorted : PrintStyle::compact);
+        return with_short_escapes(print(tree_, 0, normalize ? PrintStyle::sorted : PrintStyle::compact));
     }
 
     std::vector<Incompatibility> check_reads(const Schema& writer, Direction direction) const override {
