@@ -7,6 +7,8 @@ namespace {
 
 /// Other registries hold Avro schemas with illegal names or defaults, and their records must be readable.
 SchemaResult<SchemaPtr> parse_for_decoding(const SchemaSource& source) {
+    // JSON is decoded without its schema, which can take hundreds of times its size once it is compiled.
+    if (source.type == SchemaType::json) return parse_schema({SchemaType::json, "{}", {}});
     if (source.type != SchemaType::avro) return parse_schema(source);
     const auto schema = AvroSchema::parse(source, avro::Validation::lenient);
     if (!schema) return schema.error();

@@ -97,7 +97,13 @@ base::Result<serde::SchemaPtr> SchemaValidator::find_schema(const serde::SchemaI
             fmt::format("has the schema {}, which is not in the registry", serde::schema_id_text(id)));
     if (!source) return base::Error(kafka::ErrorCode::network_exception, source.error().detail);
     // This accepts the illegal Avro names and defaults that other registries hold.
-    const serde::ResolvedSchema resolved(serde::SchemaLookup{.id = id, .source = *source});
+    serde::ResolvedSchema resolved(serde::SchemaLookup{.id = id, .source = *source});
+    if (source->type ==
+        serde::SchemaType::json) { // A resolved JSON schema only decodes, and validates nothing.
+        const auto parsed = serde::parse_schema(*source);
+        resolved.schema = parsed ? *parsed : nullptr;
+        if (!parsed) resolved.error = serde::describe(parsed.error());
+    }
     if (!resolved.schema)
         return schema_violation(fmt::format("has the schema {}, which cannot be parsed: {}",
                                             serde::schema_id_text(id), resolved.error));
