@@ -43,7 +43,7 @@ target_link_libraries(riparium_look PRIVATE riparium_ui riparium_ui_test_support
 # The window over the real engine.
 target_sources(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}/app/account.cpp" "${CMAKE_SOURCE_DIR}/app/sessions.cpp"
                "${CMAKE_SOURCE_DIR}/app/hidden_window.cpp" "${CMAKE_SOURCE_DIR}/app/hidden_window.h"
-               "${CMAKE_SOURCE_DIR}/app/migration.cpp" "${CMAKE_SOURCE_DIR}/app/background_task.cpp"
+               "${CMAKE_SOURCE_DIR}/app/migration.cpp" "${CMAKE_SOURCE_DIR}/app/cluster_copy.cpp" "${CMAKE_SOURCE_DIR}/app/background_task.cpp"
                "${CMAKE_SOURCE_DIR}/app/contexts.cpp")
 target_include_directories(ui_tests PRIVATE "${CMAKE_SOURCE_DIR}")
 target_link_libraries(ui_tests PRIVATE riparium_gateway riparium_external)
