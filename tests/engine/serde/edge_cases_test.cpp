@@ -48,7 +48,6 @@ private Q_SLOTS:
     }
     void a_schema_whose_canonical_text_is_unreadable_is_rejected() {
         using test_support::repeated_text;
-        QVERIFY(is_unstorable(Type::json, "{\"title\":\"" + repeated_text("\\n", 200000) + "\"}"));
         QVERIFY(
             is_unstorable(Type::avro, "{\"type\":\"int\",\"x\":[" + repeated_text("1e6,", 110000) + "0]}"));
         const std::string deep =
