@@ -111,6 +111,7 @@ class SchemaRegistry(unittest.TestCase):
         self.ctl('topic create _schemas')
         registry.register('A')
         self.assertIn('compact', self.ctl('topic describe _schemas'))
+        self.assertTrue(json.loads(self.ctl('status -o json'))['topics'][0]['internal'])
         self.ctl('produce _schemas --json', json.dumps({'key': '{"keytype":"SCHEMA"}', 'value': '{"id":7,"sche'}))
         until(lambda: 'offset 2' in self.ctl('status', check=False), 'the report')
         self.assertEqual(registry.register('B')['id'], 8)

@@ -1,4 +1,5 @@
 #include "session/local/cluster_state_aggregator.h"
+#include "api/commands/schema_commands.h"
 
 #include "api/analysis/restart_readiness.h"
 
@@ -620,7 +621,7 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     topic.row.name = report.name;
     topic.row.id = report.id;
     topic_names_[report.id] = report.name;
-    topic.row.internal = report.name.starts_with("__");
+    topic.row.internal = report.name.starts_with("__") || report.name == api::schemas_topic;
     topic.row.partitions = static_cast<std::int32_t>(report.partitions.size());
     topic.row.replication_factor =
         report.partitions.empty() ? 0 : static_cast<std::int32_t>(report.partitions[0].replicas.size());

@@ -1,4 +1,5 @@
 #include "ui/features/topics/topics_pane.h"
+#include "api/commands/schema_commands.h"
 
 #include "ui/core/models/data_status.h"
 #include "ui/core/panes/dialogs.h"
@@ -30,6 +31,15 @@
 namespace ui {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The topic of the schema registry can be deleted after a warning.
+bool isProtectedTopic(const api::TopicRow& topic) {
+    return topic.internal && topic.name != api::schemas_topic;
+}
+
+} // namespace
 
 TopicsPane::TopicsPane(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), model_(cluster.bridge()) {
@@ -162,9 +172,9 @@ void TopicsPane::refresh() {
     const QString reason = topicAdminDisabledReason(cluster_);
     enableUnless(create_, reason, tr("Create a topic (Ctrl+N on this page)"));
     const api::TopicRow* topic = current();
-    const QString deleteDisabledReason = !topic            ? tr("Select a topic first.")
-                                         : topic->internal ? tr("Internal topics cannot be deleted.")
-                                                           : reason;
+    const QString deleteDisabledReason = !topic                     ? tr("Select a topic first.")
+                                         : isProtectedTopic(*topic) ? tr("Internal topics cannot be deleted.")
+                                                                    : reason;
     enableUnless(delete_, deleteDisabledReason, tr("Delete the selected topic with all its records (Del)"));
     enableUnless(export_, filter_.rowCount() == 0 ? tr("There is nothing to export.") : QString(),
                  tr("Export the filtered table with unformatted numbers"));
@@ -225,7 +235,7 @@ void TopicsPane::createTopic() {
 
 void TopicsPane::deleteTopic() {
     const api::TopicRow* topic = current();
-    if (!topic || topic->internal || !topicAdminDisabledReason(cluster_).isEmpty()) return;
+    if (!topic || isProtectedTopic(*topic) || !topicAdminDisabledReason(cluster_).isEmpty()) return;
     openDialog(cluster_, new DeleteTopicDialog(cluster_, *topic, window()));
 }
 
@@ -248,8 +258,8 @@ void TopicsPane::showMenu(const QPoint& at) {
     });
     QAction* remove = menu->addAction(tr("Delete topic…"), this, &TopicsPane::deleteTopic);
     for (QAction* action : {purge, remove}) {
-        action->setEnabled(reason.isEmpty() && !topic->internal);
-        action->setToolTip(topic->internal ? tr("Internal topics cannot be deleted.") : reason);
+        action->setEnabled(reason.isEmpty() && !isProtectedTopic(*topic));
+        action->setToolTip(isProtectedTopic(*topic) ? tr("Internal topics cannot be deleted.") : reason);
     }
     popUp(menu, table_->viewport()->mapToGlobal(at));
 }
