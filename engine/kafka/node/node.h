@@ -69,6 +69,9 @@ struct Config {
     std::filesystem::path folder;                             ///< the node's own log directory
     std::map<std::string, std::string, std::less<>> settings; ///< static broker configuration by Kafka's keys
     std::int64_t storage_bytes = 0;                           ///< The disk size shown next to the usage.
+    /// How long a broker holds a Metadata response for an imminent election (decision 0022). The default
+    /// covers an election on a slow disk, and does not exceed a client's usual backoff.
+    base::Duration max_metadata_delay = std::chrono::seconds(1);
 };
 
 /// Services that the nodes of a cluster share. They outlive the nodes.

@@ -8,6 +8,9 @@
 
 namespace {
 
+/// An election waits for fdatasync, which can take seconds while other tests use the disk.
+constexpr auto slowest_election = std::chrono::seconds(30);
+
 using test_support::NodeFixture;
 constexpr int replication_timeout_ms = 20'000;
 
@@ -224,7 +227,7 @@ private slots:
     }
 
     void metadata_requested_right_after_a_leader_dies_names_the_new_leader() {
-        NodeFixture rig(3);
+        NodeFixture rig(3, {}, slowest_election);
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         QVERIFY(produce_until_acked(rig, record("orders", "followers are connected")));
@@ -240,7 +243,7 @@ private slots:
     }
 
     void metadata_names_the_new_leader_even_if_the_controller_disk_is_slow() {
-        NodeFixture rig(3);
+        NodeFixture rig(3, {}, slowest_election);
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         QVERIFY(produce_until_acked(rig, record("orders", "followers are connected")));

@@ -9,17 +9,10 @@ namespace broker {
 
 using base::BrokerId;
 
-namespace {
-
-/// This covers a leader election, even on a slow disk, and does not exceed a client's usual backoff.
-constexpr auto max_metadata_delay = std::chrono::seconds(1);
-
-} // namespace
-
 DelayedMetadata::DelayedMetadata(BrokerContext& broker) : broker_(broker), timer_(broker.loop()) {}
 
 void DelayedMetadata::on_leader_disconnected(BrokerId leader) {
-    suspected_leaders_[leader] = broker_.loop().turn_time() + max_metadata_delay;
+    suspected_leaders_[leader] = broker_.loop().turn_time() + broker_.config().max_metadata_delay;
     arm_timer();
 }
 
