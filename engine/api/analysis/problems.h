@@ -36,6 +36,8 @@ enum class ProblemKind {
     certificate_expired,   ///< Expired at `since_ms`: the certificate imported for `node`, or else the CA.
     certificate_misplaced, ///< The certificate imported for `node` lacks the node's address.
     certificate_expires,   ///< Like certificate_expired, but in the near future.
+    connect_failed,        ///< The default workers cannot run; see ConnectRow::problem.
+    connectors_failing,    ///< `total` connectors; see ConnectRow::failing_connectors.
     machine_overloaded,    ///< Nodes were delayed for `total` percent of the last seconds.
 };
 

@@ -3,6 +3,7 @@
 // does is recompiled whenever any command changes.
 
 #include "api/commands/config_commands.h"
+#include "api/commands/connector_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/lifecycle_commands.h"
@@ -25,10 +26,12 @@ using AllCommands =
     decltype(LifecycleCommands() + TopicCommands() + RecordCommands() + ConfigCommands() + FaultCommands() +
              GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
-             MetadataCommands() + SessionCommands() + ResourceCommands() + SchemaCommands());
-using AllResponses = decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
-                              GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
-                              TransactionResponses() + CaptureResponses() + MetadataResponses() +
-                              ResourceResponses() + SchemaResponses());
+             MetadataCommands() + SessionCommands() + ResourceCommands() + SchemaCommands() +
+             WorkerCommands() + ConnectorCommands());
+using AllResponses =
+    decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
+             GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
+             TransactionResponses() + CaptureResponses() + MetadataResponses() + ResourceResponses() +
+             SchemaResponses() + WorkerResponses() + ConnectorResponses());
 
 } // namespace api

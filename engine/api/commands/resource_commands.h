@@ -35,6 +35,16 @@ struct SchemaSpec {
     std::string file; ///< The absolute path of the schema file, or empty if the text is inline.
 };
 
+/// A connector of the default worker group.
+struct ConnectorSpec {
+    std::string name;
+    std::map<std::string, std::string> config; ///< Without secrets.
+    /// By configuration key, the environment variable that holds a secret.
+    std::map<std::string, std::string> config_env;
+    /// By configuration key. Filled like UserSpec::password, and never saved or returned.
+    std::map<std::string, std::string> secrets;
+};
+
 /// An unset list is not declared, or could not be read. It is neither compared nor pruned.
 struct ClusterResources {
     std::optional<std::vector<TopicSpec>> topics;
@@ -45,6 +55,7 @@ struct ClusterResources {
     /// A value such as "shop.yaml:12: topics[0].partitions" starts the errors about that field.
     std::map<std::string, std::string> locations{};
     std::optional<std::vector<SchemaSpec>> schemas{};
+    std::optional<std::vector<ConnectorSpec>> connectors{};
 };
 
 /// The contents of a `.riparium` document.
@@ -53,7 +64,7 @@ struct ClusterDocument {
     ClusterResources resources;
 };
 
-enum class ResourceType { topic, user, acl, quota, schema };
+enum class ResourceType { topic, user, acl, quota, schema, connector };
 
 /// One setting that differs. An unset value is not set on that side.
 struct FieldChange {

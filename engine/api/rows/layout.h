@@ -36,7 +36,8 @@ struct ClusterLayout {
     std::map<std::string, std::string> broker_config; ///< Overrides, by Kafka's configuration key.
     /// N in the cluster's permanent address range 127.N.0.0/16, or 0 if not chosen yet.
     std::int32_t address_range = 0;
-    bool schema_registry = false; ///< Serve Confluent's Schema Registry API while the cluster runs.
+    bool schema_registry = false;     ///< Serve Confluent's Schema Registry API while the cluster runs.
+    std::int32_t connect_workers = 0; ///< The size of the default Kafka Connect group. 0 turns it off.
 
     std::size_t broker_count() const;
     std::int64_t storage_bytes() const;

@@ -2,6 +2,7 @@
 // The state of a cluster as rows: plain values keyed by ID. Unknown values are std::optional, rates are per
 // second over the last second, sizes are bytes, and times are milliseconds since 1970. Any thread.
 
+#include "api/rows/connect.h"
 #include "api/rows/external.h"
 #include "api/rows/faults.h"
 #include "api/rows/findings.h"
@@ -102,6 +103,7 @@ struct ClusterRow {
     std::optional<ExternalRow> external; ///< Unset for a local cluster.
     DefaultPortRow default_port;
     SchemaRegistryRow schema_registry;
+    ConnectRow connect;
 };
 
 struct AzRow {

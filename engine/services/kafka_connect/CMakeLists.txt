@@ -1,0 +1,1 @@
+riparium_library(kafka_connect LINKS riparium_api riparium_components riparium_http riparium_storage)

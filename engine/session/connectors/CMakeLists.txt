@@ -1,0 +1,1 @@
+riparium_library(connectors LINKS riparium_router riparium_sdk riparium_serde)
