@@ -3,13 +3,14 @@ import functools
 import os
 import subprocess
 
-from server import BIN, CTL
+from registries import COMPONENT_CACHE_HOME
+from server import CTL
 
 
 @functools.cache
 def cache_home():
     """Returns the value for XDG_CACHE_HOME. The first call in a build folder needs pip's package index."""
-    folder = BIN.parent / 'interop' / 'cache'
+    folder = COMPONENT_CACHE_HOME
     folder.mkdir(parents=True, exist_ok=True)
     result = subprocess.run([CTL, 'components', 'install', 'aws-emulator'], env={**os.environ, 'XDG_CACHE_HOME': str(folder)},
                             stdin=subprocess.DEVNULL, capture_output=True, text=True)
