@@ -17,6 +17,7 @@
 #include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/topic_commands.h"
+#include "api/commands/traffic_commands.h"
 #include "api/commands/transaction_commands.h"
 #include "api/commands/wire_commands.h"
 
@@ -27,11 +28,11 @@ using AllCommands =
              GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + SchemaCommands() +
-             WorkerCommands() + ConnectorCommands());
+             WorkerCommands() + ConnectorCommands() + TrafficCommands());
 using AllResponses =
     decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
              GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
              TransactionResponses() + CaptureResponses() + MetadataResponses() + ResourceResponses() +
-             SchemaResponses() + WorkerResponses() + ConnectorResponses());
+             SchemaResponses() + WorkerResponses() + ConnectorResponses() + TrafficResponses());
 
 } // namespace api

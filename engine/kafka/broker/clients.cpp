@@ -2,6 +2,7 @@
 
 #include "io/net/connection.h"
 #include "io/net/faults/links.h"
+#include "kafka/metadata/image.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/messages/api_versions.h"
 #include "kafka/wire/messages/fetch.h"
@@ -13,7 +14,14 @@ namespace broker {
 
 namespace {
 constexpr base::Duration throttle_gap_tolerance = std::chrono::seconds(1);
+constexpr std::size_t max_flows_per_second = 4096;
+
+/// Clients recover from these by refreshing their metadata.
+bool is_stale_metadata(kafka::ErrorCode code) {
+    using enum kafka::ErrorCode;
+    return code == not_leader_or_follower || code == fenced_leader_epoch || code == unknown_leader_epoch;
 }
+} // namespace
 
 void Clients::record_software(net::Connection& connection, const wire::RequestHeader& header,
                               const std::string& software, const std::string& version) {
@@ -63,6 +71,34 @@ void Clients::record_commit(const net::Connection& connection, const std::string
     if (since > 4800ms && since < 6s) client->reading.auto_commit_group = group;
 }
 
+void Clients::record_group(const net::Connection& connection, const std::string& group) {
+    Client* client = find_client(connection);
+    if (!client || group.size() > metrics::ClientSample::max_name_bytes) return;
+    auto& groups = client->reading.groups;
+    if (groups.size() < metrics::ClientSample::max_groups && std::ranges::count(groups, group) == 0)
+        groups.push_back(group);
+}
+
+void Clients::record_flow(const net::Connection& connection, Direction direction,
+                          const metadata::TopicInfo* topic, std::int64_t records, std::int64_t bytes,
+                          std::int16_t error_code) {
+    const auto code = static_cast<kafka::ErrorCode>(error_code);
+    Client* client = find_client(connection);
+    if (!client || !topic || is_stale_metadata(code) || (bytes == 0 && error_code == 0)) return;
+    auto& flows = direction == Direction::produced ? client->reading.produced : client->reading.fetched;
+    if (flows_ >= max_flows_per_second && !flows.contains(topic->name)) {
+        client->reading.topics_truncated = true;
+        return;
+    }
+    const auto [at, is_new] = flows.try_emplace(topic->name);
+    if (is_new) ++flows_;
+    at->second.records += records;
+    at->second.bytes += bytes;
+    if (error_code == 0) return;
+    ++at->second.errors;
+    at->second.last_error = code;
+}
+
 void Clients::read(base::Instant now, const std::function<void(const Client&)>& visit) {
     for (const auto& [name, client] : clients_) {
         metrics::ClientSample& reading = client->reading;
@@ -76,6 +112,7 @@ void Clients::read(base::Instant now, const std::function<void(const Client&)>& 
         std::erase_if(client->commits,
                       [&](const auto& commit) { return now - commit.second > std::chrono::seconds(10); });
     }
+    flows_ = 0;
     std::erase_if(clients_, [](const auto& entry) { return entry.second.use_count() == 1; });
 }
 

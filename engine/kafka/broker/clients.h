@@ -14,6 +14,9 @@
 #include <memory>
 #include <vector>
 
+namespace metadata {
+struct TopicInfo;
+}
 namespace net {
 class Connection;
 }
@@ -44,6 +47,12 @@ public:
     /// Counts a request. REQUIRES: `frame` holds at least an API key and a version.
     void record_request(net::Connection& connection, const base::Buffer& frame);
     static void record_commit(const net::Connection& connection, const std::string& group, base::Instant now);
+    /// Records that the client takes part in a group.
+    static void record_group(const net::Connection& connection, const std::string& group);
+    enum class Direction { produced, fetched };
+    /// Counts the result for one partition. It ignores a null `topic`, so clients cannot invent names.
+    void record_flow(const net::Connection& connection, Direction direction, const metadata::TopicInfo* topic,
+                     std::int64_t records, std::int64_t bytes, std::int16_t error_code);
     /// Visits each client seen since the last call, then resets the counters.
     void read(base::Instant now, const std::function<void(const Client&)>& visit);
     /// Records that the client was throttled. `kind` is Kafka's quota key and must have static lifetime.
@@ -59,6 +68,7 @@ private:
     /// Connections share ownership (net::Connection::user). A client without any is removed by the next
     /// read().
     std::map<api::ClientName, std::shared_ptr<Client>> clients_;
+    std::size_t flows_ = 0; ///< The entries that record_flow() has added in the current second.
 };
 
 } // namespace broker

@@ -53,6 +53,7 @@ struct FetchRead {
     // Set by FetchSessions::reply().
     bool stays_due = false;
     bool served = false;
+    std::int64_t offsets = 0; ///< How far the records advance the fetch offset. Only for metrics.
 };
 
 class FetchSessions {

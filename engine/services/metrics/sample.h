@@ -5,6 +5,7 @@
 #include "api/commands/wire_commands.h"
 #include "api/rows/rows.h"
 #include "base/clock.h"
+#include "base/error_code.h"
 #include "services/metrics/histogram.h"
 
 #include <array>
@@ -76,7 +77,15 @@ struct ReplicaSample {
     std::optional<api::Compacted> compacted;
 };
 
+/// What one client produced to one topic, or fetched from it.
+struct FlowSample {
+    std::int64_t records = 0, bytes = 0, errors = 0;
+    kafka::ErrorCode last_error = kafka::ErrorCode::none;
+};
+
 struct ClientSample {
+    static constexpr std::size_t max_groups = 16, max_name_bytes = 255;
+    using Flows = std::map<std::string, FlowSample>; ///< By topic.
     std::int32_t connections = 0;
     base::Instant since{}; ///< When it connected.
     std::int64_t requests = 0, batches = 0, bytes_in = 0, bytes_out = 0;
@@ -85,6 +94,9 @@ struct ClientSample {
     std::optional<std::int16_t> produce_version, fetch_version;
     std::string rack;
     std::string auto_commit_group; ///< A group committed at a 5 s interval, which suggests auto-commit.
+    Flows produced, fetched;
+    bool topics_truncated = false;
+    std::vector<std::string> groups; ///< Those that it took part in or committed to.
 };
 
 struct Sample {

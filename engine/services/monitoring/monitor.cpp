@@ -45,6 +45,7 @@ void Monitor::end() {
         servers_.clear();
         aggregator_ = {};
         clients_ = {};
+        traffic_ = {};
         awaited_brokers_.clear();
     });
 }
@@ -55,6 +56,7 @@ void Monitor::take(metrics::Sample reading) {
         const bool is_last = cluster_.clock.wall_ms() / 1000 != last_tick_s_ &&
                              awaited_brokers_.erase(reading.broker) > 0 && awaited_brokers_.empty();
         clients_.take(reading);
+        traffic_.take(reading);
         aggregator_.take(std::move(reading));
         if (!is_last) return;
         const auto is_away = [](const api::BrokerRow& it) {
@@ -87,6 +89,7 @@ void Monitor::tick() {
     aggregator_.tick(cluster_.snapshot(), read_machine_stats(cluster_.disk, recorder_.folder()));
     schedule_tick();
     clients_.tick(aggregator_.points(), aggregator_.snapshot().brokers.size(), now_ms);
+    traffic_.tick();
     request_capture_.expire(cluster_.clock.now());
     update_exporters(aggregator_.snapshot().brokers);
     recorder_.record(last_tick_s_, aggregator_.points());
@@ -147,8 +150,9 @@ std::optional<http::Response> Monitor::metrics_page(const net::Endpoint& at) con
 void Monitor::submit(api::Command command, std::function<void(api::ResponseBody)> on_response) {
     loop_.post([this, command = std::move(command), on_response = std::move(on_response)] {
         std::optional<api::ResponseBody> response;
-        command.visit(decltype(api::CaptureCommands() + base::TypeList<api::ReadLatest>())(),
-                      [&](const auto& what) { response = handle_command(what); });
+        command.visit(
+            decltype(api::CaptureCommands() + base::TypeList<api::ReadLatest, api::DescribeTraffic>())(),
+            [&](const auto& what) { response = handle_command(what); });
         on_response(response ? std::move(*response) : recorder_.handle(command));
     });
 }
@@ -175,6 +179,10 @@ api::ResponseBody Monitor::handle_command(const api::DescribeRules&) {
 
 api::ResponseBody Monitor::handle_command(const api::DescribeClients&) {
     return api::ClientsResponse{clients_.clients()};
+}
+
+api::ResponseBody Monitor::handle_command(const api::DescribeTraffic& request) {
+    return traffic_.describe(request.window_s);
 }
 
 api::ResponseBody Monitor::handle_command(const api::ReadLogFiles& request) {

@@ -8,6 +8,7 @@
 #include "services/capture/request_capture.h"
 #include "services/metrics/client_registry.h"
 #include "services/metrics/metrics_aggregator.h"
+#include "services/metrics/traffic_history.h"
 #include "services/monitoring/recorder.h"
 
 #include <set>
@@ -60,6 +61,7 @@ private:
     api::ResponseBody handle_command(const api::FollowExchange& request);
     api::ResponseBody handle_command(const api::DescribeRules&);
     api::ResponseBody handle_command(const api::DescribeClients&);
+    api::ResponseBody handle_command(const api::DescribeTraffic& request);
     api::ResponseBody handle_command(const api::ReadLogFiles& request);
 
     Cluster cluster_;
@@ -67,6 +69,7 @@ private:
     Recorder recorder_;
     metrics::MetricsAggregator aggregator_;
     metrics::ClientRegistry clients_;
+    metrics::TrafficHistory traffic_;
     std::int64_t last_tick_s_ = 0;           ///< The epoch second of the last tick, or of the start.
     std::set<std::int32_t> awaited_brokers_; ///< Brokers whose next sample has not arrived.
     net::Loop loop_{"watch"};

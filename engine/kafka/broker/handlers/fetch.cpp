@@ -177,7 +177,12 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         broker_.accounting().meter().count(metrics::Counter::failed_fetches, part.data.error_code != 0);
         if (fetch.follower != base::no_broker) continue;
         broker_.accounting().record_fetched(part.item->key, part.data.records.size());
-        if (const auto bytes = static_cast<std::int64_t>(part.data.records.size()); bytes > 0)
+        const auto bytes = static_cast<std::int64_t>(part.data.records.size());
+        if (bytes > 0 || part.data.error_code != 0)
+            broker_.accounting().clients().record_flow(
+                fetch.request.connection(), Clients::Direction::fetched,
+                broker_.image().topic(part.item->key.topic), part.offsets, bytes, part.data.error_code);
+        if (bytes > 0)
             partition_throttle =
                 std::max(partition_throttle,
                          broker_.accounting().capacity().use(node::Rate::partition_out, part.item->key, bytes,

@@ -143,6 +143,7 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
     response.records.parts = std::move(fetched->data);
     const auto bytes = static_cast<std::int64_t>(response.records.size());
     part.passed_over = bytes == 0; // Its first batch exceeded the remaining response size.
+    if (bytes > 0) part.offsets = fetched->next_offset.value - from.value;
     into.bytes += bytes;
     // If more data exists than fits, count the full limit. Whole batches would rarely reach a min_bytes that
     // equals partition_max_bytes.

@@ -2,6 +2,7 @@
 
 #include "aws/iam/cluster_access.h"
 #include "kafka/broker/broker_context.h"
+#include "kafka/broker/clients.h"
 #include "kafka/broker/coordinators/coordinators.h"
 #include "kafka/broker/coordinators/group_shard.h"
 #include "kafka/broker/handlers/groups.h"
@@ -52,6 +53,7 @@ base::Result<GroupShard*> group_for(BrokerContext& broker, const node::Request& 
     const ErrorCode authz_error = broker.access().authorize_group(request, operation, id);
     if (authz_error != ErrorCode::none)
         return base::Error(authz_error, std::string(kafka::message(authz_error)));
+    if (operation == Operation::read) Clients::record_group(request.connection(), id);
     return broker.coordinators().group(id);
 }
 

@@ -63,6 +63,15 @@ bool has_transactional_records(const wire::ProduceRequest& request) {
     });
 }
 
+/// `topic` is a topic of a response, which has either a name or an ID.
+void record_produce_flow(BrokerContext& broker, const node::Request& request, const auto& topic,
+                         std::int64_t records, std::int64_t bytes, std::int16_t error_code) {
+    const auto* known =
+        topic.name.empty() ? broker.image().topic(topic.topic_id) : broker.image().topic(topic.name);
+    broker.accounting().clients().record_flow(request.connection(), Clients::Direction::produced, known,
+                                              records, bytes, error_code);
+}
+
 } // namespace
 
 ProduceHandler::ProduceHandler(BrokerContext& broker)
@@ -404,6 +413,8 @@ void ProduceHandler::send_queued_results() {
             response.base_offset = -1;
         } else {
             broker_.accounting().record_produced(slot.pending->request, slot.bytes, slot.records);
+            record_produce_flow(broker_, slot.pending->request, slot.pending->response.responses[slot.topic],
+                                slot.records, slot.bytes, 0);
         }
         if (--slot.pending->pending_count == 0) finish(*slot.pending);
     }
@@ -422,6 +433,8 @@ void ProduceHandler::finish(Pending& pending) {
         for (const auto& partition : topic.partition_responses) {
             broker_.accounting().meter().count(metrics::Counter::produced_batches);
             broker_.accounting().meter().count(metrics::Counter::failed_batches, partition.error_code != 0);
+            if (partition.error_code != 0)
+                record_produce_flow(broker_, pending.request, topic, 0, 0, partition.error_code);
         }
     if (pending.acks != 0) {
         pending.request.reply(pending.response);

@@ -1,6 +1,7 @@
 #include "kafka/broker/handlers/share_fetch.h"
 
 #include "kafka/broker/broker_context.h"
+#include "kafka/broker/clients.h"
 #include "kafka/broker/handlers/groups.h"
 #include "kafka/broker/handlers/handlers.h"
 #include "kafka/broker/quotas/client_accounting.h"
@@ -228,6 +229,11 @@ void ShareFetchHandler::reply(Fetch& fetch) {
             response.responses.emplace_back().topic_id = key.topic;
         row.partition_index = key.partition;
         broker_.accounting().record_fetched({key.topic, key.partition}, row.records.size());
+        std::int64_t acquired = 0;
+        for (const auto& range : row.acquired_records) acquired += range.last_offset - range.first_offset + 1;
+        broker_.accounting().clients().record_flow(
+            fetch.request.connection(), Clients::Direction::fetched, broker_.image().topic(key.topic),
+            acquired, static_cast<std::int64_t>(row.records.size()), row.error_code);
         if (row.records.null) row.records = wire::Records::of(base::Buffers{}); // Never null, as in Kafka.
         const auto code = static_cast<ErrorCode>(row.error_code);
         if (code == ErrorCode::not_leader_or_follower || code == ErrorCode::fenced_leader_epoch)
