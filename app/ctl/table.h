@@ -13,6 +13,7 @@ inline constexpr std::string_view documents = "Cluster files (any Kafka cluster)
 inline constexpr std::string_view contexts = "Contexts: saved connections to external clusters";
 inline constexpr std::string_view kafka = "Topics, records, groups and configs (any Kafka cluster)";
 inline constexpr std::string_view schemas = "Schemas (any schema registry)";
+inline constexpr std::string_view connect = "Kafka Connect";
 inline constexpr std::string_view nodes = "Nodes and fault injection (local cluster)";
 inline constexpr std::string_view security = "Certificates and encryption at rest (local cluster)";
 inline constexpr std::string_view monitoring = "Metrics, alarms, logs and request capture (local cluster)";
