@@ -1,0 +1,135 @@
+package io.riparium.connect.extension;
+
+import io.riparium.connect.extension.TranslationRules.Rule;
+import io.riparium.connect.extension.WorkerEnvironment.PluginInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.utils.Utils;
+
+/** Applies {@link TranslationRules} to a connector configuration. It never removes a key. Any thread. */
+final class Translator {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z.]+)}");
+    private final TranslationRules rules;
+    private final WorkerEnvironment worker;
+
+    Translator(TranslationRules rules, WorkerEnvironment worker) {
+        this.rules = rules;
+        this.worker = worker;
+    }
+
+    static String replacementNotice(String original, String replacement) {
+        return original + " is not installed, so " + replacement + " runs instead.";
+    }
+
+    Translation translate(Map<String, String> original) {
+        Translation config = new Translation(original);
+        Optional<PluginInfo> connector = resolveClass(config, "connector.class");
+        List<Rule> connectorRules = connector.map(this::rulesFor).orElse(List.of());
+        connectorRules.forEach(rule -> apply(config, "", rule));
+        resolveClass(config, "key.converter");
+        resolveClass(config, "value.converter");
+        for (String alias : Translation.split(config.get("transforms"))) {
+            String prefix = "transforms." + alias + ".";
+            resolveClass(config, prefix + "type").ifPresent(plugin -> rulesFor(plugin).forEach(rule -> apply(config, prefix, rule)));
+        }
+        if (connector.filter(PluginInfo::isSource).isPresent() && connectorRules.stream().noneMatch(Rule::createsTopics)) {
+            enableTopicCreation(config);
+        }
+        return config;
+    }
+
+    /** Takes a full or simple class name. Returns the class to use instead, unless the original is installed. */
+    Optional<String> replacement(String name) {
+        return rules.classes().entrySet().stream()
+                .filter(entry -> ("." + entry.getKey()).endsWith("." + name) && worker.plugin(entry.getKey()).isEmpty())
+                .filter(entry -> worker.plugin(name).isEmpty() && !entry.getValue().endsWith("." + name))
+                .map(Map.Entry::getValue).findFirst();
+    }
+
+    private List<Rule> rulesFor(PluginInfo plugin) {
+        return rules.rules().stream()
+                .filter(rule -> plugin.className().matches(rule.classPattern()) && plugin.majorVersion() >= rule.minMajorVersion())
+                .toList();
+    }
+
+    private Optional<PluginInfo> resolveClass(Translation config, String key) {
+        String name = config.get(key);
+        if (rules.classes().containsKey(name)) {
+            replacement(name).ifPresent(replacement -> config.set(key, replacement, replacementNotice(name, replacement)));
+        }
+        return worker.plugin(config.get(key));
+    }
+
+    private void apply(Translation config, String prefix, Rule rule) {
+        config.keysUnder(prefix).forEach(key -> rename(config, prefix, key, rule));
+        rule.values().forEach((key, replacements) -> {
+            String old = config.get(prefix + key);
+            if (replacements.containsKey(old)) {
+                config.set(prefix + key, replacements.get(old),
+                        "%s=%s is from %s, and was translated to %s.".formatted(prefix + key, old, rule.origin(), replacements.get(old)));
+            }
+        });
+        for (TranslationRules.Default setting : rule.defaults()) {
+            if (matches(config, prefix, setting.when())) {
+                String value = PLACEHOLDER.matcher(setting.value()).replaceAll(key -> Matcher.quoteReplacement(config.get(key.group(1))));
+                config.setIfMissing(prefix + setting.key(), value, "Added %s=%s: %s.".formatted(prefix + setting.key(), value, setting.reason()));
+            }
+        }
+        rule.clients().stream().filter(client -> matches(config, prefix, client.when())).forEach(client -> connect(config, client));
+        if (rule.singleTask() && config.get("tasks.max").matches("\\+?0*([2-9]|[1-9]\\d+)")) {
+            config.reject("tasks.max", "This Debezium connector reads one database log and supports only a single task. Set tasks.max to 1.");
+        }
+    }
+
+    private static boolean matches(Translation config, String prefix, Map<String, String> patterns) {
+        return patterns.entrySet().stream().allMatch(pattern -> config.get(prefix + pattern.getKey()).matches(pattern.getValue()));
+    }
+
+    private static void rename(Translation config, String prefix, String key, Rule rule) {
+        rule.renames().keySet().stream().filter(key::matches).findFirst().ifPresent(pattern -> {
+            String renamed = prefix + key.replaceFirst(pattern, rule.renames().get(pattern));
+            config.setIfMissing(renamed, config.get(prefix + key),
+                    "%s is from %s, and was translated to %s.".formatted(prefix + key, rule.origin(), renamed));
+        });
+    }
+
+    /** Completes a plugin's own Kafka clients, which would otherwise retry forever on a secured listener. */
+    private void connect(Translation config, TranslationRules.Client client) {
+        WorkerEnvironment.Connection own = worker.connection();
+        List<String> servers = Translation.split(config.get(client.bootstrapKey()));
+        List<String> unsecured = client.prefixes().stream().filter(prefix -> config.get(prefix + "security.protocol").isEmpty()).toList();
+        boolean sameListener = !servers.isEmpty() && own.bootstrapServers().containsAll(servers);
+        boolean sameBrokers = servers.stream().anyMatch(server -> isOnBrokerAddress(server, own));
+        if (servers.isEmpty() || own.isSecured() && !sameListener && sameBrokers && unsecured.equals(client.prefixes())) {
+            config.set(client.bootstrapKey(), WorkerConfigProvider.reference("bootstrap.servers"),
+                    client.bootstrapKey() + " was set to the worker's bootstrap servers.");
+        } else if (!sameListener || !own.isSecured()) {
+            return;
+        }
+        String notice = "The clients under " + String.join("* and ", unsecured) + "* use the worker's security settings.";
+        for (String prefix : unsecured) {
+            own.securityReferences().forEach((key, reference) -> config.setIfMissing(prefix + key, reference, notice));
+        }
+    }
+
+    /** Each local broker has its own address for all its listeners, whereas unrelated clusters can share localhost. */
+    private static boolean isOnBrokerAddress(String server, WorkerEnvironment.Connection own) {
+        String host = Utils.getHost(server);
+        return host != null && !Set.of("localhost", "127.0.0.1", "::1").contains(host)
+                && own.bootstrapServers().stream().map(Utils::getHost).anyMatch(host::equals);
+    }
+
+    /** Without KIP-158's settings, a source task waits forever for a topic that the brokers do not create. */
+    private void enableTopicCreation(Translation config) {
+        if (config.keysUnder("topic.creation.").isEmpty() && !worker.brokersCreateTopics()) {
+            String notice = "Added topic.creation.default.partitions=-1 and topic.creation.default.replication.factor=-1, "
+                    + "so that missing topics are created without auto.create.topics.enable.";
+            config.set("topic.creation.default.partitions", "-1", notice);
+            config.set("topic.creation.default.replication.factor", "-1", notice);
+        }
+    }
+}

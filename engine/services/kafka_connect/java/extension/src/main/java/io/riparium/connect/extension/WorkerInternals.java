@@ -1,0 +1,86 @@
+package io.riparium.connect.extension;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.runtime.AbstractHerder;
+import org.apache.kafka.connect.runtime.Worker;
+import org.apache.kafka.connect.runtime.errors.ErrorReporter;
+import org.apache.kafka.connect.runtime.errors.RetryWithToleranceOperator;
+import org.apache.kafka.connect.util.ConnectorTaskId;
+
+/** All access to private fields of Connect 4.3, for what its API does not offer. Check this class when upgrading Connect. */
+final class WorkerInternals {
+    private WorkerInternals() {}
+
+    static Worker worker(AbstractHerder herder) {
+        return get(herder, "worker");
+    }
+
+    /** Returns a live, thread-safe view. The values are of the package-private class WorkerTask. */
+    static Map<ConnectorTaskId, Object> tasks(Worker worker) {
+        return get(worker, "tasks");
+    }
+
+    /** Runs the callback after a task is added to {@link #tasks} and before it runs. Call this before the worker starts. */
+    static void beforeEachTask(Worker worker, Runnable callback) {
+        // Apart from the callback, this is the cached thread pool that it replaces.
+        set(worker, "executor", new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>()) {
+            @Override
+            public void execute(Runnable job) {
+                callback.run();
+                super.execute(job);
+            }
+        });
+    }
+
+    /** Reports the record whose error the task does not tolerate (KIP-298). The task must not have started. */
+    static void onFatalRecord(Object task, Consumer<Object> callback) {
+        RetryWithToleranceOperator<?> operator = get(task, "retryWithToleranceOperator");
+        Supplier<List<ErrorReporter<Object>>> original = get(task, "errorReportersSupplier");
+        ErrorReporter<Object> reporter = context -> {
+            if (!operator.withinToleranceLimits()) {
+                callback.accept(context.original());
+            }
+            return CompletableFuture.completedFuture(null);
+        };
+        Supplier<List<ErrorReporter<Object>>> extended = () -> Stream.concat(Stream.of(reporter), original.get().stream()).toList();
+        set(task, "errorReportersSupplier", extended);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T> T get(Object owner, String name) {
+        try {
+            return (T) field(owner, name).get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void set(Object owner, String name, Object value) {
+        try {
+            field(owner, name).set(owner, value);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Field field(Object owner, String name) {
+        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (field.getName().equals(name)) {
+                    field.setAccessible(true);
+                    return field;
+                }
+            }
+        }
+        throw new IllegalStateException("Unsupported version of Kafka Connect: " + owner.getClass() + " has no field " + name);
+    }
+}
