@@ -213,7 +213,7 @@ class OpenSearch(DatabaseServer):
     def command(self):
         return ['env', f'OPENSEARCH_JAVA_HOME={self.home}/lib/jvm', f'OPENSEARCH_PATH_CONF={self.folder}/config',
                 f'OPENSEARCH_TMPDIR={self.folder}', 'OPENSEARCH_JAVA_OPTS=-Xms256m -Xmx256m -XX:TieredStopAtLevel=1',
-                self.distribution() / 'bin/opensearch']
+                'bash', self.distribution() / 'bin/opensearch']
 
     def probe(self):
         self.request('GET', '/_cluster/health?wait_for_status=yellow')
