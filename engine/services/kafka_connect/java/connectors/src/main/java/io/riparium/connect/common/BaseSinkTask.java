@@ -1,0 +1,104 @@
+package io.riparium.connect.common;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.ErrantRecordReporter;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTask;
+
+/**
+ * Gives a sink task retries, the dead letter queue and a notice. Connect does the waiting between retries, so the task
+ * stays in its consumer group and can be stopped. Everything runs on the task's thread.
+ */
+public abstract class BaseSinkTask extends SinkTask {
+    private static final long MAX_BACKOFF_MS = 30_000;
+
+    /** The backoff doubles with each retry. A negative {@code maxRetries} means no limit. */
+    public record RetryPolicy(int maxRetries, long backoffMs) {}
+
+    protected Settings settings;
+    private final Options options;
+    private final TaskNotice notice = new TaskNotice();
+    /** After a RetriableException, Connect delivers the same objects again. */
+    private final Set<SinkRecord> completed = Collections.newSetFromMap(new IdentityHashMap<>());
+    private int retries;
+
+    protected BaseSinkTask(Options options) {
+        this.options = options;
+    }
+
+    /** Prepares the task from {@code settings}. */
+    protected abstract void configure();
+
+    protected abstract RetryPolicy retryPolicy();
+
+    /** Completes or rejects each record, or throws RetriableException to be called again with the remaining ones. */
+    protected abstract void write(List<SinkRecord> records);
+
+    /** Returns the notice to show while nothing fails, or null. */
+    protected String status() {
+        return null;
+    }
+
+    @Override
+    public String version() {
+        return Settings.VERSION;
+    }
+
+    @Override
+    public final void start(Map<String, String> config) {
+        settings = options.parse(config);
+        configure();
+        notice.register(settings);
+    }
+
+    @Override
+    public final void put(Collection<SinkRecord> records) {
+        try {
+            write(records.stream().filter(record -> !completed.contains(record)).toList());
+        } catch (RetriableException e) {
+            RetryPolicy policy = retryPolicy();
+            if (retries == policy.maxRetries) {
+                throw new ConnectException(e.getMessage() + " Then restart the task: its " + retries
+                    + " retries are used up.");
+            }
+            double backoffMs = Math.min(policy.backoffMs * Math.pow(2, retries++), MAX_BACKOFF_MS);
+            context.timeout(Math.max(policy.backoffMs, (long) backoffMs));
+            notice.set("Retry " + retries + ": " + e.getMessage());
+            throw e;
+        }
+        completed.clear();
+        retries = 0;
+        notice.set(status());
+    }
+
+    @Override
+    public void stop() {
+        notice.unregister();
+    }
+
+    protected final void complete(SinkRecord record) {
+        completed.add(record);
+        retries = 0;
+    }
+
+    /** Sends a record to the errant record reporter (KIP-610), or fails the task if there is none. */
+    protected final void reject(SinkRecord record, String reason) {
+        String message = "Cannot write the record at topic " + record.originalTopic() + ", partition "
+            + record.originalKafkaPartition() + ", offset " + record.originalKafkaOffset() + ". " + reason;
+        ErrantRecordReporter reporter = context.errantRecordReporter();
+        if (reporter == null) {
+            throw new DataException(message
+                + " To skip such records, set errors.tolerance=all and errors.deadletterqueue.topic.name.");
+        }
+        reporter.report(record, new DataException(message));
+        complete(record);
+    }
+}

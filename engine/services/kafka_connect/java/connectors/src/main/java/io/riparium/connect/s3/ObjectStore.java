@@ -1,0 +1,17 @@
+package io.riparium.connect.s3;
+
+import io.riparium.connect.format.TempFile;
+import java.io.IOException;
+import java.util.Map;
+
+/** What the sink needs from a bucket. Calls block, and throw RetriableException while it is unavailable. */
+interface ObjectStore {
+    record Upload(String key, TempFile content, Map<String, String> metadata, long firstOffset, long lastOffset,
+        int records) {}
+
+    /** Creates or replaces an object atomically. */
+    void put(Upload upload) throws IOException;
+
+    /** Returns an object's user metadata, or an empty map if there is no such object. */
+    Map<String, String> metadata(String key);
+}

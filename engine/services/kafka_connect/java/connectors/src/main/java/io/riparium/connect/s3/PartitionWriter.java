@@ -1,0 +1,121 @@
+package io.riparium.connect.s3;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Divides one Kafka partition into batches of consecutive records, and uploads each batch as one object per folder.
+ *
+ * <p>Offsets are committed only between batches. After a crash, batches that were uploaded but not committed are
+ * replayed. The first object of each has the batch's last offset in its metadata, so the replay ends at the same record
+ * and replaces the same objects, even if a timer ended the batch. One thread.
+ */
+final class PartitionWriter implements Closeable {
+    private static final String LAST_OFFSET = "batch-last-offset";
+    /** Distinguishes the objects of an earlier topic with the same name. */
+    private static final String FIRST_TIMESTAMP = "batch-first-timestamp";
+
+    private static final class Batch {
+        long firstOffset;
+        long lastOffset;
+        String firstTimestamp;
+        long timeMs;
+        String timeFolder;
+        long deadlineMs;
+        int records;
+        Long replayEnd;   // The last offset, if the batch was uploaded before.
+        boolean isSealed; // Its upload has begun, so it must not grow.
+    }
+
+    private final RecordEncoder encoder;
+    private final Rotation rotation;
+    private final ObjectStore store;
+    private final Runnable onUpload;
+    private final Spool spool = new Spool();
+    private Batch batch;
+    private boolean isRecovering = true;
+    private long position; // The offset after the last record that was consumed.
+
+    PartitionWriter(RecordEncoder encoder, Rotation rotation, ObjectStore store, Runnable onUpload) {
+        this.encoder = encoder;
+        this.rotation = rotation;
+        this.store = store;
+        this.onUpload = onUpload;
+    }
+
+    /** If this throws, the record was not added. */
+    void append(SinkRecord record, long nowMs) throws IOException {
+        long offset = record.originalKafkaOffset();
+        position = offset;
+        uploadIfDue(nowMs);
+        RecordEncoder.Encoded encoded = encoder.encode(record, nowMs, spool::schema);
+        if (encoded == null) return;
+        if (batch != null && startsNewBatch(encoded)) {
+            upload();
+            encoded = encoder.encode(record, nowMs, spool::schema); // A replay cannot see the previous batch's schema.
+        }
+        if (batch == null) batch = startBatch(record, encoded, nowMs);
+        for (RecordEncoder.Entry entry : encoded.entries()) spool.append(entry, offset);
+        batch.records++;
+        batch.lastOffset = offset;
+        position = offset + 1;
+    }
+
+    void uploadIfDue(long nowMs) throws IOException {
+        if (batch == null) return;
+        boolean isDue = batch.replayEnd != null ? position > batch.replayEnd
+            : batch.records >= rotation.flushSize() || nowMs >= batch.deadlineMs;
+        if (isDue || batch.isSealed || spool.isFull()) upload();
+    }
+
+    /** Takes the consumed offset, which includes filtered records. Returns the offset to commit, or -1 for none. */
+    long checkpoint(long consumed) {
+        // During a retry, Connect's position lags and can lie inside a batch that is already uploaded.
+        if (consumed < position) return batch != null && batch.firstOffset <= consumed ? batch.firstOffset : -1;
+        position = consumed;
+        return batch == null ? consumed : batch.firstOffset;
+    }
+
+    int buffered() {
+        return batch == null ? 0 : batch.records;
+    }
+
+    /** Discards the open batch. The partition's next owner reads it again. */
+    @Override
+    public void close() throws IOException {
+        spool.close();
+    }
+
+    private boolean startsNewBatch(RecordEncoder.Encoded encoded) {
+        if (encoded.entries().stream().anyMatch(spool::changesSchema)) return true;
+        if (batch.replayEnd != null || rotation.intervalMs() <= 0) return false;
+        return encoded.timeMs() - batch.timeMs >= rotation.intervalMs()
+            || (encoded.timeFolder() != null && !encoded.timeFolder().equals(batch.timeFolder));
+    }
+
+    private Batch startBatch(SinkRecord record, RecordEncoder.Encoded encoded, long nowMs) {
+        Batch next = new Batch();
+        next.firstOffset = record.originalKafkaOffset();
+        next.firstTimestamp = String.valueOf(record.timestamp());
+        next.timeMs = encoded.timeMs();
+        next.timeFolder = encoded.timeFolder();
+        next.deadlineMs = rotation.deadline(nowMs);
+        if (isRecovering) {
+            Map<String, String> earlier = store.metadata(encoded.entries().get(0).objectKey());
+            isRecovering = next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP))
+                && earlier.getOrDefault(LAST_OFFSET, "").matches("\\d{1,18}");
+            if (isRecovering) next.replayEnd = Long.valueOf(earlier.get(LAST_OFFSET));
+        }
+        return next;
+    }
+
+    private void upload() throws IOException {
+        batch.isSealed = true;
+        spool.upload(store,
+            Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
+        batch = null;
+        onUpload.run();
+    }
+}

@@ -1,0 +1,126 @@
+package io.riparium.connect.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.riparium.connect.common.Options;
+import io.riparium.connect.common.Parsers;
+import io.riparium.connect.common.Settings;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Uploads objects to the configured bucket. */
+record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore {
+    private static final Logger LOG = LoggerFactory.getLogger(S3ObjectStore.class);
+    private static final String EXTRA_TAGS = "s3.object.tagging.key.value.pairs";
+
+    static void define(Options options) {
+        options.group("Upload").advanced()
+            .integer("s3.part.size", 25 << 20, 5 << 20, "Part size (bytes)", "Larger objects are uploaded in parts.")
+            .choice("s3.ssea.name", "Server-side encryption", "If empty, the bucket decides.", "", "AES256", "aws:kms")
+            .text("s3.sse.kms.key.id", "", "KMS key ID", "The key for aws:kms.")
+            .text("s3.acl.canned", "", "Canned ACL", "An ACL such as bucket-owner-full-control.")
+            .flag("s3.object.tagging", false, "Tag objects", "Add the tags startOffset, endOffset and recordCount.")
+            .text(EXTRA_TAGS, "", "More tags", "Such as team:data,stage:test.", text -> Parsers.pairs(text, ",", ':'));
+    }
+
+    /** Reports a missing bucket at the start, and not only when the first batch is full. */
+    void checkBucket() {
+        try {
+            client.headBucket(request -> request.bucket(bucket()));
+        } catch (SdkException e) {
+            ConnectException error = S3Options.AWS.explain("find the bucket " + bucket(), e);
+            boolean isDenied = e instanceof S3Exception response && response.statusCode() == 403;
+            if (!isDenied && !(error instanceof RetriableException)) throw error; // Uploads need no s3:ListBucket.
+        }
+    }
+
+    @Override
+    public Map<String, String> metadata(String key) {
+        try {
+            return client.headObject(request -> request.bucket(bucket()).key(key)).metadata();
+        } catch (SdkException e) {
+            int status = e instanceof S3Exception response ? response.statusCode() : 0;
+            if (status == 403) LOG.info("Cannot read {}. To avoid duplicates after a crash, allow s3:GetObject.", key);
+            if (status == 403 || status == 404) return Map.of();
+            throw S3Options.AWS.explain("read the bucket " + bucket(), e);
+        }
+    }
+
+    @Override
+    public void put(Upload upload) throws IOException {
+        long size = upload.content().channel().size();
+        try {
+            if (size > settings.getInt("s3.part.size")) {
+                putInParts(upload, size);
+            } else {
+                client.putObject(request -> request.bucket(bucket()).key(upload.key()).metadata(upload.metadata())
+                    .acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
+                    .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload)), body(upload, 0, size));
+            }
+        } catch (SdkException e) {
+            throw S3Options.AWS.explain("write to the bucket " + bucket(), e);
+        }
+        LOG.info("Uploaded {} records to s3://{}/{}", upload.records(), bucket(), upload.key());
+    }
+
+    private void putInParts(Upload upload, long size) {
+        String key = upload.key();
+        String id = client.createMultipartUpload(request -> request.bucket(bucket()).key(key)
+            .metadata(upload.metadata()).acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
+            .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload))).uploadId();
+        try {
+            List<CompletedPart> parts = new ArrayList<>();
+            long partSize = settings.getInt("s3.part.size");
+            for (long start = 0; start < size; start += partSize) {
+                int number = parts.size() + 1;
+                String tag = client.uploadPart(part -> part.bucket(bucket()).key(key).uploadId(id).partNumber(number),
+                    body(upload, start, Math.min(partSize, size - start))).eTag();
+                parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
+            }
+            client.completeMultipartUpload(
+                request -> request.bucket(bucket()).key(key).uploadId(id).multipartUpload(all -> all.parts(parts)));
+        } catch (SdkException e) {
+            try {
+                client.abortMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id));
+            } catch (SdkException abortError) {
+                e.addSuppressed(abortError);
+            }
+            throw e;
+        }
+    }
+
+    private static RequestBody body(Upload upload, long start, long length) {
+        return RequestBody.fromContentProvider(() -> upload.content().input(start, length), length,
+            "application/octet-stream");
+    }
+
+    private String tags(Upload upload) {
+        if (!settings.getBoolean("s3.object.tagging")) return null;
+        String extra = Parsers.pairs(settings.getString(EXTRA_TAGS), ",", ':').stream()
+            .map(tag -> "&" + URLEncoder.encode(tag.getKey(), UTF_8) + "=" + URLEncoder.encode(tag.getValue(), UTF_8))
+            .collect(Collectors.joining());
+        return "startOffset=" + upload.firstOffset() + "&endOffset=" + upload.lastOffset() + "&recordCount="
+            + upload.records() + extra;
+    }
+
+    private String bucket() {
+        return settings.getString("s3.bucket.name");
+    }
+
+    private String optional(String key) {
+        return settings.has(key) ? settings.getString(key) : null;
+    }
+}
