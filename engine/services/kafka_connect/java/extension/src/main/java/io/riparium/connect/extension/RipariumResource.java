@@ -5,6 +5,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Feature;
+import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 /** The REST resources that Riparium's window and command line use in addition to Connect's own. */
 @Path("/riparium")
 @Produces(MediaType.APPLICATION_JSON)
-public final class RipariumResource {
+public final class RipariumResource implements Feature {
     record PreviewRequest(Map<String, String> config, String topic, List<Preview.Input> records) {}
 
     private static final int MAX_RECORDS = 1_000;
@@ -42,6 +44,12 @@ public final class RipariumResource {
         this.worker = worker;
         this.tasks = tasks;
         this.translator = translator;
+    }
+
+    /** Jersey warns about a registered instance that is only a resource. */
+    @Override
+    public boolean configure(FeatureContext context) {
+        return true;
     }
 
     @GET

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /** Applies {@link TranslationRules} to a connector configuration. It never removes a key. Any thread. */
@@ -104,6 +105,11 @@ final class Translator {
         List<String> unsecured = client.prefixes().stream().filter(prefix -> config.get(prefix + "security.protocol").isEmpty()).toList();
         boolean sameListener = !servers.isEmpty() && own.bootstrapServers().containsAll(servers);
         boolean sameBrokers = servers.stream().anyMatch(server -> isOnBrokerAddress(server, own));
+        if (own.isSecured() && (servers.isEmpty() || sameListener || sameBrokers)) {
+            // A configuration written for Amazon MSK has its own login, but relies on a public certificate authority.
+            client.prefixes().stream().filter(prefix -> !unsecured.contains(prefix)).forEach(prefix -> addSecurity(config, prefix,
+                    "ssl.truststore.", "The client under " + prefix + "* trusts the cluster's CA certificate."));
+        }
         if (servers.isEmpty() || own.isSecured() && !sameListener && sameBrokers && unsecured.equals(client.prefixes())) {
             config.set(client.bootstrapKey(), WorkerConfigProvider.reference("bootstrap.servers"),
                     client.bootstrapKey() + " was set to the worker's bootstrap servers.");
@@ -111,9 +117,17 @@ final class Translator {
             return;
         }
         String notice = "The clients under " + String.join("* and ", unsecured) + "* use the worker's security settings.";
-        for (String prefix : unsecured) {
-            own.securityReferences().forEach((key, reference) -> config.setIfMissing(prefix + key, reference, notice));
-        }
+        unsecured.forEach(prefix -> addSecurity(config, prefix, "", notice));
+    }
+
+    /** Adds the worker's settings that start with {@code selection}. A store that the user has configured is left alone. */
+    private void addSecurity(Translation config, String prefix, String selection, String notice) {
+        List<String> usersStores = Stream.of("ssl.truststore.", "ssl.keystore.").filter(store -> !config.keysUnder(prefix + store).isEmpty()).toList();
+        worker.connection().securityReferences().forEach((key, reference) -> {
+            if (key.startsWith(selection) && usersStores.stream().noneMatch(key::startsWith)) {
+                config.setIfMissing(prefix + key, reference, notice);
+            }
+        });
     }
 
     /** Each local broker has its own address for all its listeners, whereas unrelated clusters can share localhost. */
