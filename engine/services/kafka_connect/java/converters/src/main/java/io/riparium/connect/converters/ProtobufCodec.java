@@ -1,0 +1,68 @@
+package io.riparium.connect.converters;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.utils.ByteUtils;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.errors.DataException;
+
+/** A message of one file, after the path of indexes that selects its type. Length and indexes are zigzag varints. */
+final class ProtobufCodec implements Codec {
+    private record ReaderKey(Descriptor type, Integer version) {}
+
+    private final FileDescriptor file;
+    private final Map<ReaderKey, ProtobufReader> readers = new HashMap<>();
+
+    ProtobufCodec(FileDescriptor file) {
+        this.file = file;
+    }
+
+    @Override
+    public String recordName() {
+        return at(file.getMessageTypes(), 0).getFullName();
+    }
+
+    /** Writes the top-level message that has the schema's name, or else the first. */
+    @Override
+    public void write(Schema schema, Object value, ByteArrayOutputStream out) throws IOException {
+        Descriptor type = file.getMessageTypes().stream().filter(message -> schema != null && message.getFullName().equals(schema.name()))
+                .findFirst().orElse(at(file.getMessageTypes(), 0));
+        DataOutputStream indexes = new DataOutputStream(out);
+        if (type.getIndex() > 0) { // The path [0] is abbreviated to one zero.
+            ByteUtils.writeVarint(1, indexes);
+        }
+        ByteUtils.writeVarint(type.getIndex(), indexes);
+        ProtobufValueWriter.message(type, value).writeTo(out);
+    }
+
+    @Override
+    public SchemaAndValue read(ByteBuffer payload, Integer version) throws IOException {
+        int length = ByteUtils.readVarint(payload);
+        if (length < 0) {
+            throw new DataException("The record's message indexes are malformed.");
+        }
+        Descriptor type = at(file.getMessageTypes(), length == 0 ? 0 : ByteUtils.readVarint(payload));
+        for (int depth = 1; depth < length; depth++) {
+            type = at(type.getNestedTypes(), ByteUtils.readVarint(payload));
+        }
+        return readers.computeIfAbsent(new ReaderKey(type, version), key -> new ProtobufReader(key.type(), version))
+                .read(DynamicMessage.parseFrom(type, Utils.toArray(payload)));
+    }
+
+    private static Descriptor at(List<Descriptor> types, int index) {
+        if (index < 0 || index >= types.size()) {
+            throw new DataException("The schema has no message with the index " + index + ".");
+        }
+        return types.get(index);
+    }
+}

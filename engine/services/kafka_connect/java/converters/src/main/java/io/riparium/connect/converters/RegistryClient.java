@@ -1,0 +1,84 @@
+package io.riparium.connect.converters;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.connect.errors.DataException;
+
+/** The operations of Confluent's Schema Registry API that converters need, for one schema type. Errors are those of {@link RegistryHttp}. */
+final class RegistryClient {
+    private static final int MAX_REFERENCES = 500;
+    private final RegistryHttp http;
+    private final String type, readQuery, writeQuery;
+
+    RegistryClient(RegistryConfig config, String type) {
+        this.type = type;
+        http = new RegistryHttp(config);
+        readQuery = type.equals("PROTOBUF") ? "?format=serialized" : "";
+        writeQuery = config.getBoolean(RegistryConfig.NORMALIZE) ? "?normalize=true" : "";
+    }
+
+    int register(String subject, String text) {
+        return post(subjectPath(subject) + "/versions", text);
+    }
+
+    int lookUp(String subject, String text) {
+        return post(subjectPath(subject), text);
+    }
+
+    int latestId(String subject) {
+        return http.request(subjectPath(subject) + "/versions/latest", null).required("id").asInt();
+    }
+
+    RegistrySchema schema(int id) {
+        JsonNode schema = http.request("/schemas/ids/" + id + readQuery, null);
+        String actualType = schema.path("schemaType").asText("AVRO");
+        if (!actualType.equals(type)) {
+            throw new DataException("Schema %d has the type %s, not %s. Use the converter for %2$s.".formatted(id, actualType, type));
+        }
+        Map<String, String> references = new LinkedHashMap<>();
+        addReferences(schema, references, new HashSet<>());
+        return new RegistrySchema(schema.required("schema").asText(), references);
+    }
+
+    /** Returns the schema's version in each subject that has it, or nothing if the registry does not tell. */
+    Map<String, Integer> versions(int id) {
+        try {
+            Map<String, Integer> versions = new HashMap<>();
+            http.request("/schemas/ids/" + id + "/versions", null)
+                    .forEach(use -> versions.put(use.path("subject").asText(), use.path("version").asInt()));
+            return versions;
+        } catch (DataException e) {
+            return Map.of();
+        }
+    }
+
+    private void addReferences(JsonNode schema, Map<String, String> texts, Set<String> visited) {
+        for (JsonNode reference : schema.path("references")) {
+            String name = reference.path("name").asText();
+            if (!visited.add(name)) {
+                continue;
+            }
+            if (visited.size() > MAX_REFERENCES) {
+                throw new DataException("The schema has more than " + MAX_REFERENCES + " references.");
+            }
+            String path = subjectPath(reference.path("subject").asText()) + "/versions/" + reference.path("version").asInt();
+            JsonNode target = http.request(path + (readQuery.isEmpty() ? "?" : readQuery + "&") + "deleted=true", null);
+            addReferences(target, texts, visited);
+            texts.put(name, target.required("schema").asText());
+        }
+    }
+
+    private int post(String path, String text) {
+        return http.request(path + writeQuery, Map.of("schemaType", type, "schema", text)).required("id").asInt();
+    }
+
+    private static String subjectPath(String subject) {
+        return "/subjects/" + URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+}

@@ -1,0 +1,140 @@
+package io.riparium.connect.converters;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.cache.Cache;
+import org.apache.kafka.common.cache.LRUCache;
+import org.apache.kafka.connect.components.Versioned;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.storage.Converter;
+
+/**
+ * A converter with Confluent's wire format: a zero byte, the schema ID in four bytes, and the payload. Any thread. Bad data
+ * throws DataException. Source: https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/.
+ */
+public abstract class RegistryConverter implements Converter, Versioned {
+    private record WriterKey(String topic, Schema schema) {}
+
+    private record Writer(int id, Codec codec, long expiryMs) {}
+
+    private record Reader(Codec codec, Map<String, Integer> versions) {}
+
+    static final int CACHE_SIZE = 1_000;
+    private static final byte MAGIC = 0;
+    private static final int HEADER_BYTES = 5;
+
+    private final String type;
+    private final Cache<WriterKey, Writer> writers = new LRUCache<>(CACHE_SIZE);
+    private final Cache<Integer, Reader> readers = new LRUCache<>(CACHE_SIZE);
+    private RegistryConfig config;
+    private RegistryClient registry;
+    private SubjectStrategy strategy;
+    private boolean isKey;
+
+    RegistryConverter(String type) {
+        this.type = type;
+    }
+
+    /** Returns the text to register for a Connect schema, which is null for schemaless data. */
+    abstract String derive(Schema schema, RegistryConfig settings);
+
+    abstract Codec compile(RegistrySchema schema, RegistryConfig settings) throws IOException;
+
+    @Override
+    public String version() {
+        return "1.0.0";
+    }
+
+    @Override
+    public synchronized void configure(Map<String, ?> settings, boolean forKeys) {
+        config = new RegistryConfig(config(), settings, System.getenv());
+        registry = new RegistryClient(config, type);
+        strategy = config.subjectStrategy(forKeys);
+        isKey = forKeys;
+    }
+
+    @Override
+    public synchronized byte[] fromConnectData(String topic, Schema schema, Object value) {
+        if (value == null) {
+            return null;
+        }
+        try {
+            WriterKey key = new WriterKey(topic, schema);
+            Writer writer = writers.get(key);
+            if (writer == null || System.currentTimeMillis() >= writer.expiryMs()) {
+                writer = createWriter(topic, schema);
+                writers.put(key, writer);
+            }
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            out.write(ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putInt(writer.id()).array());
+            writer.codec().write(schema, value, out);
+            return out.toByteArray();
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            throw failure("serialize", topic, e);
+        }
+    }
+
+    @Override
+    public synchronized SchemaAndValue toConnectData(String topic, byte[] bytes) {
+        if (bytes == null) {
+            return SchemaAndValue.NULL;
+        }
+        try {
+            ByteBuffer buffer = ByteBuffer.wrap(bytes);
+            if (bytes.length < HEADER_BYTES || buffer.get() != MAGIC) {
+                throw new DataException("Unknown magic byte: the data was not written with a schema registry. Set "
+                        + part() + ".converter to a converter that matches it, such as JsonConverter or StringConverter.");
+            }
+            Reader reader = reader(buffer.getInt());
+            String subject = strategy.subject(topic, isKey, Objects.requireNonNullElse(reader.codec().recordName(), ""));
+            return reader.codec().read(buffer, reader.versions().get(subject));
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            throw failure("deserialize", topic, e);
+        }
+    }
+
+    private Writer createWriter(String topic, Schema schema) throws IOException {
+        boolean registers = config.getBoolean(RegistryConfig.AUTO_REGISTER);
+        int fixedId = config.getInt(RegistryConfig.USE_ID);
+        if (!registers && fixedId >= 0) {
+            return new Writer(fixedId, reader(fixedId).codec(), Long.MAX_VALUE);
+        }
+        if (!registers && config.getBoolean(RegistryConfig.USE_LATEST)) {
+            int id = registry.latestId(strategy.subject(topic, isKey, schema == null ? null : schema.name()));
+            long ttlMs = config.getInt(RegistryConfig.LATEST_TTL) * 1_000L;
+            return new Writer(id, reader(id).codec(), ttlMs < 0 ? Long.MAX_VALUE : System.currentTimeMillis() + ttlMs);
+        }
+        String text = derive(schema, config);
+        Codec codec = compile(new RegistrySchema(text, Map.of()), config);
+        String subject = strategy.subject(topic, isKey, codec.recordName());
+        return new Writer(registers ? registry.register(subject, text) : registry.lookUp(subject, text), codec, Long.MAX_VALUE);
+    }
+
+    private Reader reader(int id) throws IOException {
+        Reader reader = readers.get(id);
+        if (reader == null) {
+            reader = new Reader(compile(registry.schema(id), config), registry.versions(id));
+            readers.put(id, reader);
+        }
+        return reader;
+    }
+
+    private String part() {
+        return isKey ? "key" : "value";
+    }
+
+    private ConnectException failure(String action, String topic, Throwable cause) {
+        if (cause instanceof RetriableException outage) {
+            return outage;
+        }
+        return new DataException("%s failed to %s a %s of topic %s.".formatted(getClass().getSimpleName(), action, part(), topic),
+                cause instanceof StackOverflowError ? new DataException("The data or its schema is nested too deeply.") : cause);
+    }
+}
