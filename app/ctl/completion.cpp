@@ -11,7 +11,8 @@
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
 #include "aws/sdk/credentials.h"
-#include "services/components/catalogue.h"
+#include "services/components/installer.h"
+#include "services/kafka_connect/plugins/plugin_store.h"
 #include "session/contexts/context_store.h"
 
 #include <algorithm>
@@ -161,6 +162,10 @@ void add_values(const Invocation& call, std::string_view word, Candidates& candi
     case Completion::component_names:
         for (const components::Component& component : components::catalogue())
             candidates.add(component.name, component.summary);
+        return;
+    case Completion::plugin_names:
+        for (const auto& plugin : kafka_connect::PluginStore(components::default_cache_folder()).list())
+            candidates.add(plugin.name, plugin.title);
         return;
     case Completion::aws_profiles:
         for (const std::string& profile : sdk::profile_names()) candidates.add(profile);

@@ -46,6 +46,7 @@ constexpr std::array kinds{
     ValueKind{"DIR", "a folder", Completion::folders},
     ValueKind{"PATH", "a cluster file, a data folder or an AWS account folder", Completion::files},
     ValueKind{"COMPONENT", "a name from 'components list'", Completion::component_names},
+    ValueKind{"PLUGIN", "a name from 'plugin list'", Completion::plugin_names},
     ValueKind{"FUNCTION", "the name or ARN of a Lambda function", Completion::nothing},
     ValueKind{"STREAM", "the name of a Firehose stream", Completion::nothing},
     ValueKind{"PREFIX", "the start of an S3 key", Completion::nothing},

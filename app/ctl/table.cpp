@@ -19,7 +19,8 @@ const std::vector<Command>& commands() {
               node_commands,          fault_commands,       fault_rule_commands,   certificate_commands,
               client_config_commands, key_commands,         metrics_commands,      cost_commands,
               logs_commands,          capture_commands,     function_commands,     mapping_commands,
-              firehose_commands,      components_commands,  completion_commands,   help_commands})
+              firehose_commands,      components_commands,  plugin_commands,       completion_commands,
+              help_commands})
             for (Command& command : family()) table.push_back(std::move(command));
         for (Command& command : table)
             if ((command.target == Target::brokers || command.target == Target::any_cluster) &&

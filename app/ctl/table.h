@@ -46,6 +46,7 @@ Commands cluster_commands();
 Commands default_port_commands();
 Commands completion_commands();
 Commands components_commands();
+Commands plugin_commands();
 Commands config_commands();
 Commands consume_commands();
 Commands document_commands();

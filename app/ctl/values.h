@@ -23,6 +23,7 @@ struct ValueKind {
         contexts,
         aws_profiles,
         component_names,
+        plugin_names,
         settings
     } completion;
 };

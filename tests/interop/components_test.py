@@ -49,7 +49,7 @@ class ComponentsTest(unittest.TestCase):
         return message
 
     def test_list_shows_the_pinned_version_and_writes_nothing(self):
-        [component] = json.loads(self.components('list', '-o', 'json').stdout)
+        component = json.loads(self.components('list', '-o', 'json').stdout)[0]
         self.assertIn(f'ministack=={component["version"]} ', LOCK.read_text())
         size = sum(int(line.split()[-1]) for line in LOCK.read_text().splitlines()[1:])
         self.assertAlmostEqual(component['downloadBytes'], size, delta=1e6)

@@ -1,4 +1,4 @@
-riparium_library(components LINKS riparium_base PRIVATE_LINKS riparium_storage riparium_security)
+riparium_library(components LINKS riparium_base PRIVATE_LINKS riparium_storage riparium_security PkgConfig::ARCHIVE)
 riparium_cold(riparium_components -Og)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS aws_emulator/requirements.txt aws_emulator/launcher.py)
@@ -6,3 +6,12 @@ file(READ aws_emulator/requirements.txt requirements)
 file(READ aws_emulator/launcher.py launcher)
 configure_file(embedded_files.cpp.in embedded_files.cpp @ONLY)
 target_sources(riparium_components PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
+
+# The lock files and the Java sources of all services.
+get_filename_component(services .. ABSOLUTE)
+file(GLOB_RECURSE java_files CONFIGURE_DEPENDS RELATIVE "${services}" "${services}/*/locks/*.lock" "${services}/*/java/*/src/main/*")
+list(TRANSFORM java_files PREPEND "${services}/" OUTPUT_VARIABLE java_paths)
+set(embedded_java "${CMAKE_CURRENT_BINARY_DIR}/embedded_java.cpp")
+add_custom_command(OUTPUT "${embedded_java}" DEPENDS ${java_paths} embed_java.cmake WORKING_DIRECTORY "${services}" VERBATIM
+                   COMMAND "${CMAKE_COMMAND}" "-DFILES=${java_files}" "-DOUTPUT=${embedded_java}" -P components/embed_java.cmake)
+target_sources(riparium_components PRIVATE "${embedded_java}")

@@ -7,7 +7,7 @@
 namespace components {
 
 CacheLayout::CacheLayout(const Component& component, const std::filesystem::path& cache)
-    : root(cache / component.name),
+    : root(cache / component.name), work(root / "work"),
       installation(root / fmt::format("{}-{:08x}", component.version,
                                       base::crc32c(base::as_bytes(component.requirements)))),
       packages(installation / "packages"), python_file(installation / "python"),

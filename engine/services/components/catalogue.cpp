@@ -1,14 +1,19 @@
 #include "services/components/catalogue.h"
 
 #include "services/components/embedded_files.h"
+#include "services/components/jars/java_package.h"
 
 namespace components {
 
 std::span<const Component> catalogue() {
+    static const std::int64_t connect_bytes = embedded_package(connect_worker).download_bytes();
     static const Component all[] = {
         {aws_emulator, "MiniStack", "1.5.33", "MIT (its libraries: MIT, BSD, Apache-2.0, PSF-2.0)",
          "S3, EC2, Lambda functions, Kinesis, SQS, SNS and DynamoDB behind the AWS endpoint", 21'000'000,
          60'000'000, aws_emulator_requirements},
+        {connect_worker, "Apache Kafka Connect", connect_version, connect_licence,
+         "Workers for connectors and MSK Connect", connect_bytes, connect_bytes, "",
+         "kafka_connect/java/extension"},
     };
     return all;
 }

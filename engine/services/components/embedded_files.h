@@ -1,10 +1,19 @@
-// The files of aws_emulator/, compiled into the program. Private to engine/services/components.
+// Text files that are compiled into the program. Private to engine/services/components.
 #pragma once
 
+#include <span>
 #include <string_view>
 
 namespace components {
 
+/// The files of aws_emulator/.
 extern const std::string_view aws_emulator_requirements, aws_emulator_launcher;
+
+struct EmbeddedFile {
+    std::string_view path; ///< Relative to engine/services.
+    std::string_view content;
+};
+/// The lock files and the Java sources of all services.
+extern const std::span<const EmbeddedFile> java_files;
 
 } // namespace components

@@ -6,12 +6,12 @@
 #include "services/components/cache_layout.h"
 #include "services/components/child_process.h"
 #include "services/components/descriptor.h"
+#include "services/components/jars/files.h"
+#include "services/components/jars/package_builder.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <fstream>
-#include <sstream>
 #include <sys/file.h>
 #include <thread>
 
@@ -33,10 +33,6 @@ print(sys.executable)
 print("%d.%d" % sys.version_info[:2])
 )py";
 constexpr int python_too_old = 10, pip_missing = 11;
-
-base::Error install_error(std::string message) {
-    return {kafka::ErrorCode::unknown_server_error, std::move(message)};
-}
 
 /// Returns an empty descriptor and sets errno on failure. EWOULDBLOCK means that the lock is held.
 Descriptor try_lock(const fs::path& path) {
@@ -73,9 +69,8 @@ bool is_downloaded(const Requirement& requirement, const fs::path& wheels) {
     const std::string prefix = fmt::format("{}-{}-", requirement.name, requirement.version);
     for (const fs::directory_entry& wheel : fs::directory_iterator(wheels)) {
         if (!base::lower_case(wheel.path().filename().string()).starts_with(prefix)) continue;
-        std::ostringstream content;
-        content << std::ifstream(wheel.path(), std::ios::binary).rdbuf();
-        const auto digest = security::hash(security::Digest::sha256, base::as_bytes(content.view()));
+        const std::string content = file_content(wheel.path());
+        const auto digest = security::hash(security::Digest::sha256, base::as_bytes(content));
         if (requirement.line.find(fmt::format("{:02x}", fmt::join(digest, ""))) != std::string::npos)
             return true;
         fs::remove(wheel.path());
@@ -108,17 +103,12 @@ std::string explain_pip_failure(const ProcessResult& result, const fs::path& fol
 }
 
 /// One attempt, under the install lock. Its methods throw fs::filesystem_error.
-class Installation {
+class PipInstallation {
 public:
-    Installation(const Component& component, const CacheLayout& layout, std::stop_token stop)
-        : component_(component), layout_(layout), work_(layout.root / "work"), stop_(std::move(stop)) {}
-    ~Installation() {
-        std::error_code ignored;
-        fs::remove_all(work_, ignored);
-    }
+    PipInstallation(const Component& component, const CacheLayout& layout, std::stop_token stop)
+        : component_(component), layout_(layout), work_(layout.work), stop_(std::move(stop)) {}
 
-    base::Result<> run(const std::function<void(const InstallProgress&)>& on_progress) {
-        fs::remove_all(work_);
+    base::Result<> run(const ProgressCallback& on_progress) {
         fs::create_directories(work_ / "tmp");
         on_progress({"Looking for Python", 0});
         if (const auto found = find_python(); !found) return found;
@@ -204,6 +194,18 @@ private:
     std::stop_token stop_;
 };
 
+base::Result<> install_java_component(const Component& component, const fs::path& cache,
+                                      const ProgressCallback& on_progress, const std::stop_token& stop) {
+    const PackageStore store(component, cache);
+    const JavaPackage package = embedded_package(component.name, component.java_module);
+    if (store.is_built(package)) return {};
+    const auto java = find_java(stop);
+    if (!java) return java.error();
+    return with_install_lock(component, cache, on_progress, stop, [&] {
+        return PackageBuilder(store, *java, on_progress, stop).build(package, {});
+    });
+}
+
 } // namespace
 
 fs::path default_cache_folder() {
@@ -214,35 +216,48 @@ fs::path default_cache_folder() {
 }
 
 bool is_installed(const Component& component, const fs::path& cache) {
-    return !cache.empty() && ::access(CacheLayout(component, cache).python_file.c_str(), F_OK) == 0;
+    if (cache.empty()) return false;
+    if (!component.java_module.empty())
+        return PackageStore(component, cache).is_installed(embedded_package(component.name));
+    return ::access(CacheLayout(component, cache).python_file.c_str(), F_OK) == 0;
 }
 
-base::Result<> install(const Component& component, const fs::path& cache,
-                       const std::function<void(const InstallProgress&)>& on_progress,
+base::Result<> install(const Component& component, const fs::path& cache, const ProgressCallback& on_progress,
                        const std::stop_token& stop) {
+    if (!component.java_module.empty()) return install_java_component(component, cache, on_progress, stop);
+    if (is_installed(component, cache)) return {};
+    return with_install_lock(component, cache, on_progress, stop, [&]() -> base::Result<> {
+        if (is_installed(component, cache)) return {};
+        const CacheLayout layout(component, fs::absolute(cache));
+        return PipInstallation(component, layout, stop).run(progress_range(on_progress, 0, 1));
+    });
+}
+
+base::Result<> with_install_lock(const Component& component, const fs::path& cache,
+                                 const ProgressCallback& on_progress, const std::stop_token& stop,
+                                 const std::function<base::Result<>()>& change) {
     if (cache.empty()) return install_error("There is no home folder to install into. Set XDG_CACHE_HOME.");
-    const auto report = [&](const InstallProgress& progress) {
-        if (on_progress) on_progress(progress);
-    };
     const base::Error cancelled =
         install_error("The installation was cancelled. Finished downloads are kept.");
+    const CacheLayout layout(component, cache);
+    Descriptor lock;
+    base::Result<> result;
     try {
-        const CacheLayout layout(component, fs::absolute(cache));
         fs::create_directories(cache);
         if (const auto made = storage::make_private_folder(cache); !made) return made;
-        Descriptor lock;
         while (!(lock = try_lock(layout.install_lock))) {
             if (errno != EWOULDBLOCK) return folder_error(cache, {errno, std::generic_category()});
-            report({"Waiting for another installation", 0});
+            if (on_progress) on_progress({"Waiting for another installation", 0});
             if (stop.stop_requested()) return cancelled;
             std::this_thread::sleep_for(std::chrono::milliseconds(100));
         }
-        if (is_installed(component, cache)) return {};
-        const auto installed = Installation(component, layout, stop).run(report);
-        return !installed && stop.stop_requested() ? cancelled : installed;
+        fs::remove_all(layout.work);
+        result = change();
     } catch (const fs::filesystem_error& error) {
-        return folder_error(cache, error.code());
+        result = folder_error(cache, error.code());
     }
+    if (std::error_code ignored; lock) fs::remove_all(layout.work, ignored);
+    return !result && stop.stop_requested() ? cancelled : result;
 }
 
 base::Result<> remove(const Component& component, const fs::path& cache) {
@@ -257,9 +272,11 @@ base::Result<> remove(const Component& component, const fs::path& cache) {
     if (!install_lock) return refusal("it is being installed. Cancel the installation first.");
     const Descriptor use_lock = try_lock(layout.use_lock);
     if (!use_lock) return refusal("it is running. Stop each Riparium process that uses it, then try again.");
-    // This file goes first, so that an interrupted removal does not look like an installation.
-    fs::remove(layout.python_file, error);
-    if (!error) fs::remove_all(layout.root, error);
+    // The rename keeps an interrupted removal from looking like an installation.
+    const fs::path removed = layout.root.string() + ".removed";
+    fs::remove_all(removed, error);
+    if (!error) fs::rename(layout.root, removed, error);
+    if (!error) fs::remove_all(removed, error);
     if (error) return folder_error(layout.root, error);
     return {};
 }

@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 #include "services/components/catalogue.h"
+#include "services/components/progress.h"
 
 #include <filesystem>
 #include <functional>
@@ -15,19 +16,19 @@ namespace components {
 /// $XDG_CACHE_HOME/riparium/components.
 std::filesystem::path default_cache_folder();
 
-struct InstallProgress {
-    std::string step;    ///< Such as "Downloading botocore".
-    double fraction = 0; ///< From 0 to 1.
-};
-
 /// Whether the pinned version is completely installed. It only reads one file's metadata.
 bool is_installed(const Component& component, const std::filesystem::path& cache);
 /// Downloads the pinned version and verifies its checksums. After a failure or a stop, nothing is half
 /// installed, and the next call reuses what was downloaded. An error has the cause and the next step.
 base::Result<> install(const Component& component, const std::filesystem::path& cache,
-                       const std::function<void(const InstallProgress&)>& on_progress,
-                       const std::stop_token& stop);
+                       const ProgressCallback& on_progress, const std::stop_token& stop);
 /// Fails while any process runs the component.
 base::Result<> remove(const Component& component, const std::filesystem::path& cache);
+
+/// Waits until no other installation of the component runs, and then calls `change`. A
+/// std::filesystem::filesystem_error from `change` becomes the error. `on_progress` may be empty.
+base::Result<> with_install_lock(const Component& component, const std::filesystem::path& cache,
+                                 const ProgressCallback& on_progress, const std::stop_token& stop,
+                                 const std::function<base::Result<>()>& change);
 
 } // namespace components

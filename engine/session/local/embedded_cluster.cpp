@@ -6,6 +6,7 @@
 #include "session/local/services/local_admin_service.h"
 #include "session/local/services/local_schema_service.h"
 #include "session/local/services/monitoring_service.h"
+#include "session/local/services/plugin_service.h"
 #include "session/local/services/schema_registry_service.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/services/topology_service.h"
@@ -24,9 +25,10 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,   &account,  &security, &local_admin, &local_schemas, &document,
-                            &monitoring,   &faults,   &topology, &restarts,    &static_config, &workload,
-                            &default_port, &registry, &history,  &ipc};
+        cluster.services = {&encryption,    &account,    &security,     &local_admin, &local_schemas,
+                            &document,      &monitoring, &faults,       &topology,    &restarts,
+                            &static_config, &workload,   &default_port, &registry,    &plugins,
+                            &history,       &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -56,6 +58,7 @@ struct EmbeddedCluster::Services {
     RollingRestartService restarts{cluster, {approvals, encryption, account, security, faults}};
     StaticConfigService static_config{cluster, restarts};
     WorkloadService workload{cluster, security};
+    PluginService plugins{cluster};
     DefaultPortService default_port{cluster};
     SchemaRegistryService registry{cluster, security, local_admin, schema_client};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};

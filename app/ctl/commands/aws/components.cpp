@@ -30,13 +30,14 @@ int components_list(const Invocation& call) {
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 
-/// Ctrl+C needs no handler: pip ends with this process, and the next attempt cleans up.
+/// Ctrl+C needs no handler: child processes end with this process, and the next attempt cleans up.
 base::Result<> install_with_progress(const components::Component& component,
                                      const std::filesystem::path& cache) {
-    std::cerr << fmt::format("Installing {} {} into {}\nSize: {} to download, {} on disk\nLicence: {}\n",
-                             component.program, component.version, cache.string(),
-                             approximate_megabytes(component.download_bytes),
-                             approximate_megabytes(component.installed_bytes), component.licence);
+    if (!components::is_installed(component, cache))
+        std::cerr << fmt::format("Installing {} {} into {}\nSize: {} to download, {} on disk\nLicence: {}\n",
+                                 component.program, component.version, cache.string(),
+                                 approximate_megabytes(component.download_bytes),
+                                 approximate_megabytes(component.installed_bytes), component.licence);
     ProgressLine line;
     const auto show = [&](const components::InstallProgress& progress) {
         line.update(fmt::format("{:3.0f}% {}", progress.fraction * 100, progress.step));
@@ -53,9 +54,8 @@ int components_change(const Invocation& call) {
     const bool installs = call.command_name == "components install";
     const bool was_installed = components::is_installed(*component, cache);
     // A removal also deletes the downloads of an unfinished installation.
-    const auto result = !installs       ? components::remove(*component, cache)
-                        : was_installed ? base::Result<>()
-                                        : install_with_progress(*component, cache);
+    const auto result =
+        installs ? install_with_progress(*component, cache) : components::remove(*component, cache);
     if (!result) return report_failure(result.error().detail);
     if (call.wants_json()) return print_json(components::describe(*component, installs));
     if (installs == was_installed)
@@ -74,12 +74,13 @@ Commands components_commands() {
          "  ripariumctl components list"},
         {section::other, "components install", "COMPONENT", "Download and install a component", Target::no_cluster, components_change,
          {output_option},
-         "Prints the size and the licence, then downloads pinned versions and verifies their checksums. It needs Python 3.10 or later with pip, "
-         "and uses pip's proxy and mirror settings. It does not need root. After Ctrl+C or a failure, run it again to resume.\n"
+         "Prints the size and the licence, then downloads pinned versions and verifies their checksums. aws-emulator needs Python 3.10 or later with pip, "
+         "and uses pip's proxy and mirror settings. connect needs Java 17 or later and Maven, and uses those in ~/.m2/settings.xml. "
+         "It does not need root. After Ctrl+C or a failure, run it again to resume.\n"
          "  ripariumctl components install aws-emulator"},
         {section::other, "components remove", "COMPONENT", "Delete a component and its downloads", Target::no_cluster, components_change,
          {output_option},
-         "Fails while the component is running. Its data, such as S3 objects, stays in the AWS account's folder.\n"
+         "Fails while the component is running. Its data, such as S3 objects, stays in the AWS account's folder. Removing connect also deletes its plugins.\n"
          "  ripariumctl components remove aws-emulator"},
     };
 }

@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <memory>
+#include <stop_token>
 #include <vector>
 
 namespace kafka_connect {
@@ -23,8 +24,10 @@ struct Installation {
 };
 
 /// Fails with RESOURCE_NOT_FOUND if the component `connect` is not installed, and with another code if there
-/// is no suitable Java. An error has the next step.
-base::Result<Installation> open_installation(const std::filesystem::path& cache);
+/// is no suitable Java. An error has the next step. After an update of Riparium, it first compiles the
+/// changed Java sources, which takes seconds and needs no network.
+base::Result<Installation> open_installation(const std::filesystem::path& cache,
+                                             const std::stop_token& stop = {});
 
 /// Changes whenever the worker or a plugin is installed or removed. It is cheap enough to call every second.
 std::string installation_revision(const std::filesystem::path& cache);

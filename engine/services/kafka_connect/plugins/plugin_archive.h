@@ -12,11 +12,11 @@ namespace kafka_connect {
 
 struct PluginContents {
     std::vector<std::string> connector_classes;
-    int java_version = 0; ///< The oldest Java release that can load its plugin classes.
+    int java_version = 0; ///< The oldest Java release that can load its plugin classes. 0 if it has none.
 };
 
-/// Creates `folder` from a JAR, ZIP or tar.gz file, and adds missing service manifests (KIP-898). A corrupt,
-/// oversized or path-traversing archive leaves nothing behind, and the error has the next step.
+/// Creates or replaces `folder` from a JAR, ZIP or tar.gz file, and adds missing service manifests (KIP-898).
+/// A corrupt, oversized or path-traversing archive leaves nothing behind, and the error has the next step.
 base::Result<PluginContents> unpack_plugin(const std::filesystem::path& archive,
                                            const std::filesystem::path& folder, const std::stop_token& stop);
 

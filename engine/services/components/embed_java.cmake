@@ -1,0 +1,10 @@
+# Script: writes OUTPUT, a C++ source with the text of FILES, whose paths are relative to the working directory.
+set(rows "")
+foreach(path ${FILES})
+    file(READ "${path}" content)
+    string(APPEND rows "{\"${path}\"sv, R\"embedded(${content})embedded\"sv},\n")
+endforeach()
+file(WRITE "${OUTPUT}" "#include \"services/components/embedded_files.h\"
+using namespace std::literals;
+static constexpr components::EmbeddedFile files[] = {\n${rows}};
+constinit const std::span<const components::EmbeddedFile> components::java_files = files;\n")
