@@ -3,6 +3,8 @@ package io.riparium.connect.common;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -37,9 +39,7 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
     }
 
     public <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C client(B builder, Settings settings) {
-        String region = settings.has(regionKey) ? settings.getString(regionKey)
-            : System.getenv().getOrDefault("AWS_REGION", "us-east-1");
-        builder.region(Region.of(region.toLowerCase(Locale.ROOT).replace('_', '-')));
+        builder.region(Region.of(region(settings)));
         if (settings.has(endpointKey)) builder.endpointOverride(Parsers.url(settings.getString(endpointKey)));
         builder.credentialsProvider(settings.has(ACCESS_KEY)
             ? StaticCredentialsProvider.create(
@@ -63,6 +63,12 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
                 + ACCESS_KEY + " and " + secretKey + ".");
         }
         return new ConnectException(failed + error.getMessage() + ". Check " + endpointKey + ".", error);
+    }
+
+    private String region(Settings settings) {
+        if (settings.has(regionKey)) return settings.getString(regionKey).toLowerCase(Locale.ROOT).replace('_', '-');
+        Matcher inUrl = Pattern.compile("\\.([a-z-]+-\\d)\\.amazonaws\\.com").matcher(settings.raw(endpointKey, ""));
+        return inUrl.find() ? inUrl.group(1) : System.getenv().getOrDefault("AWS_REGION", "us-east-1");
     }
 
     private ConnectException explainResponse(String failed, AwsServiceException error) {

@@ -1,9 +1,11 @@
 package io.riparium.connect.common;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.Config;
@@ -23,7 +25,7 @@ public final class Options {
     private record Unsupported(String key, String allowedValue, String fix) {
         boolean rejects(String name, String value) {
             boolean matches = key.endsWith(".") ? name.startsWith(key) : name.equals(key);
-            return matches && value != null && !value.isBlank() && !value.trim().equalsIgnoreCase(allowedValue);
+            return matches && !value.isBlank() && !value.trim().equalsIgnoreCase(allowedValue);
         }
     }
 
@@ -124,7 +126,8 @@ public final class Options {
         return new ConfigDef(definition);
     }
 
-    public Config validate(Map<String, String> config) {
+    public Config validate(Map<String, String> given) {
+        Map<String, String> config = withoutNulls(given);
         Map<String, ConfigValue> values = new LinkedHashMap<>(definition.validateAll(config));
         if (values.values().stream().allMatch(value -> value.errorMessages().isEmpty())) {
             Settings settings = new Settings(definition, config);
@@ -146,7 +149,13 @@ public final class Options {
         for (ConfigValue value : validate(config).configValues()) {
             if (!value.errorMessages().isEmpty()) throw new ConfigException(value.errorMessages().get(0));
         }
-        return new Settings(definition, config);
+        return new Settings(definition, withoutNulls(config));
+    }
+
+    private static Map<String, String> withoutNulls(Map<String, String> config) {
+        Map<String, String> result = new HashMap<>(config);
+        result.values().removeIf(Objects::isNull);
+        return result;
     }
 
     private Options define(String key, Type type, Object fallback, ConfigDef.Validator validator, Choices choices,
