@@ -590,7 +590,7 @@ const std::vector<Scene>& scenes() {
         std::vector<Scene> joined;
         for (const auto& family : {homeScenes(), topicScenes(), pageScenes(), securityScenes(),
                                    monitoringScenes(), accountScenes(), externalScenes(), migrationScenes(),
-                                   pipelineScenes(), schemaScenes(), dialogScenes()})
+                                   pipelineScenes(), schemaScenes(), connectorScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

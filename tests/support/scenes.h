@@ -20,6 +20,8 @@ const std::vector<Scene>& scenes();
 std::vector<Scene> externalScenes();
 /// The part of scenes() that shows the schema registry.
 std::vector<Scene> schemaScenes();
+/// The part of scenes() that shows Kafka Connect.
+std::vector<Scene> connectorScenes();
 
 /// Processes events and responses until the window is up to date.
 void settle(WindowFixture& fixture);

@@ -13,6 +13,7 @@
 #include "api/rows/layout.h"
 #include "api/session.h"
 #include "services/metrics/alarms.h"
+#include "support/scripted_connect.h"
 #include "support/scripted_schemas.h"
 
 #include <functional>
@@ -75,6 +76,11 @@ public:
     void set_schema_registry(api::SchemaRegistryRow row = {api::SchemaRegistryRow::Kind::confluent,
                                                            "http://127.10.1.1:8081"});
     ScriptedSchemas schemas;
+    /// Starts a worker with the connectors of ScriptedConnect::add_samples(), and adds their topics.
+    void add_sample_connectors();
+    /// Publishes the row of `connect` after a test has changed it.
+    void publish_connect();
+    ScriptedConnect connect;
 
     /// If set, DumpResources has this warning instead of the ACLs.
     std::string acl_read_failure;
@@ -99,6 +105,7 @@ private:
     void set_nodes(api::NodeState state);
     void run(api::RequestId request_id, const api::Command& command);
     api::ResponseBody run_schema_command(const api::Command& command);
+    bool run_connect(api::RequestId request_id, const api::Command& command);
     bool run_fault(const api::Command& command);
     bool is_removed_broker(const api::NodeRef& node) const;
     void lose(const api::NodeRef& node, api::FaultKind kind, api::NodeState state);

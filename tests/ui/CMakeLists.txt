@@ -5,6 +5,7 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_account.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_admin.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_applications.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_connect.cpp" "${CMAKE_SOURCE_DIR}/tests/support/connector_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_contexts.cpp" "${CMAKE_SOURCE_DIR}/tests/support/external_scenes.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_faults.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_migration.cpp" "${CMAKE_SOURCE_DIR}/tests/support/migration_scenes.cpp"

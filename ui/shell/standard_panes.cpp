@@ -3,6 +3,7 @@
 #include "ui/features/brokers/broker_panes.h"
 #include "ui/features/components/components_page.h"
 #include "ui/features/configuration/configuration_panes.h"
+#include "ui/features/connectors/connectors_page.h"
 #include "ui/features/faults/fault_panes.h"
 #include "ui/features/groups/group_panes.h"
 #include "ui/features/home/home_panes.h"
@@ -32,6 +33,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addRecordPanes(registry);
     addSearchPanes(registry);
     addSchemaPanes(registry);
+    addConnectorPanes(registry);
     addGroupPanes(registry);
     addLoadGeneratorPanes(registry);
     addTransactionPanes(registry);

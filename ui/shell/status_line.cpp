@@ -139,6 +139,8 @@ void StatusLine::update() {
         if (!note.empty()) parts << QString::fromStdString(note);
     }
     if (!usageText_.isEmpty()) parts << usageText_;
+    if (const std::int64_t memory = cluster_ ? cluster_->bridge().cluster().connect.memory_bytes : 0)
+        parts << u"Connect "_s + format::bytes(memory);
     if (cluster_)
         if (const QString used = ComponentMonitor::of(cluster_->account()).usageText(); !used.isEmpty())
             parts << used;

@@ -243,6 +243,18 @@ void describeCorruptLog(const api::Problem& problem, ProblemText& out) {
     out.links.push_back(showPartitionsLink(problem));
 }
 
+ProblemText connectProblemText(const api::Problem& problem, const api::ConnectRow& connect) {
+    const ProblemLink link{Problems::tr("Show connectors"), Remedy::connectors, {}};
+    if (problem.kind == ProblemKind::connect_failed)
+        return {Problems::tr("Kafka Connect is unavailable"), qt(connect.problem), {link}};
+    QStringList names;
+    for (const std::string& name : connect.failing_connectors) names << qt(name);
+    if (names.size() > 5) names = names.first(5) << u"…"_s;
+    return {Problems::tr("%n failing connector(s)", nullptr, static_cast<int>(problem.total)),
+            names.join(u", "_s),
+            {link}};
+}
+
 } // namespace
 
 QString outdatedText(const api::ClusterRow& cluster) {
@@ -319,6 +331,9 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
         out.detail = Problems::tr("restart pending: %1").arg(outdatedText(rows.cluster));
         out.links.push_back({Problems::tr("Restart"), Remedy::restart, {}});
         break;
+    case ProblemKind::connect_failed:
+    case ProblemKind::connectors_failing:
+        return connectProblemText(problem, rows.cluster.connect);
     case ProblemKind::machine_overloaded:
         out.title = Problems::tr("The machine is overloaded");
         out.detail =

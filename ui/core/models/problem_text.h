@@ -22,6 +22,7 @@ enum class Remedy {
     keys,    ///< Opens the Encryption at rest tab.
     certificates,
     transactions,
+    connectors,
 };
 struct ProblemLink {
     QString text;

@@ -65,10 +65,10 @@ void listInConfirmation(QWidget& owner, const QString& consequences, const QStri
 ApplyDialog::ApplyDialog(ClusterContext& cluster, MigrationPort port, QWidget* parent)
     : QDialog(parent), cluster_(cluster), port_(std::move(port)) {
     setWindowTitle(tr("Apply document"));
-    QVBoxLayout* column =
-        beginDialog(this, tr("Apply a document to %1").arg(cluster.name()),
-                    tr("The plan makes the cluster's topics, users, ACLs, quotas and schemas match "
-                       "the document. Nothing changes until you apply it."));
+    QVBoxLayout* column = beginDialog(
+        this, tr("Apply a document to %1").arg(cluster.name()),
+        tr("The plan makes the cluster's topics, users, ACLs, quotas, schemas and connectors match "
+           "the document. Nothing changes until you apply it."));
     inputs_ = new QWidget(this);
     path_ = new QLineEdit(inputs_);
     path_->setObjectName(u"documentPath"_s);
@@ -163,10 +163,11 @@ void ApplyDialog::plan() {
 
 void ApplyDialog::showPlan(std::vector<api::ResourceChange> changes) {
     const QString declared = resourceCountsText(*resources_);
-    table_->showPlaceholder(u"check"_s, tr("No changes"),
-                            declared.isEmpty()
-                                ? tr("The document declares no topics, users, ACLs, quotas or schemas.")
-                                : tr("%1 matches the document: %2.").arg(cluster_.name(), declared));
+    table_->showPlaceholder(
+        u"check"_s, tr("No changes"),
+        declared.isEmpty()
+            ? tr("The document declares no topics, users, ACLs, quotas, schemas or connectors.")
+            : tr("%1 matches the document: %2.").arg(cluster_.name(), declared));
     table_->setChanges(changes);
     plan_ = std::move(changes);
     updateControls();

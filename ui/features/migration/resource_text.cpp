@@ -75,6 +75,8 @@ QString resourceTypeName(api::ResourceType type) {
         return ResourceText::tr("ACL");
     case api::ResourceType::schema:
         return ResourceText::tr("Schema");
+    case api::ResourceType::connector:
+        return ResourceText::tr("Connector");
     case api::ResourceType::quota:
         break;
     }
@@ -89,6 +91,8 @@ QString resourceCountsText(const api::ClusterResources& resources) {
     if (resources.acls) parts << ResourceText::tr("%n ACL(s)", nullptr, count(resources.acls));
     if (resources.quotas) parts << ResourceText::tr("%n quota(s)", nullptr, count(resources.quotas));
     if (resources.schemas) parts << ResourceText::tr("%n schema(s)", nullptr, count(resources.schemas));
+    if (resources.connectors)
+        parts << ResourceText::tr("%n connector(s)", nullptr, count(resources.connectors));
     return parts.join(u", "_s);
 }
 
@@ -186,6 +190,8 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
         if (!side->resources.quotas) missing << ResourceText::tr("quotas");
         if (!side->resources.schemas && (left.resources.schemas || right.resources.schemas))
             missing << ResourceText::tr("schemas");
+        if (!side->resources.connectors && (left.resources.connectors || right.resources.connectors))
+            missing << ResourceText::tr("connectors");
         if (!missing.isEmpty())
             notes << (side->isDocument
                           ? ResourceText::tr("Not compared, because %1 does not declare them: %2.")
@@ -203,6 +209,7 @@ api::ClusterResources comparedResources(const ComparedSide& left, const Compared
     if (!right.resources.acls) both.acls.reset();
     if (!right.resources.quotas) both.quotas.reset();
     if (!right.resources.schemas) both.schemas.reset();
+    if (!right.resources.connectors) both.connectors.reset();
     return both;
 }
 

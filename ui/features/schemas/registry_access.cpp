@@ -36,13 +36,4 @@ QString schemasTopicWarning(std::string_view topic) {
                               "consumers cannot decode the data that was written with those schemas.");
 }
 
-void LatestRequest::submit(ClusterContext& cluster, api::Command command,
-                           SessionBridge::ResponseCallback onResponse) {
-    cluster.bridge().submit(
-        std::move(command), &context_,
-        [this, sequence = ++sequence_, then = std::move(onResponse)](const api::ResponseBody& response) {
-            if (sequence == sequence_) then(response);
-        });
-}
-
 } // namespace ui

@@ -14,15 +14,4 @@ QString schemaWriteDisabledReason(const ClusterContext& cluster);
 /// For the topic `_schemas`, returns what losing its records means. Empty for any other topic.
 QString schemasTopicWarning(std::string_view topic);
 
-/// Submits commands, and drops the responses of all but the last one.
-class LatestRequest {
-public:
-    void submit(ClusterContext& cluster, api::Command command, SessionBridge::ResponseCallback onResponse);
-    void discard() { ++sequence_; }
-
-private:
-    QObject context_;
-    std::uint64_t sequence_ = 0;
-};
-
 } // namespace ui

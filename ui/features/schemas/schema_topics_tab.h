@@ -4,6 +4,7 @@
 
 #include "api/commands/schema_commands.h"
 #include "ui/core/panes/cluster_context.h"
+#include "ui/core/panes/latest_request.h"
 #include "ui/features/schemas/registry_access.h"
 
 #include <QString>

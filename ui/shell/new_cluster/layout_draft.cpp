@@ -35,6 +35,7 @@ void LayoutDraft::usePreset(const QString& name) {
     made->address_range = layout_.address_range;
     made->listeners = layout_.listeners;
     made->schema_registry = layout_.schema_registry;
+    made->connect_workers = layout_.connect_workers;
     layout_ = std::move(*made);
     for (api::AzLayout& az : layout_.azs)
         for (api::BrokerLayout& broker : az.brokers) broker.storage_bytes = storage;
@@ -148,10 +149,11 @@ int LayoutDraft::azOf(int id) const {
 
 void LayoutDraft::undo() {
     if (undoHistory_.empty()) return;
-    // Undo does not affect the name, the listeners or the schema registry.
+    // Undo does not affect the name, the listeners, the schema registry or Kafka Connect.
     undoHistory_.back().layout.name = layout_.name;
     undoHistory_.back().layout.listeners = layout_.listeners;
     undoHistory_.back().layout.schema_registry = layout_.schema_registry;
+    undoHistory_.back().layout.connect_workers = layout_.connect_workers;
     layout_ = std::move(undoHistory_.back().layout);
     undoHistory_.pop_back();
     emit changed();

@@ -32,6 +32,8 @@ public:
     void setSecure(bool secure);
     /// Not recorded in the undo history.
     void setSchemaRegistry(bool enabled) { layout_.schema_registry = enabled; }
+    /// Not recorded in the undo history.
+    void setKafkaConnect(bool enabled) { layout_.connect_workers = enabled ? 1 : 0; }
 
     /// Adds a broker with the lowest free id and returns the id, or 0 if there are already 30 brokers.
     int addBroker(int az);

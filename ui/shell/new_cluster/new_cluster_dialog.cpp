@@ -207,11 +207,17 @@ QWidget* NewClusterDialog::buildOptions() {
     registry->setToolTip(
         tr("Serves Confluent's API on port 8081. You can change this later on the Schemas page."));
     connect(registry, &QCheckBox::toggled, &draft_, &LayoutDraft::setSchemaRegistry);
+    auto* workers = new QCheckBox(tr("Enable Kafka Connect"), options);
+    workers->setObjectName(u"kafkaConnect"_s);
+    workers->setToolTip(tr(
+        "Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page."));
+    connect(workers, &QCheckBox::toggled, &draft_, &LayoutDraft::setKafkaConnect);
     auto* row = new QHBoxLayout(options);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(24);
     row->addWidget(requireTlsCheckBox_);
     row->addWidget(registry);
+    row->addWidget(workers);
     row->addStretch(1);
     return options;
 }

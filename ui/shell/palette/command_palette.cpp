@@ -4,6 +4,7 @@
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/features/connectors/connector_requests.h"
 #include "ui/features/schemas/registry_access.h"
 #include "ui/shell/navigation_row_delegate.h"
 #include "ui/shell/palette/match.h"
@@ -135,11 +136,29 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
                     add(it.name, tr("Subject"), u"schemas"_s, u"document"_s);
             showLoadedEntries();
         });
+    if (hasConnect(cluster)) loadConnectors(cluster, window);
     if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
     const auto any = std::ranges::find_if(topics, [](const auto& topic) { return !topic.second.internal; });
     if (any != topics.end()) loadConfigKeys(cluster, {api::ConfigResource::topic, any->first.name}, window);
+}
+
+void CommandPalette::loadConnectors(ClusterContext& cluster, QWidget* window) {
+    const auto add = [this, &cluster, window](const api::ConnectorRef& ref) {
+        const QString name = QString::fromStdString(ref.name);
+        const PageTarget target{
+            u"connectors"_s, {u"connectors"_s, name, QString::fromStdString(ref.group)}, {}};
+        entries_.push_back({.title = name,
+                            .kind = tr("Connector"),
+                            .run = [&cluster, window, target] { openTarget(cluster, window, target); },
+                            .icon = u"plug"_s});
+    };
+    cluster.bridge().submit(api::ListConnectors{}, this, [this, add](const api::ResponseBody& response) {
+        if (const auto* listed = response.get_if<api::ConnectorsResponse>())
+            for (const api::ConnectorStatus& it : listed->connectors) add(it.ref);
+        showLoadedEntries();
+    });
 }
 
 void CommandPalette::loadConfigKeys(ClusterContext& cluster, const api::ConfigResource& resource,

@@ -1,0 +1,210 @@
+#include "ui/features/connectors/connector_detail.h"
+
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/painting.h"
+#include "ui/features/connectors/cause_tab.h"
+#include "ui/features/connectors/connector_config.h"
+#include "ui/features/connectors/connector_editor.h"
+#include "ui/features/connectors/connector_requests.h"
+#include "ui/features/connectors/connector_text.h"
+#include "ui/features/connectors/dead_letter_tab.h"
+#include "ui/features/connectors/offsets_tab.h"
+#include "ui/features/connectors/tab_parts.h"
+#include "ui/features/connectors/worker_log_view.h"
+#include "ui/features/migration/dialog_parts.h"
+#include "ui/features/schemas/schema_code_edit.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMenu>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool canResume(const api::ConnectorStatus& connector) {
+    return connector.state == "PAUSED" || connector.state == "STOPPED";
+}
+
+} // namespace
+
+class ConnectorDetail::Badge : public QWidget {
+public:
+    using QWidget::QWidget;
+    void setHealth(api::ConnectorHealth health) {
+        health_ = health;
+        setAccessibleName(displayName(health));
+        setFixedSize(qRound(badgeWidth(displayName(health))) + 2, fontMetrics().height() + 10);
+        update();
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        drawBadge(painter, width() - 1, height() / 2.0, displayName(health_), stateColors(health_));
+    }
+
+private:
+    api::ConnectorHealth health_ = api::ConnectorHealth::starting;
+};
+
+ConnectorDetail::ConnectorDetail(ClusterContext& cluster, QWidget* parent) : Card(parent), cluster_(cluster) {
+    setObjectName(u"connectorDetail"_s);
+    body()->setContentsMargins(16, 10, 16, 12);
+    body()->setSpacing(4);
+    buildHeader();
+    body()->addWidget(banner_ = new Banner(this));
+    buildTabs();
+}
+
+void ConnectorDetail::buildHeader() {
+    name_ = new ElidedLabel(Qt::ElideMiddle, this);
+    style::styleLabel(name_, style::Text::title);
+    badge_ = new Badge(this);
+    summary_ = new ElidedLabel(this);
+    style::setTone(summary_, style::Tone::muted);
+    edit_ = makeButton(tr("Edit…"), "editConnector", this,
+                       [this] { ConnectorEditor::edit(cluster_, this, connector_); });
+    pause_ = makeButton({}, "pauseConnector", this, [this] {
+        control(connector_, canResume(connector_) ? Action::resume : Action::pause);
+    });
+    restart_ = makeButton(tr("Restart"), "restartConnector", this, [this] {
+        control(connector_,
+                connector_.health == api::ConnectorHealth::failed ? Action::restart_failed : Action::restart);
+    });
+    more_ = makeButton(tr("More"), "connectorMenu", this, [this] { showMenu(); });
+    QHBoxLayout* row = lineOf({name_, badge_, summary_}, {edit_, pause_, restart_, more_});
+    row->setStretchFactor(summary_, 1);
+    body()->addLayout(row);
+}
+
+void ConnectorDetail::buildTabs() {
+    body()->addWidget(tabs_ = makeTabs("connectorTabs", this), 1);
+    tabs_->addTab(cause_ = new CauseTab(cluster_, this), tr("Cause"));
+    const auto addTab = [this](const QString& title) {
+        auto* tab = new QWidget(this);
+        tabs_->addTab(tab, title);
+        return beginTab(tab);
+    };
+    tasks_ = new TableCard(u"connectorTasks"_s, tr("Tasks"),
+                           {{tr("Task"), true},
+                            {tr("Health")},
+                            {tr("Reported state")},
+                            {tr("Worker")},
+                            {u"AZ"_s},
+                            {tr("Records"), true}},
+                           {60, 120, 130, -150, 60, 110}, this);
+    tasks_->empty().setCompact();
+    tasks_->empty().set(u"plug"_s, tr("No tasks"), {}, {});
+    QVBoxLayout* tasks = addTab(tr("Tasks"));
+    tasks->addWidget(notices_ = makePlainLabel("connectorNotices", style::Tone::muted, this));
+    tasks->addWidget(tasks_, 1);
+    config_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Configuration"), this);
+    addTab(tr("Configuration"))->addWidget(config_);
+    tabs_->addTab(offsets_ = new OffsetsTab(cluster_, *banner_, this), tr("Offsets"));
+    tabs_->addTab(log_ = new WorkerLogView(cluster_, this), tr("Log"));
+    tabs_->addTab(deadLetters_ = new DeadLetterTab(cluster_, this), tr("Dead letter queue"));
+    connect(cause_, &CauseTab::skipRequested, offsets_, &OffsetsTab::skipFailedRecord);
+    connect(offsets_, &OffsetsTab::altered, this, &ConnectorDetail::changed);
+}
+
+void ConnectorDetail::setConnector(const api::ConnectorStatus& connector) {
+    const bool isOther = connector.ref != connector_.ref;
+    const bool showsCause = connector.failure && (isOther || (!connector_.failure && tasks_->isVisible()));
+    connector_ = connector;
+    if (isOther) banner_->hide();
+    name_->setText(qt(connector.ref.name));
+    badge_->setHealth(connector.health);
+    summary_->setText(connectorSummary(connector));
+    cause_->setConnector(connector);
+    showTasks();
+    config_->setCode(connectorConfigText(connector.config, ConfigSyntax::json).trimmed());
+    offsets_->setConnector(connector);
+    log_->setSource(connector.ref.group, connector.ref.name);
+    deadLetters_->setConnector(connector);
+    const auto offer = [this](QWidget* tab, bool offered) {
+        if (tabs_->isTabVisible(tabs_->indexOf(tab)) == offered) return;
+        if (tabs_->currentWidget() == tab) tabs_->setCurrentWidget(tasks_->parentWidget());
+        tabs_->setTabVisible(tabs_->indexOf(tab), offered);
+    };
+    offer(cause_, connector.failure.has_value());
+    offer(log_, !cluster_.isExternal());
+    offer(deadLetters_, connector.type == api::ConnectorType::sink);
+    if (showsCause) tabs_->setCurrentWidget(cause_);
+    updateButtons();
+}
+
+void ConnectorDetail::showTasks() {
+    const QStringList notices = toStringList(connector_.notices);
+    setOptionalText(notices_, notices.mid(0, 4).join(u'\n') + (notices.size() > 4 ? u" …"_s : QString()));
+    notices_->setToolTip(notices.join(u'\n'));
+    std::vector<Line> lines;
+    for (const api::ConnectorTask& task : connector_.tasks)
+        lines.push_back({format::id(task.id),
+                         {idCell(task.id),
+                          {displayName(task.health), {}, {}, isFailing(task.health)},
+                          {qt(task.state)},
+                          {qt(task.worker)},
+                          {qt(task.az)},
+                          countCell(task.records)}});
+    tasks_->set(std::move(lines));
+}
+
+void ConnectorDetail::updateButtons() {
+    const QString reason = connectorChangeDisabledReason(cluster_);
+    const bool failed = connector_.health == api::ConnectorHealth::failed;
+    pause_->setText(canResume(connector_) ? tr("Resume") : tr("Pause"));
+    style::setKind(restart_, failed ? "primary"_L1 : ""_L1);
+    enableUnless(edit_, reason, tr("Edit the configuration"));
+    enableUnless(pause_, reason);
+    enableUnless(restart_, reason,
+                 failed ? tr("Restart the failed tasks") : tr("Restart the connector and all its tasks"));
+}
+
+void ConnectorDetail::showMenu() {
+    auto* menu = new QMenu(more_);
+    const api::ConnectorStatus it = connector_; // A poll can replace the connector while the menu is open.
+    const auto addChange = [&](const QString& text, const std::function<void()>& run) {
+        menu->addAction(text, this, run)->setEnabled(connectorChangeDisabledReason(cluster_).isEmpty());
+    };
+    if (!it.consumer_group.empty())
+        menu->addAction(tr("Show the consumer group"), this,
+                        [this, it] { cluster_.go(u"group"_s, {qt(it.consumer_group)}); });
+    if (!it.arn.empty())
+        menu->addAction(tr("Copy ARN"), this, [it] { QGuiApplication::clipboard()->setText(qt(it.arn)); });
+    if (const QString task = tasks_->key(); !task.isEmpty())
+        addChange(tr("Restart task %1").arg(task), [this, it, task] {
+            submitOrShowError(cluster_, api::ControlConnector{it.ref, Action::restart, task.toInt()}, banner_,
+                              [this] { emit changed(); });
+        });
+    if (it.arn.empty()) addChange(tr("Stop"), [this, it] { control(it, Action::stop); });
+    menu->addSeparator();
+    addChange(tr("Delete…"), [this, it] {
+        const QString name = qt(it.ref.name);
+        confirmDeletion(cluster_, this,
+                        {name, tr("Delete connector %1?").arg(name),
+                         tr("Its tasks stop, and its configuration is deleted. Its topics are kept."),
+                         tr("Delete connector")},
+                        [this, it] { control(it, Action::remove); });
+    });
+    popUp(menu, more_->mapToGlobal(more_->rect().bottomLeft()));
+}
+
+void ConnectorDetail::control(const api::ConnectorStatus& connector, Action action) {
+    banner_->progress(tr("Waiting for Kafka Connect…"));
+    controlConnector(cluster_, connector, action, this, [this](const QString& failure) {
+        failure.isEmpty() ? banner_->hide() : banner_->showMessage(Banner::Kind::bad, failure);
+        emit changed();
+    });
+}
+
+} // namespace ui

@@ -1,0 +1,127 @@
+#include "ui/features/connectors/connector_requests.h"
+
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/features/connectors/connector_config.h"
+
+#include <QCoreApplication>
+#include <QJsonObject>
+#include <memory>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ConnectorRequests {
+    Q_DECLARE_TR_FUNCTIONS(ui::ConnectorRequests)
+};
+
+bool isAccountConnector(const ClusterContext& cluster, const api::ConnectorStatus& connector) {
+    return !cluster.isExternal() && !connector.arn.empty();
+}
+
+void callKafkaConnect(ClusterContext& cluster, const QString& operation, const QJsonObject& request,
+                      QObject* context, const ConnectCallback& then) {
+    cluster.account().call(
+        u"kafkaconnect:"_s + operation, request, context, [then](const QJsonObject&) { then({}); }, then);
+}
+
+/// Only the edits are applied, because the workers' configuration has masks and keys that MSK Connect added.
+QJsonObject updateConnectorRequest(const QJsonObject& described, const api::ConnectorStatus& connector,
+                                   const api::ConnectProperties& config) {
+    const QJsonObject before = described["connectorConfiguration"_L1].toObject();
+    api::ConnectProperties stored;
+    for (auto it = before.begin(); it != before.end(); ++it)
+        stored[it.key().toStdString()] = it->toString().toStdString();
+    QJsonObject after;
+    for (const auto& [key, value] : withEdits(stored, connector.config, config))
+        after.insert(qt(key), qt(value));
+    QJsonObject request{{u"connectorArn"_s, qt(connector.arn)},
+                        {u"currentVersion"_s, described["currentVersion"_L1]},
+                        {u"connectorConfiguration"_s, after}};
+    if (described["connectorState"_L1].toString() == "PAUSED"_L1)
+        request.insert(u"skipHealthValidation"_s, true);
+    return request;
+}
+
+} // namespace
+
+bool hasConnect(const ClusterContext& cluster) {
+    const api::ConnectRow& row = cluster.bridge().cluster().connect;
+    return cluster.isRunning() &&
+           (row.state != api::ConnectRow::State::off || row.workers > 0 || row.connectors > 0);
+}
+
+QString connectorChangeDisabledReason(const ClusterContext& cluster) {
+    return cluster.isRunning() ? readOnlyReason(cluster) : notRunningReason(cluster);
+}
+
+QString connectorCreateDisabledReason(const ClusterContext& cluster) {
+    using State = api::ConnectRow::State;
+    if (const QString reason = connectorChangeDisabledReason(cluster); !reason.isEmpty()) return reason;
+    const api::ConnectRow& row = cluster.bridge().cluster().connect;
+    if (row.state == State::off)
+        return cluster.isExternal()
+                   ? ConnectorRequests::tr("Add Kafka Connect to this cluster's connection first.")
+                   : ConnectorRequests::tr("Enable Kafka Connect on the Connectors page first.");
+    if (cluster.isExternal() && row.url.empty())
+        return ConnectorRequests::tr(
+            "Create connectors of MSK Connect with the AWS console, the AWS CLI or Terraform.");
+    if (row.state == State::running || row.state == State::starting) return {};
+    return ConnectorRequests::tr("Kafka Connect is not running. The Connectors page shows the cause.");
+}
+
+void submitConnectCommand(ClusterContext& cluster, api::Command command, QObject* context,
+                          ConnectCallback then) {
+    cluster.bridge().submit(std::move(command), context,
+                            [done = std::move(then)](const api::ResponseBody& response) {
+                                const auto* failed = response.get_if<api::Failed>();
+                                done(failed ? failureMessage(*failed) : QString());
+                            });
+}
+
+void controlConnector(ClusterContext& cluster, const api::ConnectorStatus& connector,
+                      api::ControlConnector::Action action, QObject* context, const ConnectCallback& then) {
+    using Action = api::ControlConnector::Action;
+    const QString operation = action == Action::pause    ? u"PauseConnector"_s
+                              : action == Action::resume ? u"ResumeConnector"_s
+                              : action == Action::remove ? u"DeleteConnector"_s
+                                                         : QString();
+    if (operation.isEmpty() || !isAccountConnector(cluster, connector))
+        return submitConnectCommand(cluster, api::ControlConnector{connector.ref, action}, context, then);
+    callKafkaConnect(cluster, operation, {{u"connectorArn"_s, qt(connector.arn)}}, context, then);
+}
+
+void updateConnector(ClusterContext& cluster, const api::ConnectorStatus& connector,
+                     const api::ConnectProperties& config, QObject* context, const ConnectCallback& then) {
+    if (!isAccountConnector(cluster, connector))
+        return submitConnectCommand(
+            cluster, api::PutConnector{.ref = connector.ref, .config = config, .replace = true}, context,
+            then);
+    const auto update = [=, &cluster](const QJsonObject& described) {
+        callKafkaConnect(cluster, u"UpdateConnector"_s, updateConnectorRequest(described, connector, config),
+                         context, then);
+    };
+    cluster.account().call(u"kafkaconnect:DescribeConnector"_s, {{u"connectorArn"_s, qt(connector.arn)}},
+                           context, update, then);
+}
+
+void collectRecords(ClusterContext& cluster, LatestRequest& request, api::ScanRecords scan,
+                    std::function<void(const std::vector<api::Record>&, const QString&)> then) {
+    const auto records = std::make_shared<std::vector<api::Record>>();
+    request.submit(cluster, std::move(scan),
+                   [records, done = std::move(then)](const api::ResponseBody& response) {
+                       if (const auto* failed = response.get_if<api::Failed>())
+                           return done({}, failureMessage(*failed));
+                       const auto* page = response.get_if<api::RecordsResponse>();
+                       if (!page) return;
+                       records->insert(records->end(), page->records.begin(), page->records.end());
+                       if (page->finished)
+                           done(*records, page->failure ? failureMessage(*page->failure) : QString());
+                   });
+}
+
+} // namespace ui

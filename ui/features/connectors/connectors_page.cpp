@@ -1,0 +1,162 @@
+#include "ui/features/connectors/connectors_page.h"
+
+#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/copy_field.h"
+#include "ui/core/widgets/filter_bar.h"
+#include "ui/features/connectors/connector_editor.h"
+#include "ui/features/connectors/connector_requests.h"
+#include "ui/features/connectors/connectors_tab.h"
+#include "ui/features/connectors/plugin_install_dialog.h"
+#include "ui/features/connectors/plugins_tab.h"
+#include "ui/features/connectors/tab_parts.h"
+#include "ui/features/connectors/workers_tab.h"
+
+#include <QScopedValueRollback>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QStringList connectTabNames{u"connectors"_s, u"plugins"_s, u"workers"_s};
+
+QString connectorCount(const ClusterContext& cluster) {
+    const api::ConnectRow& row = cluster.bridge().cluster().connect;
+    if (!cluster.isRunning()) return {};
+    if (!row.failing_connectors.empty()) return u"⚠ %1"_s.arg(row.failing_connectors.size());
+    if (row.state == api::ConnectRow::State::failed || row.state == api::ConnectRow::State::not_installed)
+        return u"⚠"_s;
+    return row.connectors > 0 ? QString::number(row.connectors) : QString();
+}
+
+} // namespace
+
+void addConnectorPanes(PaneRegistry& registry) {
+    registry.add(PaneInfo{.id = u"connectors"_s,
+                          .title = ConnectorsPage::tr("Connectors"),
+                          .order = 34,
+                          .icon = u"plug"_s,
+                          .create = makePage<ConnectorsPage>,
+                          .count = connectorCount,
+                          .section = PaneSection::pipelines,
+                          .keywords = u"Kafka Connect, MSK Connect, source, sink, CDC, dead letter queue"_s,
+                          .data = {}});
+    ActionInfo create{.id = u"connector.create"_s,
+                      .title = ConnectorsPage::tr("Create connector…"),
+                      .keywords = u"source, sink, SMT"_s};
+    create.disabledReason = [](const ClusterContext* cluster) {
+        return connectorCreateDisabledReason(*cluster);
+    };
+    create.run = [](ClusterContext* cluster, QWidget* window) { ConnectorEditor::start(*cluster, window); };
+    registry.add(std::move(create));
+    for (ActionInfo action :
+         {pageAction(u"connector.enable"_s, ConnectorsPage::tr("Enable or disable Kafka Connect"), {},
+                     {u"connectors"_s, {}, u"enableConnect"_s}),
+          pageAction(u"connector.plugins"_s, ConnectorsPage::tr("Install a connector plugin"),
+                     u"Debezium, MySQL, PostgreSQL, JDBC, MongoDB, Iceberg, Snowflake, OpenSearch"_s,
+                     {u"connectors"_s, {u"plugins"_s}, {}}),
+          pageAction(u"connector.addPlugin"_s, ConnectorsPage::tr("Add a plugin from a file or Maven…"),
+                     u"custom plugin, JAR"_s, {u"connectors"_s, {u"plugins"_s}, u"addPlugin"_s}),
+          pageAction(u"connector.workers"_s, ConnectorsPage::tr("Scale Kafka Connect workers"), {},
+                     {u"connectors"_s, {u"workers"_s}, {}})}) {
+        action.offeredFor = OfferedFor::local;
+        registry.add(std::move(action));
+    }
+}
+
+ConnectorsPage::ConnectorsPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
+    filter_ = makeFilterLine(tr("Filter connectors"), tr("Filter connectors"), this);
+    enabled_ = new QCheckBox(tr("Enable Kafka Connect"), this);
+    enabled_->setObjectName(u"enableConnect"_s);
+    enabled_->setToolTip(tr("Connectors and their offsets are kept while Kafka Connect is off"));
+    connect(enabled_, &QCheckBox::clicked, this, [this](bool on) {
+        enabled_->setChecked(!on); // It follows the cluster's state.
+        on ? enable() : submitOrShowError(cluster_, api::EnableConnect{0}, banner_);
+    });
+    create_ = makeButton(tr("Create connector…"), "createConnector", this,
+                         [this] { ConnectorEditor::start(cluster_, this); });
+    style::setKind(create_, "primary"_L1);
+    QVBoxLayout* column = beginPage(this, tr("Connectors"), {filter_}, {create_});
+    url_ = new CopyField(tr("REST API URL"), CopyField::Lines::one, this);
+    QHBoxLayout* row = lineOf({enabled_, url_}, {});
+    row->setStretchFactor(url_, 1);
+    column->addLayout(row);
+    column->addWidget(banner_ = new Banner(this));
+    column->addWidget(tabs_ = makeTabs("connectTabs", this), 1);
+    tabs_->setTabBarAutoHide(true);
+    tabs_->addTab(connectors_ = new ConnectorsTab(cluster, *filter_, this), tr("Connectors"));
+    if (!cluster.isExternal()) {
+        tabs_->addTab(new PluginsTab(cluster, *banner_, this), tr("Plugins"));
+        tabs_->addTab(new WorkersTab(cluster, *banner_, this), tr("Workers"));
+    }
+    connect(tabs_, &QTabWidget::currentChanged, this, &ConnectorsPage::saveLocation);
+    connect(tabs_, &QTabWidget::currentChanged, this, &ConnectorsPage::refresh);
+    connect(connectors_, &ConnectorsTab::selectionChanged, this, &ConnectorsPage::saveLocation);
+    connect(connectors_, &ConnectorsTab::enableRequested, this, &ConnectorsPage::enable);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ConnectorsPage::refresh);
+    refresh();
+}
+
+void ConnectorsPage::open(const QStringList& path) {
+    if (navigating_ || path.isEmpty()) return;
+    const QScopedValueRollback guard(navigating_, true);
+    tabs_->setCurrentIndex(static_cast<int>(connectTabNames.indexOf(path.front())));
+    if (tabs_->currentWidget() != connectors_) return;
+    filter_->clear();
+    connectors_->select({path.value(1).toStdString(), path.value(2).toStdString()});
+}
+
+bool ConnectorsPage::find() {
+    QLineEdit* filter =
+        filter_->isVisible() ? filter_ : tabs_->currentWidget()->findChildren<QLineEdit*>().constLast();
+    filter->setFocus();
+    filter->selectAll();
+    return true;
+}
+
+void ConnectorsPage::enable() {
+    const auto start = [this] {
+        submitOrShowError(cluster_, api::EnableConnect{std::max(1, cluster_.layout().connect_workers)},
+                          banner_);
+    };
+    cluster_.bridge().submit(
+        api::ListPluginPackages{}, this, [this, start](const api::ResponseBody& response) {
+            const auto* listed = response.get_if<api::PluginPackagesResponse>();
+            if (!listed || listed->packages.empty() ||
+                listed->packages.front().state != api::PluginPackage::State::not_installed)
+                return start();
+            promptPluginInstall(cluster_, this, listed->packages.front(), [this, start] {
+                // Enabled workers start by themselves. EnableConnect would also approve the stored
+                // connectors.
+                if (cluster_.layout().connect_workers == 0) start();
+            });
+        });
+}
+
+void ConnectorsPage::saveLocation() {
+    if (navigating_ || !isVisible()) return;
+    const QScopedValueRollback guard(navigating_, true);
+    QStringList path{connectTabNames.value(tabs_->currentIndex())};
+    const api::ConnectorRef& selected = connectors_->selected();
+    if (tabs_->currentWidget() == connectors_ && !selected.name.empty())
+        path << qt(selected.name) << qt(selected.group);
+    cluster_.navigator().replace({cluster_.key(), u"connectors"_s, path});
+}
+
+void ConnectorsPage::refresh() {
+    const QString url = qt(cluster_.bridge().cluster().connect.url);
+    if (url != url_->text()) url_->setText(url);
+    url_->setVisible(!url.isEmpty());
+    filter_->setVisible(tabs_->currentWidget() == connectors_);
+    enabled_->setVisible(!cluster_.isExternal());
+    enabled_->setChecked(cluster_.layout().connect_workers > 0);
+    enableUnless(create_, connectorCreateDisabledReason(cluster_));
+}
+
+} // namespace ui

@@ -1,0 +1,46 @@
+#pragma once
+// The Connectors page. Its paths are {"connectors", name, worker group}, {"plugins"} and {"workers"}. An
+// external cluster has only the first. UI thread.
+
+#include "ui/core/panes/page.h"
+#include "ui/core/panes/pane_registry.h"
+
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTabWidget>
+
+namespace ui {
+
+class Banner;
+class ConnectorsTab;
+class CopyField;
+
+void addConnectorPanes(PaneRegistry& registry);
+
+class ConnectorsPage : public Page {
+    Q_OBJECT
+public:
+    ConnectorsPage(ClusterContext& cluster, QWidget* parent);
+    void open(const QStringList& path) override;
+    QStringList crumbs(const QStringList& path) const override { return path.mid(1, 1); }
+    bool find() override;
+
+private:
+    /// Asks to install the worker first if it is missing.
+    void enable();
+    void saveLocation();
+    void refresh();
+
+    ClusterContext& cluster_;
+    bool navigating_ = false;
+    QLineEdit* filter_;
+    QCheckBox* enabled_;
+    CopyField* url_;
+    QPushButton* create_;
+    Banner* banner_;
+    QTabWidget* tabs_;
+    ConnectorsTab* connectors_;
+};
+
+} // namespace ui

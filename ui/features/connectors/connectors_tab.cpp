@@ -1,0 +1,192 @@
+#include "ui/features/connectors/connectors_tab.h"
+
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/features/connectors/connector_editor.h"
+#include "ui/features/connectors/connector_requests.h"
+#include "ui/features/connectors/connector_text.h"
+#include "ui/features/connectors/tab_parts.h"
+#include "ui/features/migration/dialog_parts.h"
+
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString connectorRowKey(const api::ConnectorRef& ref) {
+    return qt(ref.group + '\n' + ref.name);
+}
+
+Line connectorRow(const api::ConnectorStatus& it) {
+    const qint64 running =
+        std::ranges::count(it.tasks, api::ConnectorHealth::running, &api::ConnectorTask::health);
+    const QString topics = toStringList(it.topics).join(u", "_s);
+    return {
+        connectorRowKey(it.ref),
+        {{qt(it.ref.name), {}, qt(it.arn)},
+         {displayName(it.health), {}, it.failure ? qt(it.failure->cause) : QString(), isFailing(it.health)},
+         {displayName(it.type), {}, qt(it.connector_class)},
+         {topics, {}, topics},
+         {u"%1/%2"_s.arg(running).arg(it.tasks.size()), running},
+         {it.records_rate ? format::recordRate(*it.records_rate) : QString(format::none),
+          it.records_rate.value_or(-1)},
+         countCell(it.lag)}};
+}
+
+} // namespace
+
+ConnectorsTab::ConnectorsTab(ClusterContext& cluster, QLineEdit& filter, QWidget* parent)
+    : QWidget(parent), cluster_(cluster), row_(cluster.bridge().cluster().connect) {
+    QVBoxLayout* column = beginTab(this);
+    column->addWidget(problem_ = new Banner(this));
+    auto* card = new Card(this);
+    card->body()->addWidget(empty_ = new EmptyState(card));
+    empty_->setObjectName(u"connectState"_s);
+    column->addWidget(card, 1);
+    column->addWidget(splitter_ = new QSplitter(Qt::Vertical, this), 1);
+    table_ = new TableCard(u"connectorList"_s, tr("Connectors"),
+                           {{tr("Name")},
+                            {tr("Health")},
+                            {tr("Type")},
+                            {tr("Topics")},
+                            {tr("Tasks"), true},
+                            {tr("Rate"), true},
+                            {tr("Lag"), true}},
+                           {180, 110, 80, -130, 70, 110, 90}, splitter_);
+    table_->empty().setCompact();
+    table_->empty().set(u"search"_s, tr("No connector matches the filter"), {}, {});
+    detail_ = new ConnectorDetail(cluster, splitter_);
+    splitter_->setChildrenCollapsible(false);
+    splitter_->setSizes({2000, 3400});
+    poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
+        if (!hasConnect(cluster_)) return std::nullopt;
+        return api::ListConnectors{};
+    });
+    poller_->pollWhileStopped(); // This omits the warning about brokers that do not respond.
+    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        if (const auto* listed = response.get_if<api::ConnectorsResponse>()) connectors_ = listed->connectors;
+        showConnectors();
+    });
+    connect(poller_, &Poller::failed, this, &ConnectorsTab::showState);
+    connect(detail_, &ConnectorDetail::changed, poller_, &Poller::poll);
+    connect(&filter, &QLineEdit::textChanged, this, [this](const QString& text) {
+        table_->filter(text);
+        showConnectors();
+    });
+    connect(table_, &TableCard::selectionChanged, this, &ConnectorsTab::showSelected);
+    connect(empty_, &EmptyState::triggered, this, [this] { emptyAction_(); });
+    connect(empty_, &EmptyState::secondTriggered, this, [this] { cluster_.run(u"connector.plugins"_s); });
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ConnectorsTab::onClusterChanged);
+    showState();
+}
+
+void ConnectorsTab::select(const api::ConnectorRef& connector) {
+    selected_ = connector;
+    showConnectors();
+    poller_->poll();
+}
+
+void ConnectorsTab::onClusterChanged() {
+    const api::ConnectRow before = std::exchange(row_, cluster_.bridge().cluster().connect);
+    if (!hasConnect(cluster_)) connectors_.clear();
+    if (before.state != row_.state)
+        poller_->restart();
+    else if (before.workers != row_.workers || before.connectors != row_.connectors ||
+             before.failing_connectors != row_.failing_connectors)
+        poller_->poll();
+    if (isVisible()) showSelected();
+    showState();
+}
+
+void ConnectorsTab::showConnectors() {
+    std::vector<Line> lines;
+    for (const api::ConnectorStatus& it : connectors_) lines.push_back(connectorRow(it));
+    table_->set(std::move(lines));
+    if (selected_.name.empty() && !connectors_.empty()) {
+        const auto failing = std::ranges::find_if(connectors_, isFailing, &api::ConnectorStatus::health);
+        selected_ = (failing == connectors_.end() ? connectors_.front() : *failing).ref;
+    }
+    if (table_->key() != connectorRowKey(selected_)) table_->select(connectorRowKey(selected_));
+    if (table_->key().isEmpty()) table_->table().selectRow(0);
+    shownKey_ = table_->key();
+    showSelected();
+    showState();
+}
+
+void ConnectorsTab::showSelected() {
+    const QString key = table_->key();
+    const auto found =
+        std::ranges::find_if(connectors_, [&](const auto& it) { return connectorRowKey(it.ref) == key; });
+    if (found == connectors_.end()) return detail_->hide();
+    detail_->setConnector(*found);
+    detail_->show();
+    if (std::exchange(shownKey_, key) == key) return;
+    selected_ = found->ref;
+    emit selectionChanged();
+}
+
+void ConnectorsTab::showState() {
+    const bool hasRows = !connectors_.empty();
+    splitter_->setVisible(hasRows);
+    empty_->parentWidget()->setVisible(!hasRows);
+    QString problem;
+    if (hasRows || row_.state == api::ConnectRow::State::running) problem = qt(row_.problem);
+    if (hasRows && problem.isEmpty()) problem = poller_->failure();
+    if (std::exchange(shownProblem_, problem) != problem)
+        problem_->showMessage(Banner::Kind::warning, problem);
+    if (problem.isEmpty()) problem_->hide();
+    if (!hasRows) showEmptyState();
+}
+
+void ConnectorsTab::showEmptyState() {
+    using State = api::ConnectRow::State;
+    const auto enable = [this] { emit enableRequested(); };
+    const bool local = !cluster_.isExternal();
+    if (local && cluster_.layout().connect_workers == 0)
+        offer(tr("Kafka Connect is off"),
+              tr("Connectors move records between topics and databases, S3, search engines and other "
+                 "systems. Riparium runs them on Apache Kafka Connect workers, which need Java 17 or later."),
+              tr("Enable Kafka Connect"), enable);
+    else if (!cluster_.isRunning())
+        offer(tr("No connectors to show"), notRunningReason(cluster_),
+              cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString(),
+              [this] { cluster_.run(u"cluster.start"_s); });
+    else if (!local && (row_.state == State::off || row_.state == State::failed))
+        offer(tr("No connectors to show"),
+              row_.state == State::off ? tr("Add Kafka Connect to this cluster's connection first.")
+                                       : qt(row_.problem),
+              tr("Edit connection…"), [this] { cluster_.run(u"context.edit"_s); });
+    else if (row_.state == State::not_installed)
+        offer(tr("Kafka Connect is not installed"),
+              tr("Riparium downloads it once for all your clusters. You see its size and licence first."),
+              tr("Install…"), enable);
+    else if (row_.state == State::failed)
+        offer(tr("Kafka Connect cannot start"), qt(row_.problem), tr("Start Kafka Connect"), enable);
+    else if (local && row_.state != State::running)
+        offer(tr("Kafka Connect is starting…"),
+              row_.problem.empty() ? tr("The Workers tab shows the log.") : qt(row_.problem));
+    else if (!poller_->failure().isEmpty())
+        offer(tr("Could not load the connectors"), poller_->failure(), tr("Retry"),
+              [this] { poller_->restart(); });
+    else if (!poller_->hasResponse())
+        offer(tr("Loading…"), {});
+    else
+        offer(tr("No connectors"),
+              tr("A source connector writes to topics, and a sink connector reads from them. Each kind of "
+                 "system needs its plugin."),
+              connectorCreateDisabledReason(cluster_).isEmpty() ? tr("Create connector…") : QString(),
+              [this] { ConnectorEditor::start(cluster_, this); });
+}
+
+void ConnectorsTab::offer(const QString& title, const QString& message, const QString& action,
+                          std::function<void()> run) {
+    const bool failed = row_.state == api::ConnectRow::State::failed;
+    empty_->set(failed ? u"warning"_s : u"plug"_s, title, message, action,
+                cluster_.isExternal() || failed ? QString() : tr("Browse plugins"));
+    emptyAction_ = std::move(run);
+}
+
+} // namespace ui

@@ -1,0 +1,38 @@
+#pragma once
+// One key of a connector's form: its name, value, documentation and validation errors. UI thread.
+
+#include "api/commands/connector_status.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QStringListModel>
+
+namespace ui {
+
+class SettingField : public QWidget {
+    Q_OBJECT
+public:
+    /// `key` is also the object name of the line edit.
+    SettingField(const QString& key, const QString& label, QWidget* parent);
+    void set(const api::ConnectorConfigKey& key, const QString& value);
+
+signals:
+    /// Emitted on each keystroke. An empty value means the default.
+    void edited(const QString& value);
+    /// The user has finished a change.
+    void committed();
+
+private:
+    QString value() const;
+    void commit();
+
+    QString label_;
+    bool hasStoredSecret_ = false; ///< An empty field then keeps the connector's secret.
+    bool uncommitted_ = false;
+    QLabel *name_, *help_, *error_;
+    QLineEdit* edit_;
+    QAction* suggest_;
+    QStringListModel* suggestions_;
+};
+
+} // namespace ui

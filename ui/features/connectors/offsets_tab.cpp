@@ -1,0 +1,194 @@
+#include "ui/features/connectors/offsets_tab.h"
+
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/features/connectors/connector_requests.h"
+#include "ui/features/connectors/connector_text.h"
+#include "ui/features/connectors/tab_parts.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLineEdit>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A sink's next record, or nullopt for the offset of a source.
+std::optional<api::FailedRecord> sinkPosition(const api::ConnectorOffset& offset) {
+    const auto partition = QJsonDocument::fromJson(QByteArray::fromStdString(offset.partition));
+    const auto value = QJsonDocument::fromJson(QByteArray::fromStdString(offset.offset));
+    if (!partition["kafka_topic"_L1].isString()) return std::nullopt;
+    return api::FailedRecord{partition["kafka_topic"_L1].toString().toStdString(),
+                             partition["kafka_partition"_L1].toInt(), value["kafka_offset"_L1].toInteger()};
+}
+
+api::ConnectorOffset sinkOffset(const api::FailedRecord& place, qint64 offset) {
+    const auto text = [](const QJsonObject& object) {
+        return QJsonDocument(object).toJson(QJsonDocument::Compact).toStdString();
+    };
+    return {text({{u"kafka_topic"_s, qt(place.topic)}, {u"kafka_partition"_s, place.partition}}),
+            text({{u"kafka_offset"_s, offset}})};
+}
+
+Line connectorOffsetLine(const api::ConnectorOffset& it) {
+    const QString partition = qt(it.partition);
+    const auto sink = sinkPosition(it);
+    if (!sink) return {partition, {{partition, {}, partition}, {qt(it.offset), {}, qt(it.offset)}}};
+    const QString number = format::id(sink->partition);
+    return {partition,
+            {{qt(sink->topic) + u'-' + number, QString(qt(sink->topic) + number.rightJustified(10))},
+             idCell(sink->offset)}};
+}
+
+std::optional<api::ConnectorOffset> editedOffset(const api::ConnectorOffset& before, const QString& text) {
+    if (const auto sink = sinkPosition(before)) {
+        bool valid = false;
+        const qint64 offset = text.toLongLong(&valid);
+        if (valid && offset >= 0) return sinkOffset(*sink, offset);
+    } else if (QJsonDocument::fromJson(text.toUtf8()).isObject()) {
+        return api::ConnectorOffset{before.partition, text.toStdString()};
+    }
+    return std::nullopt;
+}
+
+/// A task fails before it delivers the earlier records of the same batch, so a skip can lose those too.
+QString skipConsequences(const api::FailedRecord& record, const std::vector<api::ConnectorOffset>& offsets) {
+    std::int64_t committed = 0;
+    for (const api::ConnectorOffset& it : offsets)
+        if (const auto sink = sinkPosition(it);
+            sink && sink->topic == record.topic && sink->partition == record.partition)
+            committed = sink->offset;
+    QString text = OffsetsTab::tr("The connector continues after %1. The record stays in the topic.")
+                       .arg(recordPlace(record));
+    if (committed < record.offset)
+        text += u"\n\n"_s +
+                OffsetsTab::tr("Offsets %1 to %2 are not committed, so they are skipped too, and may never "
+                               "reach the destination. To deliver them, add a dead letter queue instead.")
+                    .arg(committed)
+                    .arg(record.offset - 1);
+    return text;
+}
+
+} // namespace
+
+OffsetsTab::OffsetsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
+    : QWidget(parent), cluster_(cluster), banner_(banner) {
+    edit_ = makeLinkButton(tr("Edit offset…"), "editConnectorOffset", this, [this] { edit(); });
+    reset_ = makeLinkButton(tr("Reset offsets…"), "resetConnectorOffsets", this, [this] { confirmReset(); });
+    table_ = new TableCard(u"connectorOffsets"_s, tr("Offsets"),
+                           {{tr("Partition")}, {tr("Committed offset")}}, {280, -200}, this);
+    table_->empty().setCompact();
+    beginTab(this, lineOf({edit_, reset_}, {}))->addWidget(table_, 1);
+    connect(table_, &TableCard::selectionChanged, this, &OffsetsTab::updateButtons);
+    connect(&table_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
+    poller_ = new Poller(cluster, *this,
+                         [this]() -> api::Command { return api::DescribeConnectorOffsets{connector_.ref}; });
+    poller_->pollWhileStopped();
+    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        if (const auto* described = response.get_if<api::ConnectorOffsetsResponse>())
+            offsets_ = described->offsets;
+        showOffsets();
+    });
+    for (const auto signal : {&Poller::failed, &Poller::reset})
+        connect(poller_, signal, this, [this] {
+            offsets_.clear();
+            showOffsets();
+        });
+}
+
+void OffsetsTab::setConnector(const api::ConnectorStatus& connector) {
+    if (std::exchange(connector_, connector).ref != connector.ref) {
+        skipRequest_.discard();
+        poller_->restart();
+    }
+    updateButtons();
+}
+
+void OffsetsTab::showOffsets() {
+    std::vector<Line> lines;
+    for (const api::ConnectorOffset& it : offsets_) lines.push_back(connectorOffsetLine(it));
+    table_->set(std::move(lines));
+    table_->empty().set(u"partition"_s,
+                        !poller_->failure().isEmpty() ? tr("Could not load the offsets")
+                        : poller_->hasResponse()      ? tr("No committed offsets")
+                                                      : tr("Loading…"),
+                        poller_->failure(), {});
+    updateButtons();
+}
+
+void OffsetsTab::updateButtons() {
+    const QString reason =
+        offsets_.empty() ? tr("No committed offsets") : connectorChangeDisabledReason(cluster_);
+    enableUnless(reset_, reason);
+    enableUnless(edit_,
+                 reason.isEmpty() && table_->key().isEmpty() ? tr("Select a partition first.") : reason);
+}
+
+void OffsetsTab::edit() {
+    const auto found =
+        std::ranges::find(offsets_, table_->key().toStdString(), &api::ConnectorOffset::partition);
+    if (found == offsets_.end()) return;
+    const Line line = connectorOffsetLine(*found);
+    const QString effect = tr("The connector stops, and then continues from the new offset of %1. It may "
+                              "repeat or skip records.")
+                               .arg(line.cells[0].text);
+    auto* dialog = new FormDialog(cluster_, tr("Edit offset"), effect, this);
+    QLineEdit* field = dialog->addLine(tr("Offset"), line.cells[1].text, {});
+    field->setObjectName(u"newConnectorOffset"_s);
+    connect(dialog, &QDialog::accepted, this, [this, field, effect, ref = connector_.ref, before = *found] {
+        if (const auto offset = editedOffset(before, field->text()))
+            confirmDeletionInProduction(cluster_, this,
+                                        {qt(ref.name), tr("Edit offset"), effect, tr("Set offset")},
+                                        [this, ref, offset] {
+                                            alter({ref, {*offset}});
+                                        });
+    });
+    dialog->openWithAction(tr("Set offset"), [field, before = *found] {
+        if (editedOffset(before, field->text())) return QString();
+        return sinkPosition(before) ? tr("Enter a whole number of 0 or more.") : tr("Enter a JSON object.");
+    });
+}
+
+void OffsetsTab::confirmReset() {
+    const QString name = qt(connector_.ref.name);
+    confirmDeletion(
+        cluster_, this,
+        {name, tr("Reset the offsets of %1?").arg(name),
+         tr("The connector starts again as if it were new, so the destination may get duplicates."),
+         tr("Reset offsets")},
+        [this, ref = connector_.ref] { alter({.ref = ref, .reset = true}); });
+}
+
+void OffsetsTab::skipFailedRecord() {
+    if (!connector_.failure || !connector_.failure->record) return;
+    const auto confirm = [this, record = *connector_.failure->record](const api::ResponseBody& response) {
+        if (const auto* failed = response.get_if<api::Failed>())
+            banner_.showMessage(Banner::Kind::bad, failureMessage(*failed));
+        if (const auto* described = response.get_if<api::ConnectorOffsetsResponse>())
+            confirmDeletion(cluster_, this,
+                            {qt(connector_.ref.name), tr("Skip this record?"),
+                             skipConsequences(record, described->offsets), tr("Skip")},
+                            [this, ref = connector_.ref, record] {
+                                alter({ref, {sinkOffset(record, record.offset + 1)}});
+                            });
+    };
+    skipRequest_.submit(cluster_, api::DescribeConnectorOffsets{connector_.ref}, confirm);
+}
+
+void OffsetsTab::alter(const api::AlterConnectorOffsets& command) {
+    banner_.progress(tr("Changing the offsets of %1…").arg(qt(command.ref.name)));
+    submitOrShowError(cluster_, command, &banner_, [this] {
+        poller_->poll();
+        emit altered();
+    });
+}
+
+} // namespace ui

@@ -1,0 +1,155 @@
+#include "ui/features/connectors/plugins_tab.h"
+
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/widgets/filter_bar.h"
+#include "ui/features/connectors/connector_editor.h"
+#include "ui/features/connectors/connector_requests.h"
+#include "ui/features/connectors/connector_text.h"
+#include "ui/features/connectors/plugin_install_dialog.h"
+#include "ui/features/connectors/tab_parts.h"
+#include "ui/features/migration/dialog_parts.h"
+
+#include <QLineEdit>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString pluginPublisher(api::PluginPackage::Origin origin) {
+    switch (origin) {
+    case api::PluginPackage::Origin::apache_kafka:
+        return u"Apache Kafka"_s;
+    case api::PluginPackage::Origin::riparium:
+        return u"Riparium"_s;
+    case api::PluginPackage::Origin::vendor:
+        return PluginsTab::tr("Third party");
+    case api::PluginPackage::Origin::user:
+        break;
+    }
+    return PluginsTab::tr("Added by you");
+}
+
+Line pluginLine(const api::PluginPackage& it, int position) {
+    using State = api::PluginPackage::State;
+    const QString state = it.state == State::installed ? PluginsTab::tr("Installed")
+                          : it.state == State::installing
+                              ? PluginsTab::tr("Installing: %1").arg(format::percent(it.fraction))
+                              : PluginsTab::tr("Not installed");
+    const QString tested = it.origin == api::PluginPackage::Origin::user ? QString(format::none)
+                           : it.tested_with.empty() ? PluginsTab::tr("Only loaded and validated")
+                                                    : qt(it.tested_with);
+    return {qt(it.name),
+            {{qt(it.title), position},
+             {state},
+             {qt(it.version)},
+             {pluginPublisher(it.origin)},
+             {tested, {}, tested}}};
+}
+
+} // namespace
+
+PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
+    : QWidget(parent), cluster_(cluster), banner_(banner) {
+    QLineEdit* filter = makeFilterLine(tr("Filter plugins"), tr("Filter plugins"), this);
+    QPushButton* add =
+        makeButton(tr("Add from a file or Maven…"), "addPlugin", this, [this] { install({}); });
+    table_ = new TableCard(
+        u"plugins"_s, tr("Plugins"),
+        {{tr("Plugin")}, {tr("State")}, {tr("Version")}, {tr("Publisher")}, {tr("Tested with")}},
+        {220, 120, 100, 120, -190}, this);
+    buildDetail();
+    QVBoxLayout* column = beginTab(this, lineOf({filter}, {add}));
+    column->addWidget(table_, 1);
+    column->addWidget(detail_);
+    connect(filter, &QLineEdit::textChanged, table_, &TableCard::filter);
+    connect(table_, &TableCard::selectionChanged, this, &PluginsTab::showSelected);
+    connect(&table_->table(), &DataTable::rowActivated, this, [this] {
+        for (QPushButton* button : {install_, create_})
+            if (button->isVisible()) return button->click();
+    });
+    poller_ = new Poller(cluster, *this, []() -> api::Command { return api::ListPluginPackages{}; });
+    poller_->pollWhileStopped();
+    connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        if (const auto* listed = response.get_if<api::PluginPackagesResponse>()) packages_ = listed->packages;
+        showPackages();
+    });
+    connect(poller_, &Poller::failed, this, &PluginsTab::showPackages);
+    showPackages();
+}
+
+void PluginsTab::buildDetail() {
+    detail_ = new Card(tr("Plugin"), this);
+    remove_ = makeButton(tr("Remove…"), "removePlugin", this, [this] { confirmRemove(); });
+    install_ = makeButton(tr("Install…"), "installPlugin", this, [this] { install(selected()); });
+    style::setKind(install_, "primary"_L1);
+    create_ = makeButton(tr("Use this plugin…"), "usePlugin", this, [this] {
+        const std::vector<std::string> classes = selected().connector_classes;
+        if (!classes.empty()) ConnectorEditor::start(cluster_, this, classes.front());
+    });
+    for (QPushButton* button : {remove_, install_, create_}) detail_->header()->addWidget(button);
+    detail_->body()->addWidget(summary_ = makePlainLabel("pluginSummary", style::Tone::normal, this));
+    detail_->body()->addWidget(facts_ = makePlainLabel("pluginFacts", style::Tone::muted, this));
+}
+
+api::PluginPackage PluginsTab::selected() const {
+    const auto found = std::ranges::find(packages_, table_->key().toStdString(), &api::PluginPackage::name);
+    return found == packages_.end() ? api::PluginPackage() : *found;
+}
+
+void PluginsTab::showPackages() {
+    std::vector<Line> lines;
+    for (const api::PluginPackage& it : packages_)
+        lines.push_back(pluginLine(it, static_cast<int>(lines.size())));
+    table_->set(std::move(lines));
+    table_->empty().set(u"plug"_s,
+                        !poller_->failure().isEmpty() ? tr("Could not load the plugins")
+                        : packages_.empty()           ? tr("Loading…")
+                                                      : tr("No plugin matches the filter"),
+                        poller_->failure(), {});
+    if (table_->key().isEmpty()) table_->table().selectRow(0);
+    showSelected();
+}
+
+void PluginsTab::showSelected() {
+    const api::PluginPackage it = selected();
+    const bool installed = it.state == api::PluginPackage::State::installed;
+    detail_->setVisible(!it.name.empty());
+    detail_->setTitle(qt(it.title));
+    detail_->setSubtitle(qt(it.name));
+    setOptionalText(summary_, qt(it.summary));
+    QStringList facts, classes;
+    for (const std::string& name : it.connector_classes) classes << simpleClassName(name);
+    if (!classes.isEmpty()) facts << tr("Classes: %1").arg(classes.join(u", "_s));
+    if (!it.licence.empty()) facts << tr("Licence: %1").arg(qt(it.licence));
+    if (!installed) facts << tr("Download: %1").arg(format::bytes(it.download_bytes));
+    setOptionalText(facts_, facts.join(u" · "_s));
+    install_->setVisible(it.state == api::PluginPackage::State::not_installed);
+    remove_->setVisible(installed);
+    create_->setVisible(installed && !classes.isEmpty());
+    enableUnless(create_, connectorCreateDisabledReason(cluster_));
+}
+
+void PluginsTab::install(const api::PluginPackage& package) {
+    promptPluginInstall(cluster_, this, package, [this] { poller_->poll(); });
+}
+
+void PluginsTab::confirmRemove() {
+    const api::PluginPackage it = selected();
+    confirmDeletion(cluster_, this,
+                    {qt(it.name), tr("Remove %1?").arg(qt(it.title)),
+                     tr("Connectors that use it fail in all your local clusters until you install it again. "
+                        "They keep their configuration and offsets."),
+                     tr("Remove plugin")},
+                    [this, name = it.name] {
+                        submitOrShowError(cluster_, api::RemovePlugin{name}, &banner_,
+                                          [this] { poller_->poll(); });
+                    });
+}
+
+} // namespace ui

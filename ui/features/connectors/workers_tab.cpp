@@ -1,0 +1,119 @@
+#include "ui/features/connectors/workers_tab.h"
+
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/poller.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/features/connectors/tab_parts.h"
+#include "ui/features/connectors/worker_log_view.h"
+#include "ui/features/migration/dialog_parts.h"
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString workerStateName(api::WorkerStatus::State state) {
+    switch (state) {
+    case api::WorkerStatus::State::starting:
+        return WorkersTab::tr("Starting");
+    case api::WorkerStatus::State::running:
+        return WorkersTab::tr("Running");
+    case api::WorkerStatus::State::backing_off:
+        return WorkersTab::tr("Restarting");
+    case api::WorkerStatus::State::az_down:
+        return WorkersTab::tr("AZ down");
+    case api::WorkerStatus::State::stopping:
+        break;
+    }
+    return WorkersTab::tr("Stopping");
+}
+
+/// The key starts with the group's name and a slash.
+Line workerLine(const api::WorkerGroupStatus& group, std::size_t index) {
+    const api::WorkerStatus& it = group.workers[index];
+    const bool isDown =
+        it.state == api::WorkerStatus::State::backing_off || it.state == api::WorkerStatus::State::az_down;
+    return {qt(group.name) + u'/' + QString::number(index),
+            {{group.name.empty() ? WorkersTab::tr("Default") : qt(group.name), qt(group.name),
+              qt(group.connector_arn)},
+             {qt(it.id), {}, qt(it.url)},
+             {qt(it.az)},
+             {workerStateName(it.state), {}, qt(it.problem), isDown},
+             {format::bytes(it.memory_bytes), qint64{it.memory_bytes}},
+             {format::percent(it.cpu_cores), it.cpu_cores},
+             countCell(it.restarts),
+             idCell(it.pid > 0 ? it.pid : -1)}};
+}
+
+} // namespace
+
+WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
+    : QWidget(parent), cluster_(cluster) {
+    size_ = new QSpinBox(this);
+    size_->setObjectName(u"workerCount"_s);
+    size_->setAccessibleName(tr("Workers in the default group"));
+    size_->setRange(0, 10);
+    auto* poller = new Poller(cluster, *this, []() -> api::Command { return api::ListWorkerGroups{}; });
+    poller->pollWhileStopped();
+    scale_ = makeButton(tr("Apply"), "scaleWorkers", this, [this, &banner, poller] {
+        submitOrShowError(cluster_, api::EnableConnect{size_->value()}, &banner,
+                          [poller] { poller->poll(); });
+    });
+    QVBoxLayout* column =
+        beginTab(this, lineOf({new QLabel(size_->accessibleName(), this), size_, scale_}, {}));
+    column->addWidget(problems_ = makePlainLabel("workerProblems", style::Tone::bad, this));
+    table_ = new TableCard(u"workers"_s, tr("Workers"),
+                           {{tr("Group")},
+                            {tr("Worker")},
+                            {u"AZ"_s},
+                            {tr("State")},
+                            {tr("Memory"), true},
+                            {u"CPU"_s, true},
+                            {tr("Restarts"), true},
+                            {u"PID"_s, true}},
+                           {-110, 150, 50, 110, 90, 70, 80, 80}, this);
+    column->addWidget(table_, 2);
+    auto* log = new WorkerLogView(cluster, this);
+    column->addWidget(log, 3);
+    connect(table_, &TableCard::selectionChanged, log,
+            [this, log] { log->setSource(table_->key().section(u'/', 0, 0).toStdString(), {}); });
+    connect(poller, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
+        if (const auto* listed = response.get_if<api::WorkerGroupsResponse>()) showGroups(listed->groups);
+    });
+    connect(poller, &Poller::failed, this,
+            [this, poller] { showGroups({{.problem = poller->failure().toStdString()}}); });
+    connect(size_, &QSpinBox::valueChanged, this, &WorkersTab::showSize);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &WorkersTab::showSize);
+    table_->empty().set(u"plug"_s, tr("No workers"),
+                        tr("A worker is a Java process that runs the tasks of connectors."), {});
+    showGroups({});
+    showSize();
+}
+
+void WorkersTab::showGroups(const std::vector<api::WorkerGroupStatus>& groups) {
+    std::vector<Line> lines;
+    QStringList problems;
+    for (const api::WorkerGroupStatus& group : groups) {
+        problems << qt(group.problem);
+        for (std::size_t i = 0; i < group.workers.size(); ++i) {
+            lines.push_back(workerLine(group, i));
+            if (group.workers[i].state != api::WorkerStatus::State::running)
+                problems << qt(group.workers[i].problem);
+        }
+    }
+    table_->set(std::move(lines));
+    if (table_->key().isEmpty()) table_->table().selectRow(0);
+    problems.removeAll(QString());
+    problems.removeDuplicates();
+    setOptionalText(problems_, problems.mid(0, 3).join(u'\n'));
+}
+
+void WorkersTab::showSize() {
+    const int saved = cluster_.layout().connect_workers;
+    if (std::exchange(savedSize_, saved) != saved) size_->setValue(saved);
+    enableUnless(scale_, size_->value() == saved ? tr("Change the number first.") : QString());
+}
+
+} // namespace ui

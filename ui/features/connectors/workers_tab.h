@@ -1,0 +1,32 @@
+#pragma once
+// The Kafka Connect workers of a local cluster, the size of the default group, and the log of the selected
+// worker's group. UI thread.
+
+#include "api/commands/worker_commands.h"
+#include "ui/core/panes/cluster_context.h"
+#include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/table_card.h"
+
+#include <QSpinBox>
+
+namespace ui {
+
+class WorkersTab : public QWidget {
+    Q_OBJECT
+public:
+    /// `banner` shows errors.
+    WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent);
+
+private:
+    void showGroups(const std::vector<api::WorkerGroupStatus>& groups);
+    void showSize();
+
+    ClusterContext& cluster_;
+    int savedSize_ = -1;
+    QSpinBox* size_;
+    QPushButton* scale_;
+    QLabel* problems_;
+    TableCard* table_;
+};
+
+} // namespace ui
