@@ -119,6 +119,16 @@ class RegistryConverterTest {
     }
 
     @Test
+    void invalidNamesAreScrubbed() {
+        Schema schema = SchemaBuilder.struct().name("my-db.Value").field("unit-price", Schema.INT32_SCHEMA).build();
+        for (Converter converter : List.of(new AvroConverter(), new ProtobufConverter())) {
+            registry.configure(converter, "scrub.invalid.names=true");
+            assertEquals("Struct{unit_price=3}", roundTrip(converter, schema, new Struct(schema).put("unit-price", 3)).toString());
+        }
+        assertEquals("my_db", new org.apache.avro.Schema.Parser().parse(registry.schemas.get(0).get("schema").asText()).getNamespace());
+    }
+
+    @Test
     void anOutageIsRetriedAndItsErrorHidesThePassword() {
         String urls = "http://127.0.0.1:1," + registry.url().replace("//", "//ann:secret@");
         Converter converter = registry.configure(new AvroConverter(), "schema.registry.url=" + urls, "max.retries=1");

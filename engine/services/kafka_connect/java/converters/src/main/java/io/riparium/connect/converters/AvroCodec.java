@@ -5,6 +5,7 @@ import io.apicurio.registry.utils.converter.avro.AvroData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericContainer;
 import org.apache.avro.generic.GenericData;
@@ -23,7 +24,8 @@ final class AvroCodec implements Codec {
     private final GenericDatumWriter<Object> writer;
 
     AvroCodec(RegistrySchema source, AvroData mapping) {
-        Schema.Parser parser = new Schema.Parser().setValidateDefaults(false);
+        // The registry decides what is valid, and it may hold schemas that an older Avro accepted.
+        Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
         source.references().values().forEach(parser::parse);
         schema = parser.parse(source.text());
         this.mapping = mapping;
