@@ -1,5 +1,6 @@
 package io.riparium.connect.extension;
 
+import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -24,6 +25,7 @@ import org.apache.kafka.connect.runtime.rest.errors.BadRequestException;
 import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 
 /** The REST resources that Riparium's window and command line use in addition to Connect's own. */
+@Singleton
 @Path("/riparium")
 @Produces(MediaType.APPLICATION_JSON)
 public final class RipariumResource implements Feature {
