@@ -15,6 +15,12 @@ final class ParquetFiles {
     private ParquetFiles() {}
 
     record Input(TempFile file) implements InputFile {
+        /** Parquet uses this as the subject of its errors. */
+        @Override
+        public String toString() {
+            return "The object";
+        }
+
         @Override
         public long getLength() throws IOException {
             return file.channel().size();
