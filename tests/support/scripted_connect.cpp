@@ -65,7 +65,7 @@ api::ConnectorPreviewResponse preview(const api::PreviewConnector& command) {
     for (const api::Record& record : command.records)
         result.records.push_back(
             {{"converter", command.topic, "null", R"({"id":)" + std::to_string(record.offset) + "}", false,
-              record.offset == 18'822 ? "The value is not valid JSON." : ""}});
+              record.partition == 4 ? "The value is not valid JSON." : ""}});
     return result;
 }
 

@@ -1,5 +1,6 @@
 // The Connectors page, its editor, and Kafka Connect in other parts of the window.
 
+#include "api/commands/context_commands.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "ui/context.h"
@@ -133,6 +134,7 @@ private slots:
         f.click("editFailedKey");
         QVERIFY(f.isShown("value.converter"));
         f.showTab("editorTabs", 3);
+        QCOMPARE(std::get<api::FromOffset>(f.last<api::ScanRecords>().start).offset, 18'822);
         QVERIFY(f.find<QPlainTextEdit>("previewStages")->toPlainText().endsWith(u"not valid JSON."));
         f.find<QDialog>("connectorEditor")->reject();
         f.click("skipRecord");
@@ -165,7 +167,10 @@ private slots:
         QCOMPARE(f.find<QLineEdit>("database.password")->accessibleDescription(), u"A value is required."_s);
         f.enter("database.password", u"hunter2"_s);
         QVERIFY(f.says("The configuration is valid") && !f.isShown("database.pin"));
-        f.enter("settingSearch", u"SMART CARD"_s);
+        f.find<QTabWidget>("editorTabs")
+            ->widget(0)
+            ->findChild<QLineEdit*>(u"settingSearch"_s)
+            ->setText(u"SMART CARD"_s);
         f.enter("database.pin", u"hunter3"_s);
         QCOMPARE(f.find<QLineEdit>("database.pin")->echoMode(), QLineEdit::Password);
         f.showTab("editorTabs", 1);

@@ -17,8 +17,8 @@ using namespace Qt::StringLiterals;
 
 CauseTab::CauseTab(ClusterContext& cluster, QWidget* parent) : QScrollArea(parent), cluster_(cluster) {
     QVBoxLayout* column = beginScrolling(this);
-    column->addWidget(cause_ = makePlainLabel("failureCause", style::Tone::normal, this));
-    cause_->setFont(style::font(style::Text::strong));
+    column->addWidget(cause_ = new QLabel(this));
+    style::styleLabel(cause_, style::Text::strong);
     column->addWidget(fix_ = makePlainLabel("failureFix", style::Tone::muted, this));
     openRecord_ = makeLinkButton(tr("Open the record"), "openFailedRecord", this, [this] {
         if (const auto record = failure_.record)
@@ -36,14 +36,17 @@ CauseTab::CauseTab(ClusterContext& cluster, QWidget* parent) : QScrollArea(paren
     auto* box = new QFrame(this);
     box->setProperty("card", u"code"_s);
     auto* code = new QVBoxLayout(box);
-    code->addWidget(trace_ = makePlainLabel("failureTrace", style::Tone::normal, box));
-    trace_->setFont(style::font(style::Text::mono));
+    code->addWidget(trace_ = new QLabel(box));
+    style::styleLabel(trace_, style::Text::mono);
     wholeTrace_ = makeLinkButton({}, "wholeTrace", box, [this] { showTrace(); });
     wholeTrace_->setCheckable(true);
     code->addWidget(wholeTrace_, 0, Qt::AlignLeft);
     column->addWidget(box);
     column->addStretch();
-    for (QLabel* label : {cause_, fix_, trace_}) label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    for (QLabel* label : {cause_, fix_, trace_}) {
+        label->setWordWrap(true);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    }
 }
 
 void CauseTab::setConnector(const api::ConnectorStatus& connector) {

@@ -15,7 +15,7 @@ const style::StateColors& stateColors(api::ConnectorHealth health);
 bool isFailing(api::ConnectorHealth health);
 /// A Java class without its package: "S3SinkConnector".
 QString simpleClassName(std::string_view name);
-/// "S3SinkConnector · reads orders · lag 41 230".
+/// "S3SinkConnector · lag 41 230 · reads orders".
 QString connectorSummary(const api::ConnectorStatus& connector);
 /// "orders-4, offset 18822".
 QString recordPlace(const api::FailedRecord& record);

@@ -25,7 +25,6 @@ SettingField::SettingField(const QString& key, const QString& label, QWidget* pa
       suggestions_(new QStringListModel(this)) {
     name_->setFixedWidth(fontMetrics().averageCharWidth() * (label == key ? 38 : 20));
     style::styleLabel(help_, style::Text::caption, style::Tone::muted);
-    error_->setFont(help_->font());
     edit_->setObjectName(key);
     edit_->setAccessibleName(key);
     edit_->setMaxLength(1 << 20);

@@ -38,6 +38,7 @@ SettingsForm::SettingsForm(ConnectorDraft& draft, QWidget* parent) : QWidget(par
 
 void SettingsForm::setPrefix(const std::string& prefix) {
     if (std::exchange(prefix_, prefix) == prefix) return;
+    layout()->setContentsMargins(8, 0, 0, 0);
     search_->hide();
     showAll_->hide();
     refresh();
