@@ -95,7 +95,8 @@ const CataloguePlugin catalogue_plugins[] = {
                            "io.riparium.connect.dynamodb.DynamoDbSourceConnector",
                            "io.riparium.connect.cloudwatch.CloudWatchLogsSourceConnector",
                            "io.riparium.connect.kinesis.KinesisSourceConnector"},
-     .tested_with = "",
+     .tested_with =
+         "PostgreSQL, MySQL, OpenSearch, an HTTP server and emulated AWS; only a stand-in for Splunk",
      .java_module = "kafka_connect/java/connectors"},
     {.name = "riparium-converters",
      .title = "Riparium converters",
