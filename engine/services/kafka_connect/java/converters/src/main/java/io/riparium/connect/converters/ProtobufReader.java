@@ -112,7 +112,8 @@ final class ProtobufReader {
                 case DATE -> Date.builder();
                 case TIME -> Time.builder();
                 case TIMESTAMP -> Timestamp.builder();
-                default -> isWrapper(field.getMessageType()) ? builder(field.getMessageType().getFields().get(0), parameters) : SchemaBuilder.struct();
+                default -> isWrapper(field.getMessageType())
+                        ? builder(field.getMessageType().getFields().get(0), parameters) : SchemaBuilder.struct();
             };
         };
     }
@@ -153,8 +154,9 @@ final class ProtobufReader {
             case DECIMAL -> decimal(schema, get(message, "value"), get(message, "scale"));
             case DATE -> Date.toLogical(schema,
                     Math.toIntExact(LocalDate.of(get(message, "year"), (int) get(message, "month"), (int) get(message, "day")).toEpochDay()));
-            case TIME -> Time.toLogical(schema, Math.toIntExact(Duration.ofHours((int) get(message, "hours")).plusMinutes((int) get(message, "minutes"))
-                    .plusSeconds((int) get(message, "seconds")).plusNanos((int) get(message, "nanos")).toMillis()));
+            case TIME -> Time.toLogical(schema, Math.toIntExact(Duration.ofHours((int) get(message, "hours"))
+                    .plusMinutes((int) get(message, "minutes")).plusSeconds((int) get(message, "seconds"))
+                    .plusNanos((int) get(message, "nanos")).toMillis()));
             case TIMESTAMP -> java.util.Date.from(Instant.ofEpochSecond(get(message, "seconds"), (int) get(message, "nanos")));
             default -> value(schema, get(message, "value"));
         };

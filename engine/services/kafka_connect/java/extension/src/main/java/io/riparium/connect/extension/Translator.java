@@ -122,7 +122,8 @@ final class Translator {
 
     /** Adds the worker's settings that start with {@code selection}. A store that the user has configured is left alone. */
     private void addSecurity(Translation config, String prefix, String selection, String notice) {
-        List<String> usersStores = Stream.of("ssl.truststore.", "ssl.keystore.").filter(store -> !config.keysUnder(prefix + store).isEmpty()).toList();
+        List<String> usersStores = Stream.of("ssl.truststore.", "ssl.keystore.")
+                .filter(store -> !config.keysUnder(prefix + store).isEmpty()).toList();
         worker.connection().securityReferences().forEach((key, reference) -> {
             if (key.startsWith(selection) && usersStores.stream().noneMatch(key::startsWith)) {
                 config.setIfMissing(prefix + key, reference, notice);
