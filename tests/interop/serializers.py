@@ -22,7 +22,7 @@ from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerialize
 from confluent_kafka.schema_registry.json_schema import JSONDeserializer, JSONSerializer
 from confluent_kafka.schema_registry.protobuf import ProtobufDeserializer, ProtobufSerializer
 from confluent_kafka.serialization import MessageField, SerializationContext
-from google.protobuf import descriptor_pb2, json_format, message_factory
+from google.protobuf import descriptor_pb2, descriptor_pool, json_format, message_factory
 
 DATA = ROOT / 'tests/data/serializers'
 TYPES = ('AVRO', 'JSON', 'PROTOBUF')
@@ -60,10 +60,15 @@ class Python:
         serializer = AvroSerializer if kind == 'AVRO' else JSONSerializer
         return serializer(schema_registry_client=client, schema_str=schema, conf=conf)(value, context)
 
-    def read(self, kind, topic, record, headers=None):
+    def registered_message(self, registered_id):
+        """Returns a class for the first message of a Protobuf schema that has no references."""
+        file = descriptor_pool.Default().AddSerializedFile(base64.b64decode(self.client().get_schema(registered_id, fmt='serialized').schema_str))
+        return message_factory.GetMessageClass(next(iter(file.message_types_by_name.values())))
+
+    def read(self, kind, topic, record, headers=None, message=Order):
         client, context = self.client(), SerializationContext(topic, MessageField.VALUE, headers)
         if kind == 'PROTOBUF':
-            return json_format.MessageToDict(ProtobufDeserializer(Order, schema_registry_client=client)(record, context))
+            return json_format.MessageToDict(ProtobufDeserializer(message, schema_registry_client=client)(record, context))
         deserializer = AvroDeserializer if kind == 'AVRO' else JSONDeserializer
         return deserializer(schema_registry_client=client, schema_str=None)(record, context)
 

@@ -1,0 +1,45 @@
+"""A base class for slow tests that share one cluster with a Kafka Connect worker."""
+import json
+import pathlib
+import subprocess
+import time
+import unittest
+
+from kafka_connect import ConnectServer
+from server import Folder
+
+TIMEOUT_SECONDS = 300
+
+
+class ConnectCase(unittest.TestCase):
+    maxDiff = None
+
+    @classmethod
+    def serve(cls, *arguments, **options):
+        cls.folder = pathlib.Path(cls.enterClassContext(Folder()))
+        cls.server = cls.enterClassContext(ConnectServer('--data-dir', str(cls.folder / 'data'), '--schema-registry', *arguments, **options))
+
+    def create(self, name, config):
+        self.server.create(name, config)
+        self.addCleanup(self.server.rest, 'DELETE', f'/connectors/{name}')
+
+    def create_topic(self, topic, *lines):
+        self.server.ctl('topic', 'create', topic, '--partitions', '1')
+        if lines:
+            self.server.ctl('produce', topic, stdin=''.join(f'{line}\n' for line in lines))
+
+    def values(self, topic):
+        """Returns the values of a topic as JSON, decoded with the registry where they have a schema."""
+        return [json.loads(line) for line in self.server.ctl('consume', topic).splitlines()]
+
+    def eventually(self, probe, expected, may_fail=False):
+        """Polls until `probe` returns `expected`. An exception counts as a wrong result, and a failed task ends the wait."""
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while True:
+            try:
+                return self.assertEqual(probe(), expected)
+            except Exception:  # The topic, table or file may not exist yet.
+                statuses = json.dumps(self.server.rest('GET', '/connectors?expand=status'))
+                if time.monotonic() > deadline or ('"FAILED"' in statuses and not may_fail):
+                    self.fail(statuses.replace('\\n', '\n'))
+            self.assertRaises(subprocess.TimeoutExpired, self.server.process.wait, 1)
