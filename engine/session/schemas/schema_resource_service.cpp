@@ -10,7 +10,7 @@ void SchemaResourceService::register_commands(router::CommandRouter& router) {
     const auto stage = [this](const api::ApplyResources& command, ReconcileMode mode) -> Stage {
         return [this, command, mode](api::RequestId id) {
             schemas_.run(id, [command, mode](RegistryClient& client, Stop stop) {
-                return response_of(reconcile_schemas(client, command, mode, stop));
+                return router::response_of(reconcile_schemas(client, command, mode, stop));
             });
         };
     };

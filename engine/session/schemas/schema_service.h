@@ -3,6 +3,7 @@
 // in order on the thread `schemas`, which the first one starts. Thread: the loop given to the constructor, or
 // any while that loop is stopped.
 
+#include "session/router/job_queue.h"
 #include "session/router/service.h"
 #include "session/schemas/registry_client.h"
 
@@ -32,30 +33,20 @@ public:
     /// Responds to the request with the result of `job`.
     void run(api::RequestId request_id, Job job);
     /// Like run(), for blocking work that needs no connection.
-    void run_without_client(api::RequestId request_id, std::function<api::ResponseBody(Stop)> job);
+    void run_without_client(api::RequestId request_id, router::JobQueue::Job job) {
+        jobs_.run(request_id, std::move(job));
+    }
     /// Requests a stop of the request's job, if it has one. The job still responds.
-    void cancel(api::RequestId request_id);
+    void cancel(api::RequestId request_id) { jobs_.cancel(request_id); }
 
 private:
-    class Worker;
     template <class C, class R>
     void add(router::CommandRouter& router, base::Result<R> (RegistryClient::*call)(const C&, Stop));
 
-    net::Loop& loop_;
     router::Responder& responder_;
     std::shared_ptr<RegistryClient> client_;
     base::Error disconnected_ = no_registry();
-    std::map<api::RequestId, std::stop_source> unfinished_;
-    std::unique_ptr<Worker> worker_;
+    router::JobQueue jobs_;
 };
-
-template <class T>
-api::ResponseBody response_of(base::Result<T> result) {
-    if (!result) return api::Failed{result.error().code, result.error().detail};
-    if constexpr (std::is_void_v<T>)
-        return api::Done{};
-    else
-        return std::move(*result);
-}
 
 } // namespace schemas
