@@ -85,13 +85,14 @@ http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const Ser
                                       const Credentials* credentials, std::int64_t now_ms) {
     http::ClientRequest out;
     out.url = endpoint.url + request.path + (request.query.empty() ? "" : '?' + query_string(request.query));
-    out.body = request.target.empty() ? query_string(request.form) : request.json;
-    out.method = out.body.empty() ? "GET" : "POST";
+    out.body = request.json.empty() ? query_string(request.form) : request.json;
+    out.method = first_value({request.method, out.body.empty() ? "GET" : "POST"});
     out.timeout = std::chrono::seconds(9);
     out.max_response_bytes = 8 << 20;
     out.ca_file = endpoint.ca_file;
     out.proxy = endpoint.proxy;
     if (!request.form.empty()) out.headers.emplace_back("content-type", "application/x-www-form-urlencoded");
+    if (!request.method.empty()) out.headers.emplace_back("content-type", "application/json");
     if (!request.target.empty())
         out.headers = {{"content-type", "application/x-amz-json-1.1"}, {"x-amz-target", request.target}};
     if (!credentials) return out;

@@ -27,6 +27,7 @@ struct ServiceRequest {
     iam::Pairs form; ///< If set, the request is a POST with this body.
     /// For the JSON 1.1 protocol: the X-Amz-Target header, and the body of the POST.
     std::string target{}, json{};
+    std::string method{}; ///< For the REST-JSON protocol, which has no `target`.
 };
 
 /// Without `credentials`, the request is not signed. Pure.

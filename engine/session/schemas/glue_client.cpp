@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <condition_variable>
 #include <fmt/format.h>
+#include <mutex>
 
 namespace schemas {
 namespace {
@@ -32,20 +33,9 @@ std::int32_t glue_version_of(const base::JsonObject& version) {
 
 } // namespace
 
-base::Result<sdk::Credentials> GlueClient::credentials(Stop stop) {
-    const std::int64_t soon_ms = base::SystemClock().wall_ms() + 60'000;
-    std::unique_lock lock(mutex_);
-    if (credentials_ && credentials_->expires_ms.value_or(soon_ms) >= soon_ms) return *credentials_;
-    lock.unlock();
-    const auto fresh = options_.credentials(stop);
-    lock.lock();
-    if (fresh) credentials_ = *fresh;
-    return fresh;
-}
-
 base::Result<base::JsonObject> GlueClient::call(const std::string& operation, const base::JsonObject& input,
                                                 Stop stop) {
-    const auto signer = credentials(stop);
+    const auto signer = credentials_.get(stop);
     if (!signer) return signer.error();
     const sdk::ServiceRequest request{"glue:" + operation,   "/", {}, {}, "AWSGlue." + operation,
                                       base::json_text(input)};
@@ -68,8 +58,7 @@ base::Result<base::JsonObject> GlueClient::call(const std::string& operation, co
     } else if (type.ends_with("InvalidInputException") || type.ends_with("ValidationException")) {
         error.code = kafka::ErrorCode::invalid_request;
     } else {
-        const std::lock_guard lock(mutex_);
-        credentials_.reset();
+        credentials_.invalidate();
     }
     return error;
 }

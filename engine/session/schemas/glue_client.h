@@ -3,11 +3,10 @@
 // compatibility without registering, so check_schema() applies serde's rules. Any thread that may block.
 // Source: "Schema registry" in the AWS Glue API reference.
 
+#include "aws/sdk/credential_cache.h"
 #include "aws/sdk/service_call.h"
 #include "base/json_members.h"
 #include "session/schemas/registry_client.h"
-
-#include <mutex>
 
 namespace schemas {
 
@@ -15,7 +14,7 @@ struct GlueOptions {
     sdk::ServiceEndpoint endpoint;
     std::string registry = "default-registry";
     /// Called for the first request, and again when its result is about to expire or was refused.
-    std::function<base::Result<sdk::Credentials>(Stop)> credentials;
+    sdk::CredentialProvider credentials;
 };
 
 class GlueClient final : public RegistryClient {
@@ -38,7 +37,6 @@ public:
     base::Result<> set_mode(const api::SetSchemaMode&, Stop) override;
 
 private:
-    base::Result<sdk::Credentials> credentials(Stop stop);
     base::Result<base::JsonObject> call(const std::string& operation, const base::JsonObject& input,
                                         Stop stop);
     /// Returns the member "Schemas" of all pages, without those that are not available.
@@ -50,8 +48,7 @@ private:
 
     const GlueOptions options_;
     const Transport transport_;
-    std::mutex mutex_; ///< Guards `credentials_`.
-    std::optional<sdk::Credentials> credentials_;
+    sdk::CredentialCache credentials_{options_.credentials};
 };
 
 } // namespace schemas
