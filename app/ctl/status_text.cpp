@@ -174,6 +174,10 @@ std::string problem_text(const json::object& problem) {
             "The machine is overloaded: nodes waited for the CPU or the disk {} % of the time, so "
             "requests and failure detection are slower. Stop other programs or reduce the load.\n",
             text(problem, "delayed_percent"));
+    if (kind == "connect_failed") return "Kafka Connect is unavailable. The brokers are not affected.\n";
+    if (kind == "connectors_failing")
+        return fmt::format("Failing connectors: {}. Run 'ripariumctl connector list' to find them.\n",
+                           text(problem, "connectors"));
     if (kind == "key_disabled")
         return fmt::format("Key {} is disabled: nodes with files encrypted by it cannot restart.\n",
                            text(problem, "key"));

@@ -7,6 +7,7 @@
 #include "aws/sdk/msk_client.h"
 #include "base/enum_names.h"
 #include "session/contexts/client_options.h"
+#include "session/contexts/connect_settings.h"
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/registry_settings.h"
@@ -152,6 +153,14 @@ base::Result<> test_schema_registry(const api::Context& context) {
     return listed ? base::Result<>() : listed.error();
 }
 
+base::Result<> test_kafka_connect(const api::Context& context) {
+    const auto client = contexts::connect_client(context);
+    if (!client) return client.error();
+    if (!*client) return {};
+    const auto listed = (*client)->list({});
+    return listed ? base::Result<>() : listed.error();
+}
+
 int context_test(const Invocation& call) {
     const auto listed = context_to_test(call);
     if (!listed) return usage_error(listed.error().detail);
@@ -175,6 +184,8 @@ int context_test(const Invocation& call) {
     if (call.wants_json() && print_json(steps) != 0) return exit_failed;
     if (const auto usable = failed_step ? base::Result<>() : test_schema_registry(*context); !usable)
         return report_failure("Schema registry: " + printable(usable.error().detail));
+    if (const auto usable = failed_step ? base::Result<>() : test_kafka_connect(*context); !usable)
+        return report_failure("Kafka Connect: " + printable(usable.error().detail));
     return failed_step
                ? report_failure(fmt::format("The connection test failed at the step {}.", failed_step))
                : report_done("The connection works.");

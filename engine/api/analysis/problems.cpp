@@ -252,6 +252,14 @@ void add_restart_and_key_problems(const ClusterRow& cluster, std::vector<Problem
                                 .total = static_cast<std::int32_t>(key.id)});
 }
 
+void add_connect_problems(const ConnectRow& connect, std::vector<Problem>& problems) {
+    if (connect.state == ConnectRow::State::failed || connect.state == ConnectRow::State::not_installed)
+        problems.push_back({.kind = ProblemKind::connect_failed});
+    if (!connect.failing_connectors.empty())
+        problems.push_back({.kind = ProblemKind::connectors_failing,
+                            .total = static_cast<std::int32_t>(connect.failing_connectors.size())});
+}
+
 } // namespace
 
 std::vector<Problem> problems_of(const RowStore& rows) {
@@ -271,6 +279,7 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     };
     add_matching_partitions(rows, ProblemKind::hanging_transaction, hangs, problems);
     add_restart_and_key_problems(rows.cluster, problems);
+    add_connect_problems(rows.cluster.connect, problems);
     // Only a notice: the cluster is slow, but its health is not affected.
     if (const std::int32_t percent = rows.cluster.overload_percent; percent > 0)
         problems.push_back(

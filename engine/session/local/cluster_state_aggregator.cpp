@@ -282,6 +282,12 @@ std::optional<api::TopicRow> ClusterStateAggregator::topic_row(const std::string
     return found == topics_.end() ? std::nullopt : std::optional(found->second.row);
 }
 
+std::optional<api::GroupRow> ClusterStateAggregator::group_row(const std::string& id) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = groups_.find(id);
+    return found == groups_.end() ? std::nullopt : std::optional(found->second);
+}
+
 security::ScramCredentials ClusterStateAggregator::scram_credentials(const std::string& user) const {
     const std::lock_guard lock(mutex_);
     const auto found = users_.find(user);

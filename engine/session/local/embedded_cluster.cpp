@@ -4,6 +4,7 @@
 #include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
 #include "session/local/services/local_admin_service.h"
+#include "session/local/services/local_connector_service.h"
 #include "session/local/services/local_schema_service.h"
 #include "session/local/services/monitoring_service.h"
 #include "session/local/services/plugin_service.h"
@@ -25,10 +26,10 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,    &account,    &security,     &local_admin, &local_schemas,
-                            &document,      &monitoring, &faults,       &topology,    &restarts,
-                            &static_config, &workload,   &default_port, &registry,    &plugins,
-                            &history,       &ipc};
+        cluster.services = {&encryption,       &account,       &security,   &local_admin,  &local_schemas,
+                            &local_connectors, &document,      &monitoring, &faults,       &topology,
+                            &restarts,         &static_config, &workload,   &default_port, &registry,
+                            &plugins,          &history,       &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -49,6 +50,7 @@ struct EmbeddedCluster::Services {
     LocalAdminService local_admin{cluster, admin};
     schemas::SchemaService schema_client{cluster.control, cluster.responder};
     LocalSchemaService local_schemas{cluster, schema_client};
+    LocalConnectorService local_connectors{cluster};
     DocumentService document{cluster};
     HistoryService history{cluster};
     IpcService ipc{cluster, history};

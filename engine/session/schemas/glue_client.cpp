@@ -197,7 +197,8 @@ GlueClient::await_available(const api::RegisterSchema& command, const std::strin
             if (check && !check->incompatibilities.empty()) message += ' ' + check->incompatibilities.front();
             return base::Error(kafka::ErrorCode::invalid_request, message);
         }
-        std::unique_lock lock(mutex_);
+        std::mutex mutex;
+        std::unique_lock lock(mutex);
         std::condition_variable_any().wait_for(lock, stop, std::chrono::milliseconds(100) * attempt,
                                                [] { return false; });
     }

@@ -126,6 +126,8 @@ const char* json_name(api::ProblemKind kind) {
                                             "certificate_expired",
                                             "certificate_misplaced",
                                             "certificate_expires",
+                                            "connect_failed",
+                                            "connectors_failing",
                                             "machine_overloaded"};
     return base::name_of_enum(words, kind);
 }
@@ -298,6 +300,7 @@ json::object problem_json(const api::Problem& problem) {
     if (!problem.az.empty()) object["az"] = problem.az;
     if (!problem.to_az.empty()) object["to_az"] = problem.to_az;
     if (problem.kind == api::ProblemKind::key_disabled) object["key"] = problem.total;
+    if (problem.kind == api::ProblemKind::connectors_failing) object["connectors"] = problem.total;
     if (problem.kind == api::ProblemKind::machine_overloaded) object["delayed_percent"] = problem.total;
     if (problem.partitions.count == 0) return object;
     object["partitions"] = problem.partitions.count;

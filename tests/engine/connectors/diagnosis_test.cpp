@@ -1,0 +1,107 @@
+#ifndef Q_MOC_RUN
+#include "api/analysis/connector_secrets.h"
+#include "session/connectors/analysis/diagnosis.h"
+#endif
+#include "support/test_program.h"
+
+namespace {
+
+using connectors::Deployment;
+
+struct KnownFailure {
+    const char *root, *config_key, *advice;
+};
+constexpr KnownFailure known_failures[] = {
+    {"java.lang.OutOfMemoryError: Java heap space", "flush.size", "out of memory"},
+    {"java.lang.UnsupportedClassVersionError: a/B (class file version 65.0), only up to 61.0", "", "Java 21"},
+    {"java.lang.NoClassDefFoundError: io/confluent/connect/avro/AvroConverter", "key.converter",
+     "plugin install riparium-converters"},
+    {"java.sql.SQLException: Access denied for user 'a'@'b' (using password: YES)", "database.password",
+     "refused"},
+    {"PSQLException: FATAL: password authentication failed for user a", "database.password",
+     "database.password"},
+    {"java.net.ConnectException: Connection refused", "database.hostname", "cannot reach the server"},
+    {"java.net.ConnectException\n\tat a.AvroConverter.toConnectData(A.java)",
+     "value.converter.schema.registry.url", "schema registry"},
+    {"TopicAuthorizationException: Not authorized to access topics: [orders]", "",
+     "the topic orders. With IAM"},
+    {"GroupAuthorizationException: Not authorized to access group: connect-a", "", "AlterGroup"},
+    {"S3Exception: User: a is not authorized to perform: s3:PutObject on resource: b", "",
+     "action s3:PutObject."},
+    {"TimeoutException: Topic orders not present in metadata after 60000 ms.", "", "Create the topic"},
+    {"DataException: JsonConverter with schemas.enable requires", "value.converter.schemas.enable", "=false"},
+    {"SerializationException: Unknown magic byte!", "value.converter", "without a schema registry"},
+    {"java.lang.NumberFormatException\n\tat a.TransformationChain.apply(T.java)", "transforms",
+     "errors.tolerance=all"}};
+
+} // namespace
+
+class DiagnosisTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void a_known_failure_names_its_setting_and_its_fix() {
+        const connectors::ConfigSecrets config(
+            {{"database.hostname", "db"},
+             {"database.password", "password"},
+             {"flush.size", "9"},
+             {"key.converter", "io.confluent.connect.avro.AvroConverter"}});
+        const std::string wrapper =
+            "ConnectException: Tolerance exceeded in error handler\n\tat a.B\nCaused by: ";
+        for (const KnownFailure& known : known_failures) {
+            const auto failure = connectors::diagnose(wrapper + known.root, config, Deployment::local);
+            QCOMPARE(failure.config_key, known.config_key);
+            QVERIFY2((failure.cause + ' ' + failure.fix).find(known.advice) != std::string::npos, known.root);
+        }
+    }
+
+    void an_unknown_failure_shows_the_innermost_exception() {
+        const char* trace =
+            "A: outer\n\tat a\nCaused by: B: inner\x1b!\n\tat b\n\tSuppressed: C\n\tCaused by: D\n";
+        QCOMPARE(connectors::diagnose(trace, {}, Deployment::local).cause, "B: inner !");
+    }
+
+    void only_local_workers_are_told_to_use_the_catalogue() {
+        const char* message = "which name matches io.debezium.connector.mysql.X, available connectors are: Y";
+        const auto text = [&](Deployment it) {
+            return QString::fromStdString(explain_refusal(message, {}, it));
+        };
+        QVERIFY(text(Deployment::local).contains(u"plugin install debezium-mysql"));
+        QVERIFY(text(Deployment::external).contains(u"plugin.path"));
+        QVERIFY(text(Deployment::msk_connect).contains(u"custom plugin"));
+        QVERIFY(!text(Deployment::local).contains(u"available"));
+    }
+
+    void secrets_are_recognized_by_key_and_by_value() {
+        for (const char* key : {"database.password", "aws.secret.access.key", "splunk.hec.token",
+                                "a.basic.auth.user.info", "camel.secretKey"}) {
+            QVERIFY2(api::is_connector_secret(key, "x"), key);
+            QVERIFY(api::is_connector_secret(key, "x${env:A}"));
+            QVERIFY(!api::is_connector_secret(key, "${file:/a/db-password:password}"));
+        }
+        for (const char* key : {"key.converter", "oauth2.token.url", "s3.credentials.provider.class"})
+            QVERIFY2(!api::is_connector_secret(key, "x"), key);
+        for (const char* value :
+             {"mongodb://u:p@ss@h/db", "jdbc:mysql://h:1/d?user=u&password=p@ss&a=b",
+              "jdbc:oracle:thin:u/p@ss@h:1", "Module required password=\"a\\\" p@ss\";",
+              "Authorization: Bearer p@ss", "X-Api-Key:p@ss", "-----BEGIN PRIVATE KEY-----\np@ss"}) {
+            QVERIFY2(api::is_connector_secret("a", value), value);
+            QVERIFY2(api::mask_connector_secrets(value).find("@ss") == std::string::npos, value);
+        }
+        for (const char* value :
+             {"mongodb://${env:U}:${env:P}@h", "http://h:80/a@b", "IAMLoginModule required;",
+              "Module required password=\"${env:P}\";", "(using password: YES)"})
+            QVERIFY2(!api::is_connector_secret("a", value), value);
+    }
+
+    void a_trace_loses_the_secrets_of_its_connector() {
+        const connectors::ConfigSecrets config({{"pin", "postgres"}, {"uri", "a://u:hunter2@h"}}, {"pin"});
+        const auto failure =
+            connectors::diagnose("org.postgresql.E: postgres, hunter2", config, Deployment::local);
+        for (const std::string& text : {failure.cause, failure.root_exception, failure.trace})
+            QCOMPARE(text, "org.postgresql.E: ********, ********");
+    }
+};
+
+RIPARIUM_TEST(DiagnosisTest)
+#include "diagnosis_test.moc"
