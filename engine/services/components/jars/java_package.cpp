@@ -16,7 +16,8 @@ std::vector<PinnedJar> JavaPackage::jars() const {
         if (line.empty() || line.starts_with('#')) continue;
         const auto columns = base::split(line, ' ');
         const auto parts = base::split(columns[0], ':');
-        RIPARIUM_ASSERT(columns.size() == 3 && parts.size() >= 3, "a lock file has a malformed line");
+        RIPARIUM_ASSERT(columns.size() == 3 && (parts.size() == 3 || parts.size() == 5),
+                        "a lock file has a malformed line");
         const std::string &group = parts[0], &artifact = parts[1], &release = parts[2];
         const std::string file =
             artifact + '-' + release + (parts.size() == 5 ? '-' + parts[4] + '.' + parts[3] : ".jar");
