@@ -24,11 +24,12 @@ LIBRARIES = [
     (r'google/protobuf/', ('serde',), False, 'libprotobuf stays behind serde/protobuf/protobuf_schema.h'),
     (r'zlib\.h', ('records', 'serde'), True, 'codecs live in records'),
     (r'lz4|snappy|zstd', ('records',), True, 'codecs live in records'),
+    (r'archive(_entry)?\.h', ('components',), True, 'libarchive is behind components/jars/archives.h'),
     (r'isa-l|crc\.h', ('base',), True, 'ISA-L is behind base/crc32c.h'),
     (r'librdkafka/', ('workload', 'pipelines', 'tests'), False, 'librdkafka is a client: workload, pipelines and tests'),
     (r'Q[A-Z]|Qt[A-Z]', ('ui', 'app', 'tests'), False, 'no Qt in engine'),
 ]
-LIMITS = {'.h': 300, '.cpp': 700}
+LIMITS = {'.h': 300, '.cpp': 700, '.java': 700}
 OWN_LIMITS = {'ui/shell/main_window.cpp': 400}
 FUNCTION_LIMIT = 80
 # A header marked as private may be included only by its own folder, and may include Asio.
@@ -112,7 +113,7 @@ def check_sizes(path, text, code):
     limit = OWN_LIMITS.get(str(path), LIMITS[path.suffix])
     if lines > limit:
         yield 1, f'{lines} lines: at most {limit}'
-    for first, length in source.functions(code):
+    for first, length in source.java_methods(code) if path.suffix == '.java' else source.functions(code):
         if length > FUNCTION_LIMIT:
             yield first, f'a function of {length} lines: at most {FUNCTION_LIMIT}'
 
@@ -167,7 +168,9 @@ def check_batches(sources):
 def check_file(root, path, text, table, sources):
     """Also adds a C++ file to `sources`."""
     yield from check_words(path, text)
-    if path.suffix in LIMITS:
+    if path.suffix == '.java':
+        yield from check_sizes(path, text, source.blank(text, source.JAVA_LITERALS))
+    elif path.suffix in LIMITS:
         code = source.blank(text)
         sources[path] = text, code
         yield from check_includes(root, path, text, table)

@@ -49,6 +49,12 @@ class Rules(unittest.TestCase):
         self.refused('engine/wire/a.cpp', '#include "net/b.h"\n', 'wire may not include net')
         self.accepted('engine/wire/a.cpp', '#include "base/b.h"\n#include "wire/c.h"\n')
 
+    def test_java_has_the_same_size_limits(self):
+        text = 'public class A {\nrecord B(int b) {\nvoid put(R record) throws E {\nf("""\n}""");\n%s}\n}\n}\n'
+        self.accepted('engine/wire/A.java', text % ('f();\n' * 76))
+        self.refused('engine/wire/A.java', text % ('f();\n' * 77), 'a function of 81 lines')
+        self.refused('engine/wire/A.java', '\n' * 701, '701 lines')
+
     def test_the_window_includes_no_socket(self):
         self.refused('ui/panes/a.cpp', '#include "net/b.h"\n', 'ui may not include net')
 

@@ -1,4 +1,4 @@
-"""A minimal C++ parser for the rules: text without comments and literals, statements, calls, function bodies."""
+"""A minimal C++ and Java parser for the rules: text without comments and literals, statements, calls, function bodies."""
 import re
 
 LITERALS = re.compile(
@@ -7,15 +7,16 @@ LITERALS = re.compile(
     r'|"(?:\\.|[^"\\\n])*"'
     r"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'",
     re.S)
+JAVA_LITERALS = re.compile(r'"""(?:\\.|[^\\])*?"""|' + LITERALS.pattern, re.S)
 
 
-def blank(text):
+def blank(text, literals=LITERALS):
     """The text with comments and the insides of literals replaced by spaces; offsets and lines stay."""
     def replace(match):
         found = match.group(0)
         kept = re.sub(r'[^\n]', ' ', found)
         return kept if found.startswith('/') else '"' + kept[1:-1] + '"'
-    return LITERALS.sub(replace, text)
+    return literals.sub(replace, text)
 
 
 def line_of(text, offset):
@@ -135,6 +136,17 @@ def functions(code):
             else:
                 offset = close
         offset += 1
+
+
+def java_methods(code):
+    """(first line, lines) of each method or initializer that is not inside another."""
+    offset = 0
+    while (brace := code.find('{', offset)) >= 0:
+        head = code[offset:brace].rpartition(';')[2]
+        offset = brace + 1
+        if not re.search(r'\b(?:class|interface|enum|record)\s+\w', head):
+            offset = closing(code, brace) + 1
+            yield line_of(code, brace), code.count('\n', brace, offset - 1) + 1
 
 
 def closing(code, open_at):

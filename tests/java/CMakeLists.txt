@@ -1,0 +1,8 @@
+# The JUnit tests of the Java modules. Each module's pom.xml names its folder here, and builds into build/java.
+file(GLOB poms CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/engine/services/*/java/*/pom.xml")
+foreach(pom ${poms})
+    get_filename_component(folder "${pom}" DIRECTORY)
+    get_filename_component(module "${folder}" NAME)
+    add_test(NAME "java/${module}" COMMAND mvn --batch-mode --no-transfer-progress --file "${pom}" -DfailIfNoTests test)
+    set_tests_properties("java/${module}" PROPERTIES LABELS slow TIMEOUT 1800 RESOURCE_LOCK maven)
+endforeach()
