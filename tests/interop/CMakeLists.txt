@@ -6,7 +6,7 @@ find_program(SYSTEM_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
 
 add_test(NAME interop/download_dependencies COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/download_dependencies.py")
 set_tests_properties(interop/download_dependencies PROPERTIES LABELS interop TIMEOUT 1800 SKIP_RETURN_CODE 77
-                     FIXTURES_SETUP interop_dependencies COST 1000)
+                     FIXTURES_SETUP interop_dependencies COST 1000 ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin")
 
 set(apache_tests configs connect dump external_cluster java java_groups java_share_acks java_shares java_transactions streams tools)
 # These compare what a client measured with what the cluster reports, so nothing else may use the CPU.

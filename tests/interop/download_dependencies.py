@@ -4,6 +4,7 @@
 CTest runs this once before those tests, because they run in parallel and without network access (tests/isolate).
 """
 import apache_kafka
+import kafka_connect
 import prometheus_test
 import registries
 
@@ -20,6 +21,7 @@ def main():
         if reason := apache_kafka.missing(folder):
             registries.skip_or_fail(reason)
     apache_kafka.compiled()
+    kafka_connect.install()
     if not prometheus_test.unpacked():
         registries.skip_or_fail('the Debian package prometheus cannot be downloaded')
 
