@@ -4641,6 +4641,22 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Glue endpoint</source>
         <translation>Endpoint của Glue</translation>
     </message>
+    <message>
+        <source>Connect URL</source>
+        <translation>URL của Connect</translation>
+    </message>
+    <message>
+        <source>Connect credentials</source>
+        <translation>Đăng nhập Connect</translation>
+    </message>
+    <message>
+        <source>Connect CA</source>
+        <translation>CA của Connect</translation>
+    </message>
+    <message>
+        <source>Connect endpoint</source>
+        <translation>Endpoint của Connect</translation>
+    </message>
 </context>
 <context>
     <name>ui::ContextFormText</name>
@@ -4687,6 +4703,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Enter the registry&apos;s URL with http:// or https://, and without credentials.</source>
         <translation>Hãy nhập URL của registry với http:// hoặc https://, không kèm thông tin đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Enter the Connect URL with http:// or https://, and without credentials.</source>
+        <translation>Hãy nhập URL của Connect với http:// hoặc https://, không kèm thông tin đăng nhập.</translation>
+    </message>
+    <message>
+        <source>Enter the Region of MSK Connect.</source>
+        <translation>Hãy nhập Region của MSK Connect.</translation>
     </message>
 </context>
 <context>
