@@ -1,6 +1,7 @@
 #include "io/net/port_forwarder.h"
 
 #include "io/net/descriptor.h"
+#include "io/net/peer_user.h"
 
 #include <array>
 #include <boost/asio/io_context.hpp>
@@ -19,6 +20,13 @@ using boost::system::error_code;
 constexpr std::size_t max_relays = 1000;
 constexpr auto relay_connect_timeout = std::chrono::seconds(1);
 constexpr auto forwarder_accept_retry_delay = std::chrono::milliseconds(200);
+
+bool is_client_of_same_user(const tcp::socket& client) {
+    error_code error;
+    const tcp::endpoint local = client.local_endpoint(error), remote = client.remote_endpoint(error);
+    return !error && is_same_user({local.address().to_string(), local.port()},
+                                  {remote.address().to_string(), remote.port()});
+}
 
 /// One client connection and its connection to a target. Its pending operations keep it alive.
 class Relay : public std::enable_shared_from_this<Relay> {
@@ -129,23 +137,28 @@ struct PortForwarder::State : std::enable_shared_from_this<State> {
     void relay(tcp::socket client) {
         close_on_exec(client.native_handle());
         std::erase_if(relays, [](const std::weak_ptr<Relay>& relay) { return relay.expired(); });
-        if (relays.size() >= max_relays) return;
+        if (relays.size() >= max_relays || (same_user_only && !is_client_of_same_user(client))) return;
         const auto started = std::make_shared<Relay>(std::move(client), targets());
         relays.push_back(started);
         started->connect(0);
     }
 
     Targets targets;
+    bool same_user_only = false;
     std::list<Port> ports;
     std::vector<std::weak_ptr<Relay>> relays;
 };
 
-base::Result<std::unique_ptr<PortForwarder>> PortForwarder::open(Loop& loop, std::uint16_t port,
-                                                                 Targets targets) {
+base::Result<std::unique_ptr<PortForwarder>>
+PortForwarder::open(Loop& loop, std::uint16_t port, Targets targets, const ForwarderOptions& options) {
     auto state = std::make_shared<State>();
     state->targets = std::move(targets);
-    error_code error = state->listen(loop.context(), {boost::asio::ip::address_v4::loopback(), port});
-    if (!error) {
+    state->same_user_only = options.same_user_only;
+    const bool on_localhost = options.host.empty();
+    error_code error;
+    const auto address = boost::asio::ip::make_address(on_localhost ? "127.0.0.1" : options.host, error);
+    if (!error) error = state->listen(loop.context(), {address, port});
+    if (!error && on_localhost) {
         error = state->listen(loop.context(), {boost::asio::ip::address_v6::loopback(), port});
         if (error != boost::asio::error::address_in_use) error = {}; // The machine may have no IPv6.
     }
@@ -153,7 +166,8 @@ base::Result<std::unique_ptr<PortForwarder>> PortForwarder::open(Loop& loop, std
         return base::Error(error == boost::asio::error::address_in_use
                                ? kafka::ErrorCode::network_exception
                                : kafka::ErrorCode::unknown_server_error,
-                           fmt::format("Cannot listen on localhost:{} ({}).", port, error.message()));
+                           fmt::format("Cannot listen on {}:{} ({}).",
+                                       on_localhost ? "localhost" : options.host, port, error.message()));
     for (State::Port& each : state->ports) state->accept(each);
     return std::unique_ptr<PortForwarder>(new PortForwarder(std::move(state)));
 }

@@ -8,6 +8,11 @@
 
 namespace net {
 
+struct ForwarderOptions {
+    std::string host;            ///< A numeric address to listen on instead of localhost.
+    bool same_user_only = false; ///< Closes the connections of other operating-system users.
+};
+
 class PortForwarder {
 public:
     /// Returns numeric IPv4 endpoints in order of preference. It is called for each connection.
@@ -15,7 +20,8 @@ public:
 
     /// Listens on 127.0.0.1 and, if the machine has IPv6, on ::1. Fails with NETWORK_EXCEPTION if either is
     /// in use, because "localhost" would then lead to two different servers.
-    static base::Result<std::unique_ptr<PortForwarder>> open(Loop& loop, std::uint16_t port, Targets targets);
+    static base::Result<std::unique_ptr<PortForwarder>> open(Loop& loop, std::uint16_t port, Targets targets,
+                                                             const ForwarderOptions& options = {});
     /// Stops listening and closes every connection.
     ~PortForwarder();
     PortForwarder(const PortForwarder&) = delete;

@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "services/components/process_group.h"
 
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <mutex>
@@ -34,6 +35,7 @@ struct Supervisor::State {
     std::string last_line; ///< The last output of the current run, which usually explains a failure.
     base::Duration backoff = min_backoff;
 
+    std::atomic<bool> kill_requested = false;
     std::mutex mutex;
     std::condition_variable_any changed;
     ProcessStatus status;
@@ -61,7 +63,8 @@ struct Supervisor::State {
     /// Returns why the program ended.
     std::string run_once(const std::stop_token& stop) {
         ProcessGroup group;
-        const auto started = group.start(program.command, {{}, true, program.stop_timeout});
+        const base::Duration orphan_timeout = program.kill_with_parent ? 0s : program.stop_timeout;
+        const auto started = group.start(program.command, {{}, true, orphan_timeout});
         if (!started) return started.error().detail;
         last_line.clear();
         publish(ProcessState::starting, group.pid());
@@ -109,15 +112,16 @@ struct Supervisor::State {
     }
 
     void shut_down(ProcessGroup& group) {
-        group.terminate();
-        for (const auto deadline = steady_now() + program.stop_timeout; steady_now() < deadline;)
+        if (!kill_requested) group.terminate();
+        for (const auto deadline = steady_now() + program.stop_timeout;
+             !kill_requested && steady_now() < deadline;)
             if (poll(group, 20ms)) return;
     }
 
     std::optional<int> poll(ProcessGroup& group, base::Duration timeout) {
         const auto exit_code = group.poll(timeout, partial_line, partial_line);
         std::string_view rest = partial_line;
-        const std::lock_guard lock(mutex);
+        std::vector<std::string> added;
         while (!rest.empty()) {
             const std::size_t end = std::min(rest.find('\n'), rest.size());
             if (end == rest.size() && end < max_line_bytes && !exit_code) break;
@@ -125,13 +129,21 @@ struct Supervisor::State {
             rest.remove_prefix(line.size() + (rest.substr(line.size()).starts_with('\n') ? 1 : 0));
             if (base::trimmed(line).empty()) continue;
             last_line = base::as_utf8(line);
-            add_line(last_line);
+            added.push_back(last_line);
         }
         partial_line.erase(0, partial_line.size() - rest.size());
+        if (program.on_output) {
+            if (!added.empty()) program.on_output(added);
+            if (added.empty() || exit_code) program.on_output({});
+        } else {
+            const std::lock_guard lock(mutex);
+            for (const std::string& line : added) add_line(line);
+        }
         return exit_code;
     }
 
     std::string describe(std::string_view event) const {
+        if (program.explain_exit) return program.explain_exit(event);
         if (last_line.empty()) return fmt::format("{} {}.", program.name, event);
         return fmt::format("{} {}. Its last output was \"{}\".", program.name, event, last_line);
     }
@@ -151,10 +163,18 @@ struct Supervisor::State {
 
 Supervisor::Supervisor(SupervisedProgram program) : state_(std::make_unique<State>()) {
     state_->program = std::move(program);
-    state_->thread = std::jthread([state = state_.get()](const std::stop_token& stop) { state->run(stop); });
+    state_->thread = std::jthread([state = state_.get()](const std::stop_token& stop) {
+        state->run(stop);
+        state->publish(ProcessState::stopped, 0);
+    });
 }
 
 Supervisor::~Supervisor() = default;
+
+void Supervisor::request_stop(bool kill) {
+    if (kill) state_->kill_requested = true;
+    state_->thread.request_stop();
+}
 
 ProcessStatus Supervisor::status() const {
     const std::lock_guard lock(state_->mutex);

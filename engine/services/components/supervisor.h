@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <memory>
+#include <span>
 
 namespace components {
 
@@ -16,9 +17,15 @@ struct SupervisedProgram {
     std::function<bool()> is_ready;
     base::Duration start_timeout = std::chrono::seconds(60);
     base::Duration stop_timeout = std::chrono::seconds(10); ///< Between SIGTERM and SIGKILL.
+    bool kill_with_parent = false; ///< If this process dies, the program does not get `stop_timeout`.
+    /// If set, it receives the output instead of recent_output(), on the supervisor's thread. A call without
+    /// lines means that the program is silent or has ended.
+    std::function<void(std::span<const std::string> lines)> on_output{};
+    /// If set, it turns an event such as "exited with code 1" into ProcessStatus::last_error. Same thread.
+    std::function<std::string(std::string_view event)> explain_exit{};
 };
 
-enum class ProcessState { starting, running, backing_off };
+enum class ProcessState { starting, running, backing_off, stopped };
 
 struct ProcessStatus {
     ProcessState state = ProcessState::starting;
@@ -34,6 +41,8 @@ public:
     /// Sends SIGTERM and waits until the program has ended.
     ~Supervisor();
 
+    /// Sends SIGTERM, or SIGKILL if `kill` is set, and returns at once. The state then becomes `stopped`.
+    void request_stop(bool kill);
     ProcessStatus status() const;
     /// The program's latest output, oldest line first.
     std::vector<std::string> recent_output() const;
