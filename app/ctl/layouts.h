@@ -18,6 +18,9 @@ inline constexpr Option timings_option{
     "constant delay after failed logins"};
 inline constexpr Option schema_registry_option{"--schema-registry", "",
                                                "Serve Confluent's Schema Registry API on port 8081"};
+inline constexpr Option connect_option{"--connect", "",
+                                       "Run a Kafka Connect worker, with its REST API on port 8083; install "
+                                       "it first with `plugin install connect`"};
 inline constexpr Option threads_option{
     "--threads", "N", "Number of event loop threads for the nodes (default: based on the number of cores)"};
 

@@ -332,7 +332,11 @@ std::string status_text(const json::object& status) {
             out += fmt::format("  schema registry  {}\n", text(row, "schema_registry"));
         for (const std::string& url : base::texts_at(row, "schema_registry_other_urls"))
             out += fmt::format("  schema registry  {}\n", url);
-        for (const char* problem : {"default_port_problem", "schema_registry_problem"})
+        if (row.contains("connect"))
+            out += fmt::format("  Kafka Connect  {}  {}\n", text(row, "connect"), text(row, "connect_state"));
+        for (const std::string& url : base::texts_at(row, "connect_other_urls"))
+            out += fmt::format("  Kafka Connect  {}\n", url);
+        for (const char* problem : {"default_port_problem", "schema_registry_problem", "connect_problem"})
             if (row.contains(problem)) out += fmt::format("  {}\n", text(row, problem));
         for (const json::object* rule : list(row, "network_rules"))
             out += fmt::format("  firewall allows {}\n", text(*rule, "rule"));

@@ -71,6 +71,7 @@ Commands produce_commands();
 Commands quota_commands();
 Commands run_commands();
 Commands schema_commands();
+Commands connect_worker_commands();
 Commands serve_commands();
 Commands topic_commands();
 Commands transaction_commands();

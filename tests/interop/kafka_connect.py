@@ -1,9 +1,12 @@
 """Installs the component `connect` and its plugins into a cache under build/, which all tests share."""
+import json
 import os
 import subprocess
+import urllib.error
+import urllib.request
 
 import registries
-from server import CTL
+from server import CTL, Server
 
 CACHE_HOME = registries.COMPONENT_CACHE_HOME
 
@@ -20,3 +23,39 @@ def install(*names):
             registries.skip_or_fail(result.stderr)
         assert result.returncode == 0, result.stderr
     return str(CACHE_HOME)
+
+
+class ConnectServer(Server):
+    """`ripariumctl serve --connect`, with `plugins` installed and `variables` added to its environment."""
+
+    ready_seconds = 400
+
+    def __init__(self, *arguments, plugins=(), variables=None):
+        super().__init__('--connect', *arguments, environment={**os.environ, 'XDG_CACHE_HOME': install(*plugins), **(variables or {})})
+
+    def rest(self, method, path, body=None):
+        """Returns the JSON response of Connect's REST API. An error has the members error_code and message."""
+        assert 'connect' in self.ready, self.ready
+        request = urllib.request.Request(self.ready['connect'] + path, None if body is None else json.dumps(body).encode(),
+                                         {'Content-Type': 'application/json'}, method=method)
+        try:
+            response = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=120)
+        except urllib.error.HTTPError as error:
+            response = error
+        with response:
+            return json.loads(response.read() or 'null')
+
+    def create(self, name, config):
+        response = self.rest('PUT', f'/connectors/{name}/config', config)
+        assert 'error_code' not in response, response
+
+    def ctl(self, *arguments, stdin=''):
+        """Returns the output of a ripariumctl command for this cluster, which must succeed."""
+        result = subprocess.run([CTL, *arguments, '--data-dir', self.ready['data_dir']], env=self.environment, input=stdin,
+                                capture_output=True, text=True, timeout=self.ready_seconds, check=False)
+        assert result.returncode == 0, result.stderr
+        return result.stdout
+
+    def workers(self):
+        """Returns the workers of all groups, with id, url, az, state, pid, restarts, memory_bytes and problem."""
+        return [worker for group in json.loads(self.ctl('connect', 'workers', '-o', 'json')) for worker in group['workers']]

@@ -50,6 +50,7 @@ class Server:
     """A server process. `with Server('--preset', 'ha') as server:` waits until it is ready and stops it on exit."""
 
     command = 'serve'
+    ready_seconds = READY_SECONDS
 
     def __init__(self, *arguments, environment=None):
         self.arguments = [CTL, self.command, *arguments]
@@ -71,12 +72,12 @@ class Server:
 
     def read_line(self):
         """The next line of stdout, or None at its end."""
-        deadline = time.monotonic() + READY_SECONDS
+        deadline = time.monotonic() + self.ready_seconds
         while b'\n' not in self.stdout:
             left = deadline - time.monotonic()
             if left < 0 or not select.select([self.process.stdout], [], [], left)[0]:
                 self.process.kill()
-                raise AssertionError(f'no line within {READY_SECONDS} s: {self.stderr()}')
+                raise AssertionError(f'no line within {self.ready_seconds} s: {self.stderr()}')
             got = os.read(self.process.stdout.fileno(), 65536)
             if not got:
                 return None

@@ -35,6 +35,8 @@ QString approvalTitle(api::ApprovalKind kind) {
         return ApprovalDialog::tr("Write through this symbolic link (needed to start)");
     case api::ApprovalKind::cluster:
         return ApprovalDialog::tr("Let the account manage the cluster in this folder");
+    case api::ApprovalKind::connectors:
+        return ApprovalDialog::tr("Run the connectors in this topic, which can read your files and run code");
     }
     return {};
 }

@@ -19,6 +19,9 @@ std::string failure_line(const std::string& message) {
 }
 
 base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
+    if (const api::ClusterRow& row = runner.cluster();
+        row.layout.connect_workers > 0 && row.connect.state != api::ConnectRow::State::running)
+        return base::Error(kafka::ErrorCode::operation_not_attempted, row.connect.problem);
     if (const auto applied = runner.execute(api::ApplyResources{plan.resources, false, std::nullopt});
         !applied)
         return applied;
@@ -56,7 +59,7 @@ int run_until_peer_closes(ClusterRunner& runner, const TemporaryCluster& plan, i
             send_line_to(socket, failure_line("The cluster was stopped before it was ready."));
             return exit_failed;
         }
-        if (row.state != api::ClusterState::running || std::exchange(ready_sent, true)) continue;
+        if (!runner.is_ready() || std::exchange(ready_sent, true)) continue;
         const auto made = provision(runner, plan);
         send_line_to(socket, made ? runner.ready_line() : failure_line(made.error().detail));
     }

@@ -43,6 +43,16 @@ struct Arguments {
     local::EmbeddedOptions options;
 };
 
+void approve_serve_options(const Invocation& call, api::ListenerReach reach,
+                           const std::filesystem::path& data_dir) {
+    const bool opens_ports = call.has("--reach") && reach != api::ListenerReach::machine;
+    if (data_dir.empty() || !(opens_ports || call.has("--connect"))) return;
+    // An unapproved symbolic link would pass the approvals to another folder. The start reports the link.
+    if (!local::check_symlinks(data_dir)) return;
+    if (opens_ports) local::ApprovalStore().grant(local::reach_approval(data_dir, reach));
+    if (call.has("--connect")) local::ApprovalStore().grant(local::connectors_approval(data_dir));
+}
+
 /// Returns the arguments, or the exit code after printing the error.
 boost::system::result<Arguments, int> parse_serve(const Invocation& call) {
     Arguments arguments;
@@ -78,12 +88,7 @@ boost::system::result<Arguments, int> parse_serve(const Invocation& call) {
     };
     arguments.options.master_key = call.value("--master-key").value_or("");
     if (!file.empty() && data_dir.empty()) data_dir = local::default_data_dir(file);
-    // With an unapproved symbolic link, this would approve network access for another folder, so it is
-    // skipped. Starting the cluster then reports the link.
-    if (const auto reach = arguments.serve_options.layout.listeners.reach;
-        call.has("--reach") && reach != api::ListenerReach::machine && !data_dir.empty() &&
-        local::check_symlinks(data_dir))
-        local::ApprovalStore().grant(local::reach_approval(data_dir, reach));
+    approve_serve_options(call, arguments.serve_options.layout.listeners.reach, data_dir);
     return arguments;
 }
 
@@ -106,7 +111,7 @@ int serve_until_stopped(ClusterRunner& runner, int signals) {
         if (waits[1].revents == 0) continue;
         runner.drain_updates();
         const api::ClusterRow& cluster = runner.cluster();
-        if (cluster.state == api::ClusterState::running && !printed) {
+        if (runner.is_ready() && !printed) {
             printed = true;
             std::cout << runner.ready_line() << std::endl;
         }
@@ -149,7 +154,7 @@ Commands serve_commands() {
           {"--data-dir", "DIR", "Persist the cluster's data, configs, brokers and addresses in DIR. Without FILE or --preset, restart the cluster stored there"},
           {"--metrics", "", "Open Prometheus ports 11001 and 11002 on every broker for this run; `metrics open` makes it permanent"},
           {"--new-addresses", "", "Move the cluster to new addresses permanently; use it if another program has taken one"},
-          schema_registry_option, listeners_option, inter_broker_option, reach_option, master_key_option, broker_config_option, timings_option, threads_option,
+          schema_registry_option, connect_option, listeners_option, inter_broker_option, reach_option, master_key_option, broker_config_option, timings_option, threads_option,
           {"--log-level", log_levels, "Log level for standard error (default: info)"}},
          "FILE is a cluster file in JSON or YAML. Its topics, seeds, users, ACLs and quotas are created before the cluster is ready. Without --data-dir, the data is stored next to that file, and a preset uses a temporary folder that is deleted on exit. One line of JSON is printed when the cluster is ready. SIGTERM or SIGINT stops it cleanly.\n  ripariumctl serve --preset ha --data-dir shop.data"},
     };
@@ -162,6 +167,8 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
     serve_options.layout = std::move(layout);
     serve_options.level = level;
     serve_options.layout.schema_registry |= call.has("--schema-registry");
+    if (call.has("--connect"))
+        serve_options.layout.connect_workers = std::max(1, serve_options.layout.connect_workers);
     if (const auto text = call.value("--threads")) {
         const auto loops = parse_thread_count(*text);
         if (!loops) return Error(ErrorCode::invalid_request, "--threads must be a number from 1 to 64.");

@@ -15,10 +15,11 @@ enum class ApprovalKind {
     reach,      ///< Listen beyond loopback. Value: "containers" or "network".
     symlink,    ///< Write through a symbolic link. Value: "NAME -> TARGET".
     cluster,    ///< Let an account manage a cluster outside its folder. Value: the data folder.
+    connectors, ///< Run the Kafka Connect connectors that a cluster stores. Value: their config topic.
 };
 /// The names of the kinds, in order. They are part of stored approvals and must not change.
-inline constexpr std::array<std::string_view, 6> approval_kind_names{"command", "webhook", "log-folder",
-                                                                     "reach",   "symlink", "cluster"};
+inline constexpr std::array<std::string_view, 7> approval_kind_names{
+    "command", "webhook", "log-folder", "reach", "symlink", "cluster", "connectors"};
 
 /// One action of one folder. An approval does not cover another folder or a changed value.
 struct Approval {

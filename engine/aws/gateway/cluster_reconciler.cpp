@@ -272,6 +272,7 @@ JsonObject ClusterReconciler::account_document() const {
     const msk::ClusterInfo& info = entry().info;
     JsonObject document{{"arn", arn_},
                         {"account", gateway_.options().folder.string()},
+                        {"endpoint", gateway_.endpoint()},
                         {"iam", to_json(gateway_.store().iam)},
                         {"policy", entry().policy},
                         {"tags", to_json(info.tags)},

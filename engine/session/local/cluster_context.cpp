@@ -1,6 +1,7 @@
 #include "session/local/cluster_context.h"
 
 #include "kafka/metadata/controller/controller.h"
+#include "session/local/topology/document.h"
 #include "session/router/capabilities.h"
 
 #include <algorithm>
@@ -42,6 +43,27 @@ std::vector<node::Config> ClusterContext::active_broker_configs() const {
 base::Result<> ClusterContext::save_topology() {
     layout.address_range = std::max(addresses.plan.range, 0);
     return topology_store.save(data_dir.path(), layout, plan);
+}
+
+base::Result<> ClusterContext::change_layout(const std::function<void(api::ClusterLayout&)>& change) {
+    if (fleet && row.state != api::ClusterState::running)
+        return base::Error(kafka::ErrorCode::operation_not_attempted,
+                           "The cluster is starting or stopping. Try again in a moment.");
+    if (!fleet && !options.document.empty() && !is_hand_written(options.document)) {
+        auto stored = load_document(options.document);
+        if (!stored) return stored.error();
+        change(*stored);
+        const auto lock = data_dir.lock();
+        if (auto saved = lock ? save_document(options.document, *stored) : lock.error(); !saved) return saved;
+    }
+    const api::ClusterLayout previous = layout;
+    change(layout);
+    if (auto saved = fleet ? save_topology() : base::Result<>(); !saved) {
+        layout = previous;
+        return saved;
+    }
+    change(row.layout);
+    return {};
 }
 
 void ClusterContext::refresh_row() {

@@ -33,6 +33,9 @@ struct ClusterContext {
     std::vector<node::Config> active_broker_configs() const;
     /// Makes the layout and the plan durable.
     base::Result<> save_topology();
+    /// Applies a change that needs no new plan to the layout and the row, and saves it. A stopped cluster
+    /// reloads its layout when it starts, so the caller must then apply the change again.
+    base::Result<> change_layout(const std::function<void(api::ClusterLayout&)>& change);
 
     /// Recomputes the parts of `row` that follow from the layout and from the services.
     void refresh_row();

@@ -1,6 +1,7 @@
 #include "session/local/cluster_deletion.h"
 
 #include "kafka/storage/disk/posix_disk.h"
+#include "services/kafka_connect/workers/worker_config.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
@@ -52,7 +53,8 @@ bool belongs_to_cluster(const fs::path& entry) {
     // "kafka" is also a common name for an installation of Apache Kafka, which has a "bin" folder.
     if (exact == kafka_export_folder)
         return !fs::exists(entry / "bin", error) && fs::exists(entry / "controller-101.properties", error);
-    if (exact == "security" || is_numbered_name(exact, "broker-") || is_numbered_name(exact, "controller-"))
+    if (exact == "security" || exact == kafka_connect::workers_folder || is_numbered_name(exact, "broker-") ||
+        is_numbered_name(exact, "controller-"))
         return !is_regular_file(fs::symlink_status(entry, error));
     if (is_real_folder(entry)) return false;
     const std::string name = name_without_temporary_suffix(entry);
@@ -67,7 +69,8 @@ bool belongs_to_cluster(const fs::path& entry) {
 bool is_security_file(std::string_view name) {
     for (const std::string_view known :
          {"ca.pem", "ca.key", "ca.crl", "ca.cross", "trusted.pem", "account-ca.pem", "client-cas.pem",
-          "keyring.json", "master-key-place", ".turn"})
+          "keyring.json", "master-key-place", ".turn", "owner.pem", "owner.key", "schema-registry.pem",
+          "schema-registry.key"})
         if (name == known) return true;
     for (const std::string_view prefix : {"broker-", "controller-", "former-ca-"})
         for (const std::string_view suffix : {".pem", ".key", ".own.pem", ".own.key", ".signers"})

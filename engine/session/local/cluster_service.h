@@ -1,6 +1,6 @@
 #pragma once
 // ClusterService is a service of a local cluster, with hooks for the steps of starting and stopping.
-// Lifecycle calls the hooks of all services in the order of their list, and the three stop hooks in reverse
+// Lifecycle calls the hooks of all services in the order of their list, and the four stop hooks in reverse
 // order. Thread: control. Source: decision 0059.
 
 #include "session/router/service.h"
@@ -18,6 +18,9 @@ public:
     /// Called once a second while the cluster runs.
     virtual void tick() {}
 
+    /// The first step of a stop or a failed start, while all services and nodes still run. The next step
+    /// follows when the service calls `done`.
+    virtual void drain(std::function<void()> done) { done(); }
     /// The cluster is about to stop, and pending waits have not been cancelled yet. This and the next two
     /// hooks are also called when a start fails before start().
     virtual void on_stopping() {}

@@ -1,6 +1,7 @@
 #include "session/local/embedded_cluster.h"
 
 #include "session/local/lifecycle.h"
+#include "session/local/services/connect_worker_service.h"
 #include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
 #include "session/local/services/local_admin_service.h"
@@ -29,7 +30,7 @@ struct EmbeddedCluster::Services {
         cluster.services = {&encryption,       &account,       &security,   &local_admin,  &local_schemas,
                             &local_connectors, &document,      &monitoring, &faults,       &topology,
                             &restarts,         &static_config, &workload,   &default_port, &registry,
-                            &plugins,          &history,       &ipc};
+                            &plugins,          &workers,       &history,    &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -63,6 +64,7 @@ struct EmbeddedCluster::Services {
     PluginService plugins{cluster};
     DefaultPortService default_port{cluster};
     SchemaRegistryService registry{cluster, security, local_admin, schema_client};
+    ConnectWorkerService workers{cluster, approvals, account, registry};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 
     bool shutting_down = false;

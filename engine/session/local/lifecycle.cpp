@@ -220,6 +220,15 @@ void Lifecycle::stop() {
 void Lifecycle::tear_down() {
     if (!cluster_.fleet) return finish_stop();
     tick_timer_.cancel();
+    drain_services(cluster_.services.size());
+}
+
+void Lifecycle::drain_services(std::size_t count) {
+    if (count == 0) return stop_nodes();
+    cluster_.services[count - 1]->drain([this, count] { drain_services(count - 1); });
+}
+
+void Lifecycle::stop_nodes() {
     for (ClusterService* service : reversed(cluster_.services)) service->on_stopping();
     cluster_.waits.close();
     for (ClusterService* service : reversed(cluster_.services)) service->stop();

@@ -41,6 +41,9 @@ private:
 
     void fail(const base::Error& error);
     void tear_down();
+    /// Drains the first `count` services, last first, and then stops the nodes.
+    void drain_services(std::size_t count);
+    void stop_nodes();
     void finish_stop();
     void set_state(api::ClusterState state, std::string failure = {});
 

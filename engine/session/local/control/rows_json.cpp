@@ -18,6 +18,18 @@ namespace json = boost::json;
 
 namespace {
 
+void add_connect_json(json::object& object, const api::ConnectRow& row) {
+    constexpr const char* state_names[] = {"off", "not-installed", "starting", "running", "failed"};
+    if (row.state == api::ConnectRow::State::off && row.workers == 0) return;
+    if (!row.url.empty()) object["connect"] = row.url;
+    object["connect_state"] = state_names[static_cast<std::size_t>(row.state)];
+    object["connect_other_urls"] = json::array(row.other_urls.begin(), row.other_urls.end());
+    if (!row.problem.empty()) object["connect_problem"] = row.problem;
+    object["connect_workers"] = row.workers;
+    object["connectors"] = row.connectors;
+    object["failing_connectors"] = json::array(row.failing_connectors.begin(), row.failing_connectors.end());
+}
+
 const char* json_name(api::ClusterState state) {
     static constexpr const char* words[] = {"stopped", "starting", "running", "stopping", "failed"};
     return base::name_of_enum(words, state);
@@ -159,6 +171,7 @@ json::object row_json(const api::ClusterRow& row) {
         object["schema_registry_other_urls"] =
             json::array(registry.other_urls.begin(), registry.other_urls.end());
     if (!registry.problem.empty()) object["schema_registry_problem"] = registry.problem;
+    add_connect_json(object, row.connect);
     add_listeners_json(object, row.security);
     if (const auto& names = row.watch.alarms; !names.empty())
         object["alarms"] = json::array(names.begin(), names.end());

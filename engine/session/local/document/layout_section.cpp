@@ -3,6 +3,7 @@
 #include "io/net/address.h"
 #include "io/net/network_rules.h"
 #include "kafka/metadata/configs/configs.h"
+#include "services/kafka_connect/workers/worker_config.h"
 
 #include <fmt/format.h>
 
@@ -108,8 +109,9 @@ void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) 
 } // namespace
 
 DocumentField::Words layout_keys() {
-    return {"name",          "preset",    "azs",           "listeners",
-            "network_rules", "addresses", "broker_config", "schema_registry"};
+    return {"name",          "preset",          "azs",
+            "listeners",     "network_rules",   "addresses",
+            "broker_config", "schema_registry", "connect_workers"};
 }
 
 std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root) {
@@ -131,6 +133,9 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
     if (const auto field = root["network_rules"]) read_network_rules(field, layout);
     if (const auto field = root["broker_config"]) read_broker_config(field, layout);
     if (const auto field = root["schema_registry"]) layout.schema_registry = field.boolean();
+    if (const auto field = root["connect_workers"])
+        layout.connect_workers =
+            static_cast<std::int32_t>(field.integer(0, kafka_connect::max_group_workers));
     if (const auto field = root["addresses"]) read_range(field, layout);
     if (const auto problems = api::problems_of(layout); !problems.empty())
         root.at_path(problems[0].path).fail(problems[0].message);
@@ -157,6 +162,8 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
         for (const std::string& rule : *layout.network_rules) rules.add({}, Kind::string, rule);
     }
     if (layout.schema_registry) root.add("schema_registry", Kind::boolean, "true");
+    if (layout.connect_workers > 0)
+        root.add("connect_workers", Kind::number, std::to_string(layout.connect_workers));
     if (layout.address_range > 0) root.add("addresses", Kind::string, range_text(layout.address_range));
     DocumentNode& config = root.add("broker_config", Kind::map);
     for (const auto& [key, value] : layout.broker_config) config.add(key, Kind::string, value);

@@ -2,6 +2,7 @@
 
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
+#include "services/kafka_connect/workers/worker_config.h"
 #include "services/metrics/documents.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/topology/document.h"
@@ -26,7 +27,7 @@ api::Approval symlink_approval(const fs::path& link) {
             fmt::format("{} -> {}", link.filename().string(), fs::read_symlink(link, error).string())};
 }
 
-std::vector<api::Approval> reach_approvals(const fs::path& document, const fs::path& data_dir) {
+std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::path& data_dir) {
     std::vector<api::Approval> approvals;
     const auto add = [&](const api::ClusterLayout& layout) {
         if (layout.listeners.reach != api::ListenerReach::machine)
@@ -34,9 +35,12 @@ std::vector<api::Approval> reach_approvals(const fs::path& document, const fs::p
     };
     if (const auto layout = load_document(document)) add(*layout);
     storage::PosixDisk disk;
-    if (const auto list = load_node_list(disk, data_dir))
+    if (const auto list = load_node_list(disk, data_dir)) {
         for (const auto& layout : {list->layout, list->document})
             if (layout) add(*layout);
+        if (list->layout && list->layout->connect_workers > 0)
+            approvals.push_back(connectors_approval(data_dir));
+    }
     return approvals;
 }
 
@@ -51,6 +55,10 @@ std::vector<api::Approval> monitoring_approvals(const fs::path& data_dir) {
 api::Approval reach_approval(const fs::path& data_dir, api::ListenerReach reach) {
     return {ApprovalKind::reach, data_dir,
             std::string(api::listener_reach_names[static_cast<std::size_t>(reach)])};
+}
+
+api::Approval connectors_approval(const fs::path& data_dir) {
+    return {ApprovalKind::connectors, data_dir, kafka_connect::default_config_topic};
 }
 
 base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, const ApprovalStore& store) {
@@ -106,7 +114,7 @@ scan_cluster(const fs::path& document, const fs::path& data_dir, const ApprovalS
     if (!links) return links.error();
     std::vector<api::ApprovalStatus> found;
     for (const auto& approvals :
-         {monitoring_approvals(data_dir), reach_approvals(document, data_dir), *links})
+         {monitoring_approvals(data_dir), layout_approvals(document, data_dir), *links})
         for (const api::Approval& approval : approvals)
             if (std::ranges::count(found, approval, &api::ApprovalStatus::approval) == 0)
                 found.push_back(store.status_of(approval));

@@ -10,6 +10,7 @@
 namespace local {
 
 api::Approval reach_approval(const std::filesystem::path& data_dir, api::ListenerReach reach);
+api::Approval connectors_approval(const std::filesystem::path& data_dir);
 
 /// Lists the symbolic links below `folder`, following only the approved ones. Riparium creates none. A
 /// NAME.data that is itself a link is listed too. Fails if a subfolder can be entered but not listed, as it

@@ -17,6 +17,8 @@ public:
 
     /// Shared with every node.
     const std::shared_ptr<node::Account>& account() const { return account_; }
+    /// The JSON of api::UseAccount. Empty if the cluster belongs to no account.
+    const std::string& document() const { return document_; }
     /// Applies the account again after the reach of the listeners has changed.
     void reapply();
 

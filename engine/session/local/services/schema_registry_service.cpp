@@ -1,7 +1,7 @@
 #include "session/local/services/schema_registry_service.h"
 
 #include "base/log.h"
-#include "session/local/topology/document.h"
+#include "io/net/tls/secure_random.h"
 #include "session/schemas/confluent_client.h"
 
 #include <algorithm>
@@ -10,6 +10,7 @@ namespace local {
 namespace {
 
 const std::string registry_topic(api::schemas_topic);
+const std::string registry_worker_user = "__riparium_connect";
 
 bool accepts_only_certificates(const api::ListenerPlan& plan) {
     return plan.tls && !plan.allows_unauthenticated() && !plan.scram && !plan.sasl_plaintext;
@@ -17,16 +18,6 @@ bool accepts_only_certificates(const api::ListenerPlan& plan) {
 
 bool registry_needs_password(const api::ListenerPlan& plan) {
     return !plan.allows_unauthenticated() && !accepts_only_certificates(plan);
-}
-
-base::Result<> save_choice_in_document(ClusterContext& cluster, bool enabled) {
-    const std::filesystem::path& document = cluster.options.document;
-    if (document.empty() || is_hand_written(document)) return {};
-    auto layout = load_document(document);
-    if (!layout) return layout.error();
-    layout->schema_registry = enabled;
-    const auto lock = cluster.data_dir.lock();
-    return lock ? save_document(document, *layout) : lock.error();
 }
 
 } // namespace
@@ -37,21 +28,14 @@ void SchemaRegistryService::register_commands(router::CommandRouter& router) {
 }
 
 base::Result<> SchemaRegistryService::enable(bool enabled) {
-    if (cluster_.fleet && cluster_.row.state != api::ClusterState::running)
-        return base::Error(kafka::ErrorCode::operation_not_attempted,
-                           "The cluster is starting or stopping. Try again in a moment.");
+    const bool previous = cluster_.layout.schema_registry;
+    const auto saved =
+        cluster_.change_layout([&](api::ClusterLayout& layout) { layout.schema_registry = enabled; });
+    if (!saved) return saved;
     if (!cluster_.fleet)
-        if (const auto saved = save_choice_in_document(cluster_, enabled); !saved) return saved;
-    const bool previous = std::exchange(cluster_.layout.schema_registry, enabled);
-    if (!cluster_.fleet) {
-        choice_for_next_start_ = enabled; // A start reloads the layout, and then saves it.
-    } else if (const auto saved = cluster_.save_topology(); !saved) {
-        cluster_.layout.schema_registry = previous;
-        return saved;
-    } else if (enabled != previous) {
+        choice_for_next_start_ = enabled;
+    else if (enabled != previous)
         enabled ? start() : on_stopping();
-    }
-    cluster_.row.layout.schema_registry = enabled;
     update_row();
     cluster_.publish_row();
     return {};
@@ -110,10 +94,16 @@ schema_registry::LogConnection SchemaRegistryService::log_connection() const {
 base::Result<> SchemaRegistryService::configure_access(const std::string& host) {
     access_ = {.network_rules = cluster_.network_rules};
     if (plan_.plaintext) return {};
-    if (registry_needs_password(plan_))
-        access_.users = [&state = cluster_.state](const std::string& user) {
-            return state.scram_credentials(user);
+    if (registry_needs_password(plan_)) {
+        if (worker_password_.empty()) worker_password_ = net::secure_nonce();
+        constexpr auto mechanism = security::ScramMechanism::sha512;
+        // The password is random, so more iterations would add no protection.
+        const security::ScramCredentials worker{
+            {mechanism, security::scram_credential(mechanism, worker_password_, net::secure_random(16), 1)}};
+        access_.users = [&state = cluster_.state, worker](const std::string& user) {
+            return user == registry_worker_user ? worker : state.scram_credentials(user);
         };
+    }
     // The registry gets its certificate as a node does, so it is renewed and reloaded with theirs.
     node::Config identity;
     identity.name = "schema-registry";
@@ -129,6 +119,10 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
     const auto configured = security_.tls().configure_tls(identity, certificates);
     access_.tls = identity.listeners.front().tls;
     return configured;
+}
+
+std::string SchemaRegistryService::worker_user_info() const {
+    return registry_worker_user + ':' + worker_password_;
 }
 
 void SchemaRegistryService::open_listeners() {

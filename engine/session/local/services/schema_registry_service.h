@@ -23,6 +23,9 @@ public:
     void update_row() override;
     void on_brokers_changed() override;
 
+    /// The NAME:PASSWORD of the default Kafka Connect workers, while the registry requires a password.
+    std::string worker_user_info() const;
+
 private:
     struct Listener {
         net::Endpoint requested;
@@ -49,6 +52,7 @@ private:
     schema_registry::AccessConfig access_;
     std::vector<Listener> listeners_; ///< The first has the registry's main URL.
     std::string listener_problem_;
+    std::string worker_password_;
     int localhost_attempts_ = 0;
     std::pair<base::TopicId, std::int64_t> seen_log_end_;
     std::unique_ptr<schema_registry::Server> server_;

@@ -1,0 +1,82 @@
+#include "services/kafka_connect/workers/class_archive.h"
+
+#include "base/hash.h"
+#include "base/niceness.h"
+#include "services/components/child_process.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fstream>
+#include <sys/file.h>
+#include <unistd.h>
+
+namespace kafka_connect {
+namespace {
+
+constexpr const char* class_list_file = "classes.lst";
+
+} // namespace
+
+std::string class_path_text(const Installation& installation) {
+    std::string text;
+    for (const auto& jar : installation.class_path) text += (text.empty() ? "" : ":") + jar.string();
+    return text;
+}
+
+ClassArchive::ClassArchive(Installation installation) : installation_(std::move(installation)) {
+    // A JVM ignores the archive of another JVM, and that of jars with other modification times.
+    std::vector<std::filesystem::path> files = installation_.class_path;
+    files.push_back(installation_.java);
+    std::string key;
+    for (std::error_code ignored; const auto& file : files)
+        key += file.string() + std::to_string(last_write_time(file, ignored).time_since_epoch().count());
+    archive_ =
+        installation_.scratch /
+        fmt::format("worker-{:08x}.jsa", static_cast<std::uint32_t>(base::murmur2(base::as_bytes(key))));
+}
+
+std::string ClassArchive::jvm_option(const std::filesystem::path& worker_folder) const {
+    if (::access(archive_.c_str(), R_OK) == 0) return "-XX:SharedArchiveFile=" + archive_;
+    return "-XX:DumpLoadedClassList=" + (worker_folder / class_list_file).string();
+}
+
+void ClassArchive::build_from(const std::filesystem::path& worker_folder) {
+    if (builder_.joinable()) return;
+    std::string classes;
+    std::getline(std::ifstream(worker_folder / class_list_file), classes, '\0');
+    classes.resize(classes.rfind('\n') + 1); // The worker may be writing the last line.
+    if (classes.empty()) return;
+    builder_ = std::jthread([this, classes](const std::stop_token& stop) {
+        base::set_niceness(10);
+        const int lock = ::open(installation_.scratch.c_str(), O_RDONLY | O_CLOEXEC);
+        if (lock < 0) return;
+        if (::flock(lock, LOCK_EX | LOCK_NB) == 0 && ::access(archive_.c_str(), R_OK) != 0)
+            dump(classes, stop);
+        ::close(lock);
+    });
+}
+
+void ClassArchive::dump(const std::string& classes, const std::stop_token& stop) const {
+    const std::string partial = installation_.scratch / "worker.partial";
+    const components::CommandLine command{{installation_.java, "-Xshare:dump", "-Xmx1g", "-XX:+UseSerialGC",
+                                           "-XX:SharedClassListFile=/dev/stdin",
+                                           "-XX:SharedArchiveFile=" + partial, "-cp",
+                                           class_path_text(installation_)},
+                                          {{"LANG", "C.UTF-8"}},
+                                          installation_.scratch};
+    const auto result = components::run_process(command, classes, std::chrono::minutes(10), 0, stop);
+    const int file = ::open(partial.c_str(), O_RDONLY | O_CLOEXEC);
+    if (file < 0) return;
+    std::error_code error;
+    // A JVM crashes on a damaged archive, so the file must be durable before it gets its name.
+    if (result && result->exit_code == 0 && ::fsync(file) == 0) {
+        for (std::filesystem::directory_iterator old(installation_.scratch, error), end; !error && old != end;
+             old.increment(error))
+            if (old->path().extension() == ".jsa") ::unlink(old->path().c_str());
+        std::filesystem::rename(partial, archive_, error);
+    }
+    ::close(file);
+    ::unlink(partial.c_str());
+}
+
+} // namespace kafka_connect

@@ -1,0 +1,31 @@
+#pragma once
+// Turns the output of one worker into log events with masked secrets, and explains why the worker ended.
+// No I/O; one thread at a time.
+
+#include "api/commands/worker_commands.h"
+
+#include <span>
+
+namespace kafka_connect {
+
+class LogEventReader {
+public:
+    explicit LogEventReader(std::vector<std::string> secrets) : secrets_(std::move(secrets)) {}
+
+    /// Returns the events that are complete, without sequence, time and worker. An event ends at the start of
+    /// the next one, or at a call without lines. A long stack trace loses frames, but keeps its causes.
+    std::vector<api::WorkerLogEvent> read(std::span<const std::string> lines);
+    /// Returns the cause and the next step, and forgets the run. `event` is such as "exited with code 3".
+    std::string explain_exit(std::string_view event);
+
+private:
+    void begin_event(std::string_view line);
+    void finish_event(std::vector<api::WorkerLogEvent>& events);
+
+    std::vector<std::string> secrets_;
+    std::optional<api::WorkerLogEvent> pending_;
+    std::string last_error_; ///< The last error that belongs to no connector, or the JVM's own output.
+    bool out_of_memory_ = false;
+};
+
+} // namespace kafka_connect

@@ -1,0 +1,39 @@
+#pragma once
+// Decides how Kafka Connect workers reach a local cluster, and whether they may run at all. Thread: control.
+// Source: decision 0090.
+
+#include "base/json_members.h"
+#include "services/kafka_connect/workers/worker_config.h"
+#include "session/local/cluster_context.h"
+
+namespace local {
+
+/// Fails if a client beyond loopback could write Connect's config topic without credentials. `account` is the
+/// document of api::UseAccount.
+base::Result<> check_worker_exposure(const api::ListenerPlan& plan, const base::JsonObject& account);
+
+/// Returns the AWS variables for the root of `account`.
+api::ConnectProperties account_environment(const base::JsonObject& account);
+
+class WorkerAccess {
+public:
+    using Listener = api::WorkerGroupSpec::Listener;
+
+    explicit WorkerAccess(const ClusterContext& cluster) : cluster_(cluster) {}
+
+    /// Returns the same value for as long as it works, because a change restarts the workers. It reads
+    /// certificates only after they have changed. An error has the next step.
+    base::Result<kafka_connect::KafkaAccess> access_for(Listener listener);
+    void clear() { cached_.clear(); }
+
+private:
+    struct Cached {
+        kafka_connect::KafkaAccess access;
+        std::filesystem::file_time_type secrets_time;
+    };
+
+    const ClusterContext& cluster_;
+    std::map<Listener, Cached> cached_;
+};
+
+} // namespace local

@@ -1,0 +1,59 @@
+#pragma once
+// ConnectWorkerService plans the cluster's Kafka Connect workers, and publishes their state. A WorkerPool
+// does everything that blocks. Thread: control. Source: decision 0090.
+
+#include "services/kafka_connect/workers/worker_pool.h"
+#include "session/local/connect/rest_endpoint.h"
+#include "session/local/connect/worker_access.h"
+#include "session/local/services/schema_registry_service.h"
+
+namespace local {
+
+class ConnectWorkerService final : public ClusterService {
+public:
+    ConnectWorkerService(ClusterContext& cluster, const ClusterApprovals& approvals,
+                         const AccountService& account, const SchemaRegistryService& registry);
+
+    void register_commands(router::CommandRouter& router) override;
+    base::Result<> prepare() override;
+    void start() override;
+    void tick() override { submit_plan(); }
+    void drain(std::function<void()> done) override;
+    void on_stopped() override;
+    void update_row() override;
+    void on_brokers_changed() override { submit_plan(); }
+
+private:
+    base::Result<> enable(std::int32_t workers);
+    base::Result<> put_group(api::WorkerGroupSpec spec);
+    void delete_group(api::RequestId request_id, const api::DeleteWorkerGroup& command);
+
+    bool wants_default_group() const { return active_ && cluster_.layout.connect_workers > 0; }
+    base::Result<> check_approval();
+    api::WorkerGroupSpec default_spec(const base::JsonObject& account) const;
+    kafka_connect::PoolPlan make_plan();
+    /// Returns the plan's version. The pool is created for the first group.
+    std::uint64_t submit_plan();
+    /// Calls `done` when the status reflects the current plan, so that it lists no outdated worker as
+    /// running.
+    void after_plan(std::function<void()> done);
+    void publish();
+    std::vector<net::Endpoint> running_default_workers() const;
+
+    ClusterContext& cluster_;
+    const ClusterApprovals& approvals_;
+    const AccountService& account_;
+    const SchemaRegistryService& registry_;
+    const api::ConnectProperties user_environment_ = components::current_environment();
+    std::optional<std::int32_t> choice_for_next_start_;
+    bool active_ = false; ///< From start() until drain().
+    bool approved_ = false;
+    std::map<std::string, api::WorkerGroupSpec> named_groups_;
+    WorkerAccess access_{cluster_};
+    ConnectRestEndpoint rest_;
+    kafka_connect::PoolStatus status_;
+    kafka_connect::WorkerLog log_;
+    std::optional<kafka_connect::WorkerPool> pool_;
+};
+
+} // namespace local
