@@ -5,6 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "base/clock.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
