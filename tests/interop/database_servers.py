@@ -201,7 +201,7 @@ class OpenSearch(DatabaseServer):
 
     def initialize(self):
         # OpenSearch reads a plus sign in its own path as a space, so it runs from a copy.
-        config = shutil.copytree(self.home / 'libexec/opensearch', self.folder / 'home') / 'config'
+        config = shutil.copytree(self.home / 'libexec/opensearch', self.folder / 'opensearch') / 'config'
         options = config / 'jvm.options'
         options.write_text(options.read_text().replace('logs/', f'{self.folder}/'))
         (config / 'opensearch.yml').write_text(json.dumps({
@@ -209,9 +209,9 @@ class OpenSearch(DatabaseServer):
             'path.data': str(self.data), 'path.logs': str(self.folder), 'cluster.routing.allocation.disk.threshold_enabled': False}))
 
     def command(self):
-        return ['env', f'OPENSEARCH_JAVA_HOME={self.home}/lib/jvm', f'OPENSEARCH_PATH_CONF={self.folder}/home/config',
+        return ['env', f'OPENSEARCH_JAVA_HOME={self.home}/lib/jvm', f'OPENSEARCH_PATH_CONF={self.folder}/opensearch/config',
                 f'OPENSEARCH_TMPDIR={self.folder}', 'OPENSEARCH_JAVA_OPTS=-Xms256m -Xmx256m -XX:TieredStopAtLevel=1',
-                'bash', self.folder / 'home/bin/opensearch']
+                'bash', self.folder / 'opensearch/bin/opensearch']
 
     def probe(self):
         self.request('GET', '/_cluster/health?wait_for_status=yellow')
