@@ -88,8 +88,9 @@ class OwnConnectors(unittest.TestCase):
         os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
         aws.serve(cls)
         cls.account.session.events.unregister('after-call', aws.check_response)  # The emulator's responses are not exact.
-        cls.server = cls.enterClassContext(ConnectServer('--data-dir', cls.enterClassContext(Folder()), plugins=['riparium-connectors'],
-                                                         variables={**cls.account.root, 'AWS_ENDPOINT_URL': cls.account.endpoint}))
+        cls.server = cls.enterClassContext(ConnectServer(
+            '--preset', 'single', '--data-dir', cls.enterClassContext(Folder()), '--config', 'num.partitions=1', plugins=['riparium-connectors'],
+            variables={**cls.account.root, 'AWS_ENDPOINT_URL': cls.account.endpoint}))
         cls.settings = {'bootstrap.servers': cls.server.bootstrap, 'log_level': 0}
         cls.admin = confluent_kafka.admin.AdminClient(cls.settings)
         cls.s3 = cls.account.client('s3')
