@@ -25,7 +25,8 @@ import fastavro  # The module serializers adds it to the path.
 
 registries.OPTIONAL_WHEELS['pyarrow'] = 'pyarrow==27.0.0'
 PLUGINS = ('debezium-postgres', 'debezium-mysql', 'debezium-jdbc', 'mongodb', 'iceberg', 'snowflake', 'riparium-converters')
-CONVERTERS = {'AVRO': 'io.confluent.connect.avro.AvroConverter', 'JSON': 'io.confluent.connect.json.JsonSchemaConverter',
+CONFLUENTS_AVRO = 'io.confluent.connect.avro.AvroConverter'  # The Snowflake plugin contains it, so it is not replaced.
+CONVERTERS = {'AVRO': 'io.riparium.connect.converters.AvroConverter', 'JSON': 'io.confluent.connect.json.JsonSchemaConverter',
               'PROTOBUF': 'io.confluent.connect.protobuf.ProtobufConverter'}
 
 
@@ -122,9 +123,18 @@ class PlaintextCluster(PluginsWithOwnClients, ConnectCase):
         for kind in CONVERTERS:
             topic = f'{kind.lower()}.public.orders'
             self.assertEqual(self.read_with_python(kind, topic)['after']['item'], 'đèn')
+        record = 'avro.public.orders', self.first_value('avro.public.orders')
+        self.assertEqual(self.read_with(CONFLUENTS_AVRO, *record), self.read_with(CONVERTERS['AVRO'], *record))
         postgres.stop()
         self.eventually(lambda: ['refused' in task['lastError'] for task in self.server.rest('GET', '/riparium/tasks')
                                  if task['connector'] == 'avro-cdc'], [True], may_fail=True)
+
+    def read_with(self, converter, topic, record):
+        (stage,), = self.server.rest('POST', '/riparium/preview', {
+            'config': {'value.converter': converter, 'value.converter.schema.registry.url': self.python.url},
+            'topic': topic, 'records': [{'value': base64.b64encode(record).decode()}]})
+        self.assertIsNone(stage['error'])
+        return json.loads(stage['value'])
 
     def read_with_python(self, kind, topic):
         """Reads a record whose schema the converter generated."""
@@ -145,11 +155,8 @@ class PlaintextCluster(PluginsWithOwnClients, ConnectCase):
     def test_converters_read_pythons_records_with_references(self):
         for kind, converter in CONVERTERS.items():
             with self.subTest(kind):
-                record = base64.b64encode(self.python.write(kind, f'from-{kind}', serializers.ORDER)).decode()
-                (stage,), = self.server.rest('POST', '/riparium/preview', {
-                    'config': {'value.converter': converter}, 'topic': f'from-{kind}', 'records': [{'value': record}]})
-                self.assertIsNone(stage['error'])
-                self.assertEqual(json.loads(stage['value']), serializers.ORDER)
+                record = self.python.write(kind, f'from-{kind}', serializers.ORDER)
+                self.assertEqual(self.read_with(converter, f'from-{kind}', record), serializers.ORDER)
 
     def test_python_reads_records_written_with_its_latest_schema(self):
         mongo = self.enterContext(MongoDb())
@@ -193,7 +200,7 @@ class SecuredCluster(PluginsWithOwnClients, ConnectCase):
         account.environment = {**os.environ, 'XDG_CACHE_HOME': aws_emulator.cache_home()}
         cls.s3 = cls.enterClassContext(account).client('s3')
         cls.serve('--preset', 'single', '--listeners', 'scram', plugins=PLUGINS,
-                  variables={**account.root, 'AWS_ENDPOINT_URL': account.endpoint, 'RIPARIUM_CONNECT_VALUE_CONVERTER': CONVERTERS['AVRO']})
+                  variables={**account.root, 'AWS_ENDPOINT_URL': account.endpoint, 'RIPARIUM_CONNECT_VALUE_CONVERTER': CONVERTERS['PROTOBUF']})
 
     def test_iceberg_commits_to_s3(self):
         self.s3.create_bucket(Bucket='lake')
@@ -205,7 +212,7 @@ class SecuredCluster(PluginsWithOwnClients, ConnectCase):
         source.write_text('one\ntwo\n')
         self.create('file-source', {'connector.class': 'FileStreamSource', 'file': str(source), 'topic': 'lines'})
         self.create('file-sink', {
-            'connector.class': 'FileStreamSink', 'file': str(copy), 'topics': 'lines', 'value.converter': CONVERTERS['AVRO'],
+            'connector.class': 'FileStreamSink', 'file': str(copy), 'topics': 'lines', 'value.converter': CONVERTERS['PROTOBUF'],
             'value.converter.schema.registry.url': self.server.ready['schema_registry'],
             'value.converter.basic.auth.credentials.source': 'USER_INFO',
             'value.converter.basic.auth.user.info': 'ann:' + self.server.ctl('user', 'add', 'ann').strip(),

@@ -11,8 +11,8 @@ import urllib.request
 
 from connect_case import ConnectCase
 
-AVRO = 'io.confluent.connect.avro.AvroConverter'
-OUR_AVRO = 'io.riparium.connect.converters.AvroConverter'
+PROTOBUF = 'io.confluent.connect.protobuf.ProtobufConverter'
+OUR_PROTOBUF = 'io.riparium.connect.converters.ProtobufConverter'
 JSON_SINK = {'connector.class': 'FileStreamSink', 'file': os.devnull, 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false'}
 
 
@@ -58,9 +58,9 @@ class Extension(ConnectCase):
             name = f'sink{index}'
             path, config = f'{url}/connectors/{name}/config', JSON_SINK | {'topics': 'quiet', 'name': name}
             self.addCleanup(self.server.rest, 'DELETE', f'/connectors/{name}')
-            status, created, notices = send(url + '/connectors', 'POST', {'name': name, 'config': config | {'key.converter': AVRO}})
-            self.assertEqual((status, notices), (201, [f'{AVRO} is not installed, so {OUR_AVRO} runs instead.']))
-            stored = config | {'key.converter': OUR_AVRO, 'riparium.original.key.converter': AVRO, 'riparium.notices': notices[0]}
+            status, created, notices = send(url + '/connectors', 'POST', {'name': name, 'config': config | {'key.converter': PROTOBUF}})
+            self.assertEqual((status, notices), (201, [f'{PROTOBUF} is not installed, so {OUR_PROTOBUF} runs instead.']))
+            stored = config | {'key.converter': OUR_PROTOBUF, 'riparium.original.key.converter': PROTOBUF, 'riparium.notices': notices[0]}
             self.assertEqual(created['config'], stored)
             self.eventually(lambda: send(path)[1], stored)
             self.eventually(lambda: send(path, 'PUT', stored)[1]['config'], stored)
@@ -96,7 +96,7 @@ class Extension(ConnectCase):
     def test_a_preview_of_a_source_registers_no_schema(self):
         registry = self.server.ready['schema_registry']
         schema_id = send(registry + '/subjects/numbers-value/versions', 'POST', {'schema': '"int"'})[1]['id']
-        config = {'connector.class': 'FileStreamSource', 'value.converter': AVRO, 'transforms': 'wrap',
+        config = {'connector.class': 'FileStreamSource', 'value.converter': 'io.riparium.connect.converters.AvroConverter', 'transforms': 'wrap',
                   'transforms.wrap.type': 'org.apache.kafka.connect.transforms.HoistField$Value', 'transforms.wrap.field': 'n'}
         records = [{'value': base64.b64encode(value).decode()} for value in (schema_id.to_bytes(5, 'big') + b'\x0e', b'text')]
         good, bad = self.server.rest('POST', '/riparium/preview', {'config': config, 'topic': 'other', 'records': records})
