@@ -5365,6 +5365,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Kinesis cấp trước</translation>
     </message>
     <message>
+        <source>MSK Connect: MCU-hours</source>
+        <translation>MSK Connect: giờ MCU</translation>
+    </message>
+    <message>
         <source>Kinesis: stream-hours</source>
         <translation>Kinesis: giờ stream</translation>
     </message>

@@ -10,6 +10,7 @@ from unittest import mock
 
 import aws
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
+from msk_connect import location
 from raw_client import RawConnection, first_address
 from control_test import ctl
 from server import Folder
@@ -52,6 +53,13 @@ class OtherUser(unittest.TestCase):
 
     def relay(self, uid, address):
         return f'127.0.0.1:{int(self.run_as(uid, RELAY, *first_address(address)).readline())}'
+
+    def test_only_the_owner_can_add_code_to_msk_connect(self):
+        with mock.patch.object(self.account, 'endpoint', 'http://' + self.relay(OTHER_UID, self.account.endpoint.removeprefix('http://'))):
+            client = self.account.client('kafkaconnect')
+        client.list_custom_plugins()
+        error = aws.expect_error(client.create_custom_plugin, name='a', contentType='ZIP', location=location('plugins', 'a.zip'))
+        self.assertIn('can run code', error[2])
 
     def test_the_aws_endpoint_accepts_unknown_keys_only_from_the_owner(self):
         def list_clusters(uid, keys):

@@ -14,6 +14,7 @@ import zipfile
 
 import aws
 import aws_emulator
+import kafka_connect
 import registries
 from raw_client import ctl_output, until
 from server import Folder
@@ -94,6 +95,16 @@ class Terraform(unittest.TestCase):
         until(lambda: mappings()['EventSourceMappings'][0].get('LastProcessingResult') == 'OK', 'the function has run')
         until(lambda: self.account.client('s3').list_objects_v2(Bucket='click-archive', Prefix='clicks/')['KeyCount'], 'an object is stored')
         self.destroy('pipelines')
+
+    def test_a_connector_is_created_and_updated(self):
+        shutil.copy(next(pathlib.Path(kafka_connect.install()).rglob('*connect-file-*.jar')), self.root / 'connect/plugin.jar')
+        self.apply('connect', revision=1)
+        self.apply('connect', revision=2)
+        client = self.account.client('kafkaconnect')
+        operations = client.list_connector_operations(connectorArn=client.list_connectors()['connectors'][0]['connectorArn'])['connectorOperations']
+        self.assertEqual([it['connectorOperationState'] for it in operations], ['UPDATE_COMPLETE'] * 2)
+        self.destroy('connect')
+        self.assertEqual(client.list_connectors()['connectors'] + client.list_custom_plugins()['customPlugins'], [])
 
     def test_the_export_of_a_cluster_creates_it_in_another_account(self):
         with aws.Account(str(self.root / 'original')) as original:

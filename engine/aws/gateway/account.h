@@ -6,6 +6,7 @@
 // - credentials: the root's keys, in the format of ~/.aws/credentials.
 // - security/: the CA that cross-certifies each cluster's own CA. Clients trust trusted.pem.
 // - clusters/: NAME.riparium and NAME.data for each cluster.
+// - custom-plugins/: the unpacked plugins of MSK Connect.
 // - firehose/: the undelivered records of Direct PUT streams.
 // - buckets/ and keys/: broker logs that are not in an emulator's bucket, and KMS master keys.
 // - aws-emulator/: the state of that component.

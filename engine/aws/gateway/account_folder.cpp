@@ -1,5 +1,6 @@
 #include "aws/gateway/account_folder.h"
 
+#include "aws/iam/sigv4.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
@@ -62,12 +63,24 @@ base::Result<AccountStore> load_account_store(const fs::path& account) {
 }
 
 std::string log_delivery_folder(const fs::path& account, const msk::Provisioned& provisioned) {
-    const msk::BrokerLogs logs = provisioned.broker_logs();
+    return log_delivery_folder(account, provisioned.broker_logs());
+}
+
+std::string log_delivery_folder(const fs::path& account, const msk::BrokerLogs& logs) {
     const std::string below =
         fmt::format("/buckets/{}/{}", logs.bucket.value_or(""), logs.prefix.value_or(""));
     const bool escapes =
         (below + '/').find("/../") != std::string::npos || below.find('\0') != std::string::npos;
     return logs.to_s3 == true && !escapes ? account.string() + below : std::string();
+}
+
+fs::path log_group_folder(const fs::path& account, const LogGroup& group) {
+    return account / "log-groups" /
+           iam::sha256_hex(fmt::format("{} {}", group.created, group.name)).substr(0, 32);
+}
+
+api::Approval connectors_approval(const fs::path& account) {
+    return {api::ApprovalKind::command, account, "the custom plugins and connectors of MSK Connect"};
 }
 
 api::Approval adoption_approval(const fs::path& account, const Cluster& cluster) {
@@ -97,6 +110,7 @@ base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& acco
     for (const api::Approval& link : *links) found.push_back(store.status_of(link));
     if (std::error_code error; exists(emulator_folder(account), error))
         found.push_back(store.status_of(emulator_approval(account)));
+    if (!stored->connect.plugins.empty()) found.push_back(store.status_of(connectors_approval(account)));
     std::set<std::pair<std::string, std::string>> listed; // Functions with the same target share an approval.
     for (const auto& [name, function] : stored->lambda.local_functions)
         if (listed.emplace(function.command, function.url).second)

@@ -23,6 +23,9 @@ base::Result<AccountStore> load_account_store(const std::filesystem::path& accou
 /// The folder that stands for the S3 bucket and prefix of broker logs in `provisioned`. Returns an empty
 /// string if delivery is off or the names would leave the account's folder.
 std::string log_delivery_folder(const std::filesystem::path& account, const msk::Provisioned& provisioned);
+std::string log_delivery_folder(const std::filesystem::path& account, const msk::BrokerLogs& logs);
+/// The folder of a log group's events. It is named by a hash, because a group's name may contain "..".
+std::filesystem::path log_group_folder(const std::filesystem::path& account, const LogGroup& group);
 
 /// The approval that the account needs to manage a cluster that it did not create.
 api::Approval adoption_approval(const std::filesystem::path& account, const Cluster& cluster);
@@ -35,6 +38,9 @@ api::Approval emulator_approval(const std::filesystem::path& account);
 
 /// The approval that the account needs to run a local function's command, or to send records to its URL.
 api::Approval local_function_approval(const std::filesystem::path& account, const LocalFunction& function);
+
+/// The approval that the account needs to start the workers of MSK Connect.
+api::Approval connectors_approval(const std::filesystem::path& account);
 
 /// Lists all approvals that the account and its own clusters need, whether granted or not. Reads files.
 base::Result<std::vector<api::ApprovalStatus>> scan_account(const std::filesystem::path& account);

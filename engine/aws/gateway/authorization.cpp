@@ -135,6 +135,12 @@ std::string denial_message(std::string_view caller, std::string_view action, std
             : "with an explicit deny in an identity-based policy");
 }
 
+std::string code_execution_denial(std::string_view action) {
+    return fmt::format("{} can run code on the machine that serves this endpoint. Call it on that machine, "
+                       "as the operating-system user who owns the account.",
+                       action);
+}
+
 void authorize(const Call& call) {
     const Permission& permission = call.operation->permission;
     if (permission.kind == Permission::Kind::none) return;
@@ -190,7 +196,12 @@ void require_pass_role(const Call& call, const std::string& role_arn, std::strin
 std::string replicator_denial(AwsGateway& gateway, const std::string& role_arn,
                               const std::string& cluster_arn, ResourceType type, AclOperation operation,
                               std::string_view name) {
-    const std::string session = role_session_arn(role_arn, "replicator");
+    return session_denial(gateway, role_session_arn(role_arn, "replicator"), cluster_arn, type, operation,
+                          name);
+}
+
+std::string session_denial(AwsGateway& gateway, const std::string& session, const std::string& cluster_arn,
+                           ResourceType type, AclOperation operation, std::string_view name) {
     return cluster_denial(*gateway.cluster_access(cluster_arn),
                           {{std::string(iam::principal_type), session}, "127.0.0.1"},
                           *iam::action_for(type, operation), name, gateway.now(), true);

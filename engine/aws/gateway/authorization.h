@@ -35,6 +35,12 @@ void require_pass_role(const Call& call, const std::string& role_arn, std::strin
 std::string denial_message(std::string_view caller, std::string_view action, std::string_view resource,
                            const iam::Decision& decision);
 
+/// Returns the message for another operating-system user who calls an action that can run code.
+std::string code_execution_denial(std::string_view action);
+
+/// Returns why a role's session may not perform `operation` in a cluster, or an empty string if it may.
+std::string session_denial(AwsGateway& gateway, const std::string& session, const std::string& cluster_arn,
+                           wire::ResourceType type, wire::AclOperation operation, std::string_view name);
 /// Returns why a replicator that runs as `role_arn` may not perform `operation` in a cluster, or an empty
 /// string if it may.
 std::string replicator_denial(AwsGateway& gateway, const std::string& role_arn,

@@ -4,6 +4,7 @@
 #include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/components/component_installs.h"
+#include "aws/gateway/msk_connect/connect_reconciler.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
@@ -72,6 +73,7 @@ base::Result<> AwsGateway::open() {
     broker_logs_ = std::make_unique<BrokerLogDelivery>(*this);
     mappings_ = std::make_unique<MappingReconciler>(*this);
     firehose_ = std::make_unique<FirehoseReconciler>(*this);
+    connectors_ = std::make_unique<msk_connect::ConnectReconciler>(*this);
     cloudwatch_ = std::make_unique<CloudWatchMonitor>(*this);
     if (const auto listens = set_listening(options_.listen); !listens) return listens;
     if (const auto saved = save(); !saved) return saved;
@@ -306,6 +308,7 @@ void AwsGateway::reconcile() {
     for (const auto& [arn, replicator] : replicators_) replicator->run_next_step();
     mappings_->reconcile();
     firehose_->reconcile();
+    connectors_->reconcile();
     if (on_started_ &&
         std::ranges::none_of(reconcilers_, [](const auto& one) { return one.second->is_starting(); }))
         std::exchange(on_started_, {})();

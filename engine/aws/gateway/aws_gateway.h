@@ -21,6 +21,9 @@ class Forwarder;
 class MappingReconciler;
 class Replicator;
 class Upstream;
+namespace msk_connect {
+class ConnectReconciler;
+}
 
 class AwsGateway {
 public:
@@ -58,6 +61,7 @@ public:
     Upstream& upstream() { return *upstream_; }
     MappingReconciler& mappings() { return *mappings_; }
     FirehoseReconciler& firehose() { return *firehose_; }
+    msk_connect::ConnectReconciler& connectors() { return *connectors_; }
     CloudWatchMonitor& cloudwatch() { return *cloudwatch_; }
     /// Runs one step of a call and responds, unless the step is waiting for a cluster.
     void run(const std::shared_ptr<Call>& call, const std::function<JsonObject(Call&)>& step);
@@ -98,6 +102,7 @@ private:
     std::map<std::string, std::shared_ptr<Replicator>> replicators_;
     std::unique_ptr<MappingReconciler> mappings_;
     std::unique_ptr<FirehoseReconciler> firehose_;
+    std::unique_ptr<msk_connect::ConnectReconciler> connectors_;
     std::unique_ptr<CloudWatchMonitor> cloudwatch_;
 };
 

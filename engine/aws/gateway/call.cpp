@@ -46,7 +46,7 @@ std::string Call::arn(std::string_view service_name, std::string_view resource) 
 }
 
 bool Call::is_in_region(std::string_view resource_arn) const {
-    return by_owner || resource_arn.starts_with(fmt::format("arn:aws:kafka:{}:", region));
+    return by_owner || iam::region_of(resource_arn) == region;
 }
 
 std::vector<const Cluster*> Call::clusters() const {
@@ -72,6 +72,7 @@ JsonObject Call::tags_of(const std::string& arn) const {
     };
     const std::string& owner = parts[2];
     if (const GlueResource* resource = store().glue.find(arn)) return to_json(resource->tags);
+    if (const auto* resource = store().connect.find(arn)) return to_json(resource->tags);
     if (owner == "kms") return tags_in(store().kms.keys, arn);
     if (owner == "acm-pca") return tags_in(store().acm_pca.authorities, arn);
     if (owner == "logs" && parts.size() > 6) return tags_in(store().logs.groups, parts[6]);
@@ -101,7 +102,8 @@ std::string pagination_key(const Json& item) {
     if (item.is_string()) return iam::hex_of(base::as_bytes(item.get_string()));
     for (const char* key :
          {"operationArn", "vpcConnectionArn", "replicatorArn", "clusterArn", "topicName", "AlarmName",
-          "logGroupName", "ResourceId", "SchemaVersionId", "RegistryArn", "arn", "Arn", "ARN"})
+          "logGroupName", "ResourceId", "SchemaVersionId", "RegistryArn", "connectorOperationArn",
+          "connectorArn", "customPluginArn", "workerConfigurationArn", "arn", "Arn", "ARN"})
         if (item.is_object() && item.get_object().contains(key))
             return iam::hex_of(base::as_bytes(text_at(item.get_object(), key)));
     return {};

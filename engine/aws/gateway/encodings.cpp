@@ -18,8 +18,7 @@ bool matches_route(std::string_view route, std::string_view line, JsonObject& la
     line.remove_prefix(open);
     std::size_t end = std::min(line.find('/'), line.size());
     if (line.starts_with("arn:") && line.substr(0, end).find("%2F") == line.npos)
-        for (int slashes = line.find(":cluster-operation/") < end || line.find(":vpc-connection/") < end ? 3
-                                                                                                         : 2;
+        for (int slashes = line.find("-operation/") < end || line.find(":vpc-connection/") < end ? 3 : 2;
              slashes > 0; --slashes)
             end = std::min(line.find('/', end + 1), line.size());
     const std::size_t close = route.find('}');

@@ -51,11 +51,19 @@ struct Permission {
     /// The root can always repair a cluster policy, as it can an S3 bucket policy.
     bool root_ignores_cluster_policy = false;
     std::vector<TopicAction> topic_actions;
+    bool runs_code = false;
 };
 
 /// The caller needs `action`, such as "kafka:DeleteCluster", on the resource.
 inline Permission needs(std::string_view action, Resource resource) {
     return {.kind = Permission::Kind::api_action, .action = action, .resource = resource};
+}
+/// Like needs(), for an operation that can make this machine run the caller's code. The caller must also be
+/// the operating-system user who owns the account.
+inline Permission needs_to_run_code(std::string_view action, Resource resource) {
+    Permission permission = needs(action, resource);
+    permission.runs_code = true;
+    return permission;
 }
 /// The caller needs `action` on the cluster in `clusterArn`. That cluster's policy cannot deny it to the
 /// root.

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "io/http/server.h"
+#include "io/net/peer_user.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -125,6 +126,9 @@ void parse_call(const HttpRequest& request, Call& call) {
     const JsonObject given = read_parameters(request, call);
     call.in = validate_input(given, call.operation->model->input, call.service->invalid);
     authorize(call);
+    if (const Permission& needed = call.operation->permission;
+        needed.runs_code && !net::is_same_user(request.local, request.remote))
+        throw ApiError{403, "AccessDeniedException", code_execution_denial(needed.action), {}};
     int room = 8; // Limit the notes: a request can have thousands of parameters.
     for (const auto& member : given) {
         const std::string_view name = member.key();

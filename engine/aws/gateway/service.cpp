@@ -80,7 +80,8 @@ std::vector<Service> declared_services() {
             ec2_service(),        logs_service(),
             cloudwatch_service(), application_autoscaling_service(),
             firehose_service(),   lambda_service(),
-            glue_service(),       riparium_service()};
+            glue_service(),       msk_connect::kafkaconnect_service(),
+            riparium_service()};
 }
 
 std::vector<std::string> declaration_errors(const Service& service, const ServiceModel& model) {

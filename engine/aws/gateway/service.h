@@ -66,6 +66,9 @@ std::vector<Operation> cluster_operations(), update_operations(), configuration_
     topic_operations(), access_operations(), replicator_operations(), cost_operations();
 Service firehose_service();
 Service glue_service();
+namespace msk_connect {
+Service kafkaconnect_service();
+}
 std::vector<Operation> glue_version_operations();
 Service sts_service(), iam_service(), secretsmanager_service(), kms_service(), acm_pca_service(),
     ec2_service(), logs_service(), cloudwatch_service(), application_autoscaling_service(),

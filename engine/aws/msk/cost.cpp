@@ -20,6 +20,11 @@ std::vector<CostLine> apply_rates(std::vector<CostLine> lines, const Rates& rate
     return lines;
 }
 
+std::vector<CostLine> with_connectors(std::vector<CostLine> lines, const Usage& usage) {
+    if (usage.connect_mcus > 0) lines.push_back({"connect-mcu-hour", usage.connect_mcus * hours_per_month});
+    return lines;
+}
+
 std::vector<CostLine> kinesis_monthly_cost(const Usage& usage, const Rates& rates, bool on_demand) {
     constexpr double day = 86'400, kb = 1024, mb = kb * kb;
     const double streams = std::max(1.0, usage.topics),
@@ -84,6 +89,7 @@ std::span<const ListPrice> list_prices() {
         {"serverless-storage-gb-month", 0.10, false},
         {"serverless-in-gb", 0.10, false},
         {"serverless-out-gb", 0.05, false},
+        {"connect-mcu-hour", 0.11, false},
         {"kinesis-stream-hour", 0.04, false},
         {"kinesis-in-gb", 0.08, false},
         {"kinesis-out-gb", 0.04, false},
@@ -147,16 +153,16 @@ std::vector<CostLine> provisioned_monthly_cost(const Usage& usage, const Rates& 
     }
     const double crossing = usage.bytes_in + (usage.follower_fetching ? 0 : usage.bytes_out);
     lines.push_back({"cross-az-gb", gb_per_month(crossing) * (1 - 1 / std::max(1.0, usage.azs))});
-    return apply_rates(std::move(lines), rates);
+    return apply_rates(with_connectors(std::move(lines), usage), rates);
 }
 
 std::vector<CostLine> serverless_monthly_cost(const Usage& usage, const Rates& rates) {
-    return apply_rates({{"serverless-cluster-hour", hours_per_month},
-                        {"serverless-partition-hour", usage.partitions * hours_per_month},
-                        {"serverless-storage-gb-month", usage.stored_bytes / gb},
-                        {"serverless-in-gb", gb_per_month(usage.bytes_in)},
-                        {"serverless-out-gb", gb_per_month(usage.bytes_out)}},
-                       rates);
+    std::vector<CostLine> lines{{"serverless-cluster-hour", hours_per_month},
+                                {"serverless-partition-hour", usage.partitions * hours_per_month},
+                                {"serverless-storage-gb-month", usage.stored_bytes / gb},
+                                {"serverless-in-gb", gb_per_month(usage.bytes_in)},
+                                {"serverless-out-gb", gb_per_month(usage.bytes_out)}};
+    return apply_rates(with_connectors(std::move(lines), usage), rates);
 }
 
 std::optional<double> total_of(const std::vector<CostLine>& lines) {

@@ -39,6 +39,7 @@ struct Usage {
     bool follower_fetching = false;          ///< consumers read in their own AZ
     double topics = 0, record_bytes = 0; ///< `record_bytes` is the mean size of a record, or 0 if unknown.
     double retention_s = 0;
+    double connect_mcus = 0; ///< Of all MSK Connect workers.
 };
 
 struct CostLine {

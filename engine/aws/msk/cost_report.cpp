@@ -83,6 +83,7 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
         usage.partitions += topic.partitions;
         usage.stored_bytes += double(topic.size) / std::max(1, topic.replication_factor);
     }
+    usage.connect_mcus = rows.cluster.connect.billed_mcus;
     usage.retention_s = average_retention_seconds(rows);
     return usage;
 }

@@ -1,7 +1,7 @@
 // The parts of CloudWatch that need no cluster: CBOR, metric math, alarm rules and the lag of pipelines.
 #include "aws/gateway/cloudwatch/alarm_rule.h"
 #include "aws/gateway/cloudwatch/cbor.h"
-#include "aws/gateway/cloudwatch/lag_history.h"
+#include "aws/gateway/cloudwatch/metric_history.h"
 #include "support/test_program.h"
 
 #include <fmt/format.h>
@@ -171,7 +171,7 @@ private slots:
     }
 
     void pipelines_publish_their_lag_by_function_and_by_stream() {
-        gateway::PipelineLagHistory history;
+        gateway::MetricHistory history;
         const pipelines::PipelineStatus stream{.kind = "firehose",
                                                .id = "archive",
                                                .region = "eu-west-1",
@@ -193,7 +193,7 @@ private slots:
     }
 
     void the_lag_history_is_bounded() {
-        using History = gateway::PipelineLagHistory;
+        using History = gateway::MetricHistory;
         History history;
         std::vector<pipelines::PipelineStatus> many;
         while (many.size() <= History::max_series)

@@ -250,6 +250,17 @@ private slots:
         QCOMPARE(*msk::total_of(options[4].lines), 3 * 730 * 0.015 + records / 1e6 * 0.014);
     }
 
+    void connectors_add_their_mcu_hours_to_each_msk_option() {
+        msk::Usage usage{"kafka.m5.large", 3, 3, 100};
+        const auto without = msk::compare_monthly_costs(usage, msk::default_rates());
+        usage.connect_mcus = 4;
+        const auto with = msk::compare_monthly_costs(usage, msk::default_rates());
+        for (std::size_t i = 0; i < with.size(); ++i)
+            QCOMPARE(*msk::total_of(with[i].lines),
+                     *msk::total_of(without[i].lines) +
+                         (with[i].name.starts_with("kinesis") ? 0 : 4 * 730 * 0.11));
+    }
+
     void both_options_cost_the_same_at_the_break_even_point() {
         msk::Usage usage{.instance_type = "kafka.m5.large", .brokers = 3, .azs = 3, .partitions = 100};
         msk::Rates rates = msk::default_rates();

@@ -45,6 +45,7 @@ QString itemText(const QString& item) {
         {u"throughput-mib-month"_s, CostPage::tr("Provisioned throughput: MiB/s")},
         {u"express-storage-gb-month"_s, CostPage::tr("Express: GB stored")},
         {u"express-in-gb"_s, CostPage::tr("Express: GB written")},
+        {u"connect-mcu-hour"_s, CostPage::tr("MSK Connect: MCU-hours")},
         {u"kinesis-stream-hour"_s, CostPage::tr("Kinesis: stream-hours")},
         {u"kinesis-in-gb"_s, CostPage::tr("Kinesis: GB written")},
         {u"kinesis-out-gb"_s, CostPage::tr("Kinesis: GB read")},

@@ -70,7 +70,7 @@ std::string cost_text(const base::JsonObject& report, bool has_details) {
     return fmt::format(
         "{}{}\nMean traffic: {:.0f} bytes/s written, {:.0f} bytes/s read.\n"
         "Unless you have edited them, rates are list prices for {} as of {}.\n"
-        "Those of Serverless, Kinesis and kafka.t3.small are from secondary sources, read {}.\n",
+        "Those of Serverless, MSK Connect, Kinesis and kafka.t3.small are from secondary sources, read {}.\n",
         totals.text(), has_details ? '\n' + bill.text() : "", base::real_at(report, "bytesIn").value_or(0),
         base::real_at(report, "bytesOut").value_or(0), msk::price_list_region, msk::price_list_date,
         msk::secondary_prices_date);

@@ -20,7 +20,7 @@ constexpr std::chrono::seconds max_evaluation_interval{10};
 void CloudWatchMonitor::on_tick() {
     std::vector<pipelines::PipelineStatus> statuses = gateway_.mappings().statuses();
     std::ranges::move(gateway_.firehose().statuses(), std::back_inserter(statuses));
-    lag_history_.record(gateway_.now() / 1000, statuses);
+    history_.record(gateway_.now() / 1000, statuses);
     for (const auto& [key, alarm] : gateway_.store().cloudwatch.alarms)
         if (const auto& entry = entry_of(alarm); !entry->is_running && entry->due <= gateway_.clock().now())
             evaluate(entry);

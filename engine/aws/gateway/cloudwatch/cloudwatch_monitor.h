@@ -3,7 +3,7 @@
 #pragma once
 
 #include "aws/gateway/cloudwatch/alarm_rule.h"
-#include "aws/gateway/cloudwatch/lag_history.h"
+#include "aws/gateway/cloudwatch/metric_history.h"
 
 #include <memory>
 
@@ -23,7 +23,7 @@ public:
     /// Call once a second. Does not block.
     void on_tick();
 
-    const PipelineLagHistory& lag_history() const { return lag_history_; }
+    MetricHistory& history() { return history_; }
     AlarmStatus status(const std::string& alarm_arn) const;
     /// The state holds until the next evaluation, which is at least ten seconds away.
     void set_state(const MetricAlarm& alarm, AlarmVerdict verdict);
@@ -43,7 +43,7 @@ private:
     const std::shared_ptr<Evaluation>& entry_of(const MetricAlarm& alarm);
 
     AwsGateway& gateway_;
-    PipelineLagHistory lag_history_;
+    MetricHistory history_;
     std::map<std::string, std::shared_ptr<Evaluation>> alarms_; ///< By ARN.
 };
 

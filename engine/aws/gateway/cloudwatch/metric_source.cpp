@@ -3,6 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "aws/gateway/msk_connect/connector_metrics.h"
 #include "aws/gateway/replicator.h"
 #include "aws/iam/cluster_access.h"
 #include "base/enum_names.h"
@@ -17,13 +18,13 @@ namespace {
 bool is_gateway_metric(const CloudWatchMetric& metric) {
     const std::string name = metric.metric_namespace + ' ' + metric.name;
     return name == "AWS/Kafka MessageLag" || name == "AWS/Lambda OffsetLag" ||
-           name == "AWS/Firehose KafkaOffsetLag";
+           name == "AWS/Firehose KafkaOffsetLag" || msk_connect::is_connector_metric(metric);
 }
 
 std::vector<MetricSample> gateway_samples(AwsGateway& gateway, const std::string& region,
                                           const CloudWatchMetric& metric) {
     if (!is_gateway_metric(metric)) return {};
-    std::vector<MetricSample> samples = gateway.cloudwatch().lag_history().samples(region, metric);
+    std::vector<MetricSample> samples = gateway.cloudwatch().history().samples(region, metric);
     for (const auto& [arn, entry] : gateway.store().msk.replicators)
         if (const Replicator* replicator = gateway.replicator(arn);
             replicator && metric.name == "MessageLag" && metric.dimension("ReplicatorName") == entry.name)

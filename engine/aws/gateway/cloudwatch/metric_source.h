@@ -1,5 +1,5 @@
-// Finds where a CloudWatch metric is measured and reads it: a cluster's monitoring, a replicator or the lag
-// history of pipelines. An empty region means any. Thread: gateway. Private to engine/aws/gateway.
+// Finds where a CloudWatch metric is measured and reads it: a cluster's monitoring, a replicator or the
+// gateway's history. An empty region means any. Thread: gateway. Private to engine/aws/gateway.
 #pragma once
 
 #include "api/commands/metric_commands.h"

@@ -40,6 +40,12 @@ OPERATIONS = {
         'UpdateReplicationInfo': 'replicatorArn currentVersion sourceKafkaClusterArn targetKafkaClusterArn consumerGroupReplication '
                                  'topicReplication logDelivery',
     },
+    'kafkaconnect': {
+        **each('CreateCustomPlugin DescribeCustomPlugin ListCustomPlugins DeleteCustomPlugin CreateWorkerConfiguration '
+               'DescribeWorkerConfiguration ListWorkerConfigurations DeleteWorkerConfiguration ListTagsForResource TagResource UntagResource'),
+        **each('CreateConnector DescribeConnector ListConnectors UpdateConnector DeleteConnector PauseConnector ResumeConnector '
+               'RestartConnector DescribeConnectorOperation ListConnectorOperations'),
+    },
     'iam': {
         **each('CreateUser GetUser UpdateUser DeleteUser TagUser UntagUser PutUserPolicy GetUserPolicy DeleteUserPolicy CreateAccessKey '
                'UpdateAccessKey DeleteAccessKey DeleteLoginProfile CreateRole GetRole UpdateRole UpdateRoleDescription DeleteRole TagRole '
@@ -158,6 +164,14 @@ OVERRIDES = {
                                           'topicReplication'},
         'replicationInfoList[].consumerGroupReplication': {'only': 'consumerGroupsToExclude consumerGroupsToReplicate '
                                                                    'detectAndCopyNewConsumerGroups synchroniseConsumerGroupOffsets'},
+    },
+    # botocore has no limits here, and these values are stored.
+    'kafkaconnect': {
+        **each('subnets[] securityGroups[] bucketArn kafkaConnectVersion', {'min': 1, 'max': 256}),
+        **each('fileKey objectVersion bootstrapServers', {'max': 1024}),
+        'subnets': {'min': 1, 'max': 16},
+        'securityGroups': {'max': 16},
+        'propertiesFileContent': {'max': 65536},
     },
     'lambda': {
         **each('AccessConfigs[].Type AccessConfigs[].URI SchemaValidationConfigs[].Attribute', REQUIRED),

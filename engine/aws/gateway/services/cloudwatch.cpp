@@ -145,7 +145,7 @@ JsonObject list_metrics(Call& call) {
             for (const auto& [arn, replicator] : again.store().msk.replicators)
                 offer({msk_namespace, "MessageLag", {MetricDimension{"ReplicatorName", replicator.name}}});
             for (const CloudWatchMetric& metric :
-                 again.gateway.cloudwatch().lag_history().metrics(metric_region(again)))
+                 again.gateway.cloudwatch().history().metrics(metric_region(again)))
                 offer(metric);
             again.in["MaxResults"] = 500;
             return again.page("Metrics", all);

@@ -22,11 +22,13 @@ bool must_create(const Call& call, bool known, const char* parameter, const std:
     return true;
 }
 
+} // namespace
+
 void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
     const std::string group = logs.log_group.value_or(""), bucket = logs.bucket.value_or("");
     if (logs.to_cloudwatch == true) {
         if (group.empty())
-            throw_bad_request("logGroup", "To deliver broker logs to CloudWatch Logs, specify a log group.");
+            throw_bad_request("logGroup", "To deliver logs to CloudWatch Logs, specify a log group.");
         validate_as("logs", "CreateLogGroup", {{"logGroupName", group}}, "BadRequestException");
         if (must_create(call, call.store().logs.groups.contains(group), "logGroup", group, "a new log group"))
             call.store().logs.groups[group] = {group, call.now};
@@ -34,13 +36,11 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
     if (flag_at(logs.other_members, "firehose.enabled")) {
         const std::string stream = text_at(logs.other_members, "firehose.deliveryStream");
         if (stream.empty())
-            throw_bad_request("deliveryStream",
-                              "To deliver broker logs to Firehose, specify a delivery stream.");
+            throw_bad_request("deliveryStream", "To deliver logs to Firehose, specify a delivery stream.");
         must_create(call,
                     std::ranges::count(call.gateway.firehose().statuses(), stream,
                                        &pipelines::PipelineStatus::id) > 0,
-                    "deliveryStream", stream,
-                    "a Firehose stream that gets the broker logs once you create it");
+                    "deliveryStream", stream, "a Firehose stream that gets the logs once you create it");
     }
     if (logs.to_s3 != true) return;
     // The bucket and the prefix become folder names.
@@ -56,8 +56,6 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
     std::error_code error;
     must_create(call, exists(folder, error), "bucket", bucket, "the folder " + folder.string());
 }
-
-} // namespace
 
 void resolve_network(const Call& call, const std::vector<std::string>& subnets,
                      const std::vector<std::string>& groups) {

@@ -3,6 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
+#include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
 #include "aws/iam/times.h"
 

@@ -1,5 +1,6 @@
 // CloudWatch Logs. A log group shows the events that were put into it, and the broker logs of the clusters
 // that deliver to it.
+#include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
@@ -7,9 +8,7 @@
 #include "aws/gateway/services/resource_tags.h"
 #include "aws/gateway/store/log_files.h"
 #include "aws/gateway/upstream/broker_log_delivery.h"
-#include "aws/iam/sigv4.h"
 #include "base/text.h"
-#include "kafka/security/digest.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -34,12 +33,9 @@ base::TimestampMs retention_start(const Call& call, const LogGroup& group) {
     return group.retention_days ? call.now - *group.retention_days * log_day_ms : 0;
 }
 
-/// Also deletes the expired segments. The folder is named by a hash, because a group's name may contain "..".
+/// Also deletes the expired segments.
 LogFiles log_files_of(const Call& call, const LogGroup& group) {
-    const auto hash = security::hash(security::Digest::sha256,
-                                     base::as_bytes(fmt::format("{} {}", group.created, group.name)));
-    LogFiles files(call.gateway.disk(),
-                   call.gateway.options().folder / "log-groups" / iam::hex_of(hash).substr(0, 32));
+    LogFiles files(call.gateway.disk(), log_group_folder(call.gateway.options().folder, group));
     if (group.retention_days) files.expire(retention_start(call, group));
     return files;
 }

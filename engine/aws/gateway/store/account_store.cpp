@@ -11,7 +11,8 @@ namespace {
 /// A program drops the members that it does not know when it saves, so raise this whenever one is added.
 /// Version 2 added mappings, Firehose streams, local functions and more attributes of the other services.
 /// Version 3 added Glue Schema Registry and the schema registries of mappings.
-constexpr std::int64_t store_version = 3;
+/// Version 4 added MSK Connect.
+constexpr std::int64_t store_version = 4;
 
 /// Migrates replicators from an older version, which did not record their creator: each gets the role named
 /// in its request. If the account has no users or roles, the root created it, and it keeps root permissions.
@@ -86,6 +87,7 @@ void AccountStore::fields(base::JsonFields& f) {
     f("rates", rates);
     f("iam", iam);
     msk.fields(f);
+    connect.fields(f);
     lambda.fields(f);
     secrets_manager.fields(f);
     kms.fields(f);
@@ -114,6 +116,7 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
         if (!cluster.info.serverless && !cluster.info.provisioned) cluster.info.provisioned.emplace();
     if (const auto checked = store.firehose.check(); !checked) return checked.error();
     if (const auto checked = store.msk.check(); !checked) return checked.error();
+    if (const auto checked = store.connect.check(); !checked) return checked.error();
     return store;
 }
 

@@ -2,6 +2,7 @@
 // is copied for rollback; any thread. Private to engine/aws/gateway. Source: decision 0060.
 #pragma once
 
+#include "aws/gateway/store/connect_store.h"
 #include "aws/gateway/store/firehose_store.h"
 #include "aws/gateway/store/glue_store.h"
 #include "aws/gateway/store/lambda_store.h"
@@ -55,6 +56,7 @@ struct AccountStore {
     Journal journal;
     RateTable rates;
     MskStore msk;
+    msk_connect::ConnectStore connect;
     LambdaStore lambda;
     IamStore iam;
     SecretsManagerStore secrets_manager;

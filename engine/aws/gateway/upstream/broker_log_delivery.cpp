@@ -50,16 +50,19 @@ std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesys
 }
 
 /// Returns the ARN of the Firehose stream that the cluster delivers to, or an empty string.
-std::string log_stream_arn(const Cluster& cluster) {
-    if (!cluster.info.provisioned) return {};
-    const JsonObject logs = cluster.info.provisioned->broker_logs().other_members;
-    if (!flag_at(logs, "firehose.enabled")) return {};
-    const std::string name = text_at(logs, "firehose.deliveryStream");
-    return fmt::format("arn:aws:firehose:{}:{}:deliverystream/{}", iam::region_of(cluster.info.arn),
-                       iam::account_id, name);
+std::string cluster_log_stream(const Cluster& cluster) {
+    return cluster.info.provisioned
+               ? log_stream_arn(cluster.info.provisioned->broker_logs(), cluster.info.arn)
+               : "";
 }
 
 } // namespace
+
+std::string log_stream_arn(const msk::BrokerLogs& logs, const std::string& source_arn) {
+    if (!flag_at(logs.other_members, "firehose.enabled")) return {};
+    return fmt::format("arn:aws:firehose:{}:{}:deliverystream/{}", iam::region_of(source_arn),
+                       iam::account_id, text_at(logs.other_members, "firehose.deliveryStream"));
+}
 
 void BrokerLogDelivery::on_tick() {
     // Each delivery to a stream saves the account store.
@@ -67,7 +70,7 @@ void BrokerLogDelivery::on_tick() {
     upload_objects();
     for (const auto& [arn, cluster] : gateway_.store().msk.clusters) {
         ClusterReconciler* reconciler = gateway_.reconciler(arn);
-        if (!reconciler || !reconciler->is_running() || log_stream_arn(cluster).empty() ||
+        if (!reconciler || !reconciler->is_running() || cluster_log_stream(cluster).empty() ||
             !reading_.insert(arn).second)
             continue;
         reconciler->send_command(
@@ -105,7 +108,7 @@ void BrokerLogDelivery::upload_objects() {
 void BrokerLogDelivery::put_records(const std::string& cluster_arn, const api::LogsResponse& logs) {
     const auto found = gateway_.store().msk.clusters.find(cluster_arn);
     const std::string stream =
-        found == gateway_.store().msk.clusters.end() ? "" : log_stream_arn(found->second);
+        found == gateway_.store().msk.clusters.end() ? "" : cluster_log_stream(found->second);
     if (stream.empty()) return;
     std::int64_t& delivered = found->second.delivered_log_id;
     // The IDs start again if the cluster's log database was replaced.
@@ -128,11 +131,15 @@ void BrokerLogDelivery::report(const std::string& destination, const std::string
                                                     base::as_utf8(destination), problem));
 }
 
+std::string log4j_time(base::TimestampMs time_ms) {
+    const std::string time = iam::iso_time(time_ms);
+    return fmt::format("{} {},{}", time.substr(0, 10), time.substr(11, 8), time.substr(20, 3));
+}
+
 std::string broker_log_text(const base::log::Line& line) {
     constexpr std::string_view levels[] = {"TRACE", "DEBUG", "INFO", "WARN", "ERROR"};
-    const std::string time = iam::iso_time(line.time_ms);
-    return fmt::format("[{} {},{}] {} {} ({})", time.substr(0, 10), time.substr(11, 8), time.substr(20, 3),
-                       base::name_of_enum(levels, line.level), line.text, line.category);
+    return fmt::format("[{}] {} {} ({})", log4j_time(line.time_ms), base::name_of_enum(levels, line.level),
+                       line.text, line.category);
 }
 
 } // namespace gateway

@@ -4,6 +4,8 @@
 #pragma once
 
 #include "api/commands/metric_commands.h"
+#include "aws/msk/cluster_info.h"
+#include "base/clock.h"
 
 #include <map>
 #include <set>
@@ -14,6 +16,10 @@ class AwsGateway;
 
 /// Formats a line as Kafka's log4j configuration does, without a line break.
 std::string broker_log_text(const base::log::Line& line);
+/// Returns a time such as "2026-01-31 23:59:59,999".
+std::string log4j_time(base::TimestampMs time_ms);
+/// Returns the ARN of the Firehose stream that a cluster or a connector delivers to, or an empty string.
+std::string log_stream_arn(const msk::BrokerLogs& logs, const std::string& source_arn);
 
 class BrokerLogDelivery {
 public:

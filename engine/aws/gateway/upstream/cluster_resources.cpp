@@ -28,13 +28,16 @@ void collect_resource_ids(const Json& value, ResourceLookup& ids) {
         for (const Json& item : value.get_array()) collect_resource_ids(item, ids);
     if (!value.is_object()) return;
     const JsonObject& object = value.get_object();
-    for (const char* key : {"clientSubnets", "subnetIds"})
+    for (const char* key : {"clientSubnets", "subnetIds", "subnets"})
         for (std::string& id : texts_at(object, key)) ids.subnets.insert(std::move(id));
     for (const char* key : {"securityGroups", "securityGroupIds"})
         for (std::string& id : texts_at(object, key)) ids.security_groups.insert(std::move(id));
-    if (flag_at(object, "brokerLogs.s3.enabled")) ids.bucket = text_at(object, "brokerLogs.s3.bucket");
+    for (const char* key : {"brokerLogs.s3", "workerLogDelivery.s3"})
+        if (const JsonObject& s3 = object_at(object, key); flag_at(s3, "enabled"))
+            ids.bucket = text_at(s3, "bucket");
     for (const auto& member : object)
-        if (member.key() != "tags") collect_resource_ids(member.value(), ids);
+        if (member.key() != "tags" && member.key() != "connectorConfiguration")
+            collect_resource_ids(member.value(), ids);
 }
 
 /// Returns the zero-based index of a subnet's AZ from its ID, such as "use1-az4", or else from its name.
@@ -100,8 +103,7 @@ void apply_found_resources(const Call& call, const ResourceLookup& ids, const Fo
     if (!found.lacks_bucket) return;
     if (call.is_strict()) throw_bad_request("bucket", fmt::format("The ID '{}' does not exist.", ids.bucket));
     call.add_note(fmt::format(
-        "The bucket {} does not exist, so it is created when the first broker logs are delivered.",
-        ids.bucket));
+        "The bucket {} does not exist, so it is created when the first logs are delivered.", ids.bucket));
 }
 
 } // namespace
@@ -110,7 +112,7 @@ void run_with_upstream_resources(const std::shared_ptr<Call>& call) {
     constexpr std::size_t max_lookups = 100;
     Upstream& upstream = call->gateway.upstream();
     ResourceLookup ids;
-    if (call->service->name == "kafka" && !call->operation->is_read_only())
+    if (call->service->name.starts_with("kafka") && !call->operation->is_read_only())
         collect_resource_ids(call->in, ids);
     // A component that this account has never used has no subnets, so it is not started for them.
     const auto needs_no_lookup = [&](const std::string& id) {

@@ -209,13 +209,7 @@ private:
             if (!decision.allowed)
                 throw ApiError{403, denied, denial_message(call_.caller, action, resource, decision), {}};
             if (can_run_code(action) && !is_owners_user())
-                throw ApiError{403,
-                               denied,
-                               fmt::format("{} can run code on the machine that serves this endpoint. Call "
-                                           "it on that machine, as the "
-                                           "operating-system user who owns the account.",
-                                           action),
-                               {}};
+                throw ApiError{403, denied, code_execution_denial(action), {}};
         }
     }
 

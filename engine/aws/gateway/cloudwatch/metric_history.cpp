@@ -1,4 +1,4 @@
-#include "aws/gateway/cloudwatch/lag_history.h"
+#include "aws/gateway/cloudwatch/metric_history.h"
 
 #include "base/text.h"
 
@@ -22,7 +22,7 @@ std::optional<CloudWatchMetric> lag_metric_of(const pipelines::PipelineStatus& s
 
 } // namespace
 
-void PipelineLagHistory::record(std::int64_t second, const std::vector<pipelines::PipelineStatus>& statuses) {
+void MetricHistory::record(std::int64_t second, const std::vector<pipelines::PipelineStatus>& statuses) {
     for (Series& one : series_) {
         // The clock may have been set back.
         while (!one.samples.empty() && one.samples.back().second > second) one.samples.pop_back();
@@ -30,36 +30,38 @@ void PipelineLagHistory::record(std::int64_t second, const std::vector<pipelines
             one.samples.pop_front();
     }
     std::erase_if(series_, [](const Series& one) { return one.samples.empty(); });
-    for (const pipelines::PipelineStatus& status : statuses) {
-        const auto metric = lag_metric_of(status);
-        if (!metric) continue;
-        const MetricSample sample{second, static_cast<double>(status.lag)};
-        const auto known = std::ranges::find_if(
-            series_, [&](const Series& one) { return one.region == status.region && one.metric == *metric; });
-        if (known != series_.end()) {
-            if (known->samples.back().second != second) known->samples.push_back(sample);
-            known->samples.back().value = std::max(known->samples.back().value, sample.value);
-            continue;
-        }
-        if (series_.size() >= max_series) {
-            const auto stalest = std::ranges::min_element(
-                series_, {}, [](const Series& one) { return one.samples.back().second; });
-            if (stalest->samples.back().second > second - 60) continue;
-            series_.erase(stalest);
-        }
-        series_.push_back({status.region, *metric, {sample}});
-    }
+    for (const pipelines::PipelineStatus& status : statuses)
+        if (const auto metric = lag_metric_of(status))
+            add(status.region, *metric, {second, static_cast<double>(status.lag)});
 }
 
-std::vector<CloudWatchMetric> PipelineLagHistory::metrics(const std::string& region) const {
+void MetricHistory::add(const std::string& region, const CloudWatchMetric& metric,
+                        const MetricSample& sample) {
+    const auto known = std::ranges::find_if(
+        series_, [&](const Series& one) { return one.region == region && one.metric == metric; });
+    if (known != series_.end()) {
+        if (known->samples.back().second != sample.second) known->samples.push_back(sample);
+        known->samples.back().value = std::max(known->samples.back().value, sample.value);
+        return;
+    }
+    if (series_.size() >= max_series) {
+        const auto stalest = std::ranges::min_element(
+            series_, {}, [](const Series& one) { return one.samples.back().second; });
+        if (stalest->samples.back().second > sample.second - 60) return;
+        series_.erase(stalest);
+    }
+    series_.push_back({region, metric, {sample}});
+}
+
+std::vector<CloudWatchMetric> MetricHistory::metrics(const std::string& region) const {
     std::vector<CloudWatchMetric> all;
     for (const Series& one : series_)
         if (region.empty() || one.region == region) all.push_back(one.metric);
     return all;
 }
 
-std::vector<MetricSample> PipelineLagHistory::samples(const std::string& region,
-                                                      const CloudWatchMetric& metric) const {
+std::vector<MetricSample> MetricHistory::samples(const std::string& region,
+                                                 const CloudWatchMetric& metric) const {
     std::vector<MetricSample> all;
     for (const Series& one : series_)
         if ((region.empty() || one.region == region) && one.metric == metric)

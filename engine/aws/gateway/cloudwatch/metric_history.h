@@ -1,6 +1,6 @@
-// The recent lag of pipelines, as the metrics OffsetLag (AWS/Lambda) and KafkaOffsetLag (AWS/Firehose). It is
-// kept in memory. No clock or I/O; one thread. Private to engine/aws/gateway. Source: the Lambda and Firehose
-// Developer Guides on their CloudWatch metrics.
+// The recent values of the metrics that the gateway measures: OffsetLag (AWS/Lambda), KafkaOffsetLag
+// (AWS/Firehose) and those of AWS/KafkaConnect. They are kept in memory. No clock or I/O; one thread. Private
+// to engine/aws/gateway. Source: the Lambda and Firehose Developer Guides on their CloudWatch metrics.
 #pragma once
 
 #include "aws/gateway/cloudwatch/metric_query.h"
@@ -10,14 +10,16 @@
 
 namespace gateway {
 
-class PipelineLagHistory {
+class MetricHistory {
 public:
     static constexpr std::int64_t retention_s = 3 * 3600;
     /// Beyond this, the series that has had no sample for longest makes room, unless all are in use.
-    static constexpr std::size_t max_series = 200;
+    static constexpr std::size_t max_series = 600;
 
     /// Call once a second with all pipelines. A function with several mappings gets their largest lag.
     void record(std::int64_t second, const std::vector<pipelines::PipelineStatus>& statuses);
+    /// Of several samples in one second, the largest is kept. record() removes old samples.
+    void add(const std::string& region, const CloudWatchMetric& metric, const MetricSample& sample);
 
     /// For these two, an empty region means any.
     std::vector<CloudWatchMetric> metrics(const std::string& region) const;

@@ -1,0 +1,229 @@
+#!/usr/bin/env python3
+"""Runs connectors through boto3 with real workers, the AWS emulator and MySQL. Only the faults are injected by other means."""
+import contextlib
+import gzip
+import io
+import os
+import pathlib
+import signal
+import sys
+import time
+import unittest
+import zipfile
+
+import aws
+import aws_emulator
+import database_servers
+import kafka_connect
+import msk_connect
+import registries
+from msk_connect import FILE_SINK, create_plugin, eventually, settled
+from raw_client import ctl_output
+from server import Folder
+
+registries.OPTIONAL_WHEELS['pyarrow'] = 'pyarrow==27.0.0'
+
+
+def zipped_plugin(jar_pattern):
+    """Returns the installed plugin that has this jar as a ZIP file, as its vendor would ship it."""
+    with zipfile.ZipFile(buffer := io.BytesIO(), 'w') as archive:
+        for jar in next(kafka_connect.CACHE_HOME.rglob(jar_pattern)).parent.glob('*.jar'):
+            archive.writestr(f'plugin/{jar.name}', jar.read_bytes())
+    return buffer.getvalue()
+
+
+class WithAccount(unittest.TestCase):
+    cluster_settings, listener, plugins = aws.PLAIN, '', ()
+
+    def setUp(self):
+        aws_emulator.cache_home()
+        os.environ['XDG_CACHE_HOME'] = kafka_connect.install(*self.plugins)
+        self.root = pathlib.Path(self.enterContext(Folder()))
+        self.account = self.enterContext(aws.Account(str(self.root / 'account')))
+        self.cluster = self.account.create('shop', Provisioned=aws.provisioned(3, **self.cluster_settings))
+        self.client, self.s3 = self.account.client('kafkaconnect'), self.account.client('s3')
+        self.account.kafka.create_topic(ClusterArn=self.cluster, TopicName='orders', PartitionCount=4, ReplicationFactor=3)
+
+    def ctl(self, *arguments, **options):
+        return ctl_output(self.account.data_dir('shop'), *arguments, **options)
+
+    def create(self, name, plugin, config, state='RUNNING', **changes):
+        request = msk_connect.connector_request(name, plugin, self.account.brokers(self.cluster, self.listener), config, bool(self.listener), **changes)
+        connector = settled(self.client, self.client.create_connector(**request)['connectorArn'])
+        self.assertEqual(connector['connectorState'], state, connector.get('stateDescription'))
+        return connector['connectorArn']
+
+    def worker_pids(self, arn):
+        """A worker's last argument is its properties file, where the internal topics have the connector's ID."""
+        pids = []
+        for file in pathlib.Path('/proc').glob('[0-9]*/cmdline'):
+            with contextlib.suppress(OSError):
+                words = file.read_text(errors='replace').rstrip('\0').split('\0')
+                if words[0].endswith('java') and words[-1].endswith('worker.properties') and arn.split('/')[-1] in pathlib.Path(words[-1]).read_text():
+                    pids.append(int(file.parent.name))
+        return pids
+
+    def objects(self, prefix):
+        keys = [it['Key'] for it in self.s3.list_objects_v2(Bucket='lake', Prefix=prefix).get('Contents', [])]
+        return {key: self.s3.get_object(Bucket='lake', Key=key)['Body'].read() for key in keys}
+
+
+class ChangeDataCapture(WithAccount):
+    cluster_settings, listener, plugins = msk_connect.IAM_CLUSTER, 'SaslIam', ('debezium-mysql', 'riparium-connectors')
+
+    def common_settings(self):
+        """The role has only the permissions that the guide lists."""
+        def allow(actions, kind, *names):
+            return 'Allow', [f'kafka-cluster:{it}' for it in actions.split()], [self.cluster.replace(':cluster/', f':{kind}/') + it for it in names]
+        role = msk_connect.create_role(
+            self.account, 'connector', allow('Connect DescribeCluster', 'cluster', ''),
+            allow('CreateTopic DescribeTopic ReadData WriteData', 'topic', '/__amazon_msk_connect_*', '/orders', '/db*'),
+            allow('DescribeGroup AlterGroup', 'group', '/__amazon_msk_connect_*', '/connect-*', '/db-schemahistory'),
+            allow('DescribeClusterDynamicConfiguration WriteDataIdempotently', 'cluster', ''), allow('*Transactional*', 'transactional-id', '/*'),
+            ('Allow', 's3:*', 'arn:aws:s3:::lake*'))
+        content = msk_connect.encoded(msk_connect.CONVERTERS + 'exactly.once.source.support=enabled\n')
+        arn = self.client.create_worker_configuration(name='json', propertiesFileContent=content)['workerConfigurationArn']
+        return {'serviceExecutionRoleArn': role, 'workerConfiguration': {'workerConfigurationArn': arn, 'revision': 1}}
+
+    def create_pipeline(self, mysql):
+        self.s3.create_bucket(Bucket='lake')
+        self.s3.put_object(Bucket='lake', Key='debezium.zip', Body=zipped_plugin('*debezium-connector-mysql*.jar'))
+        common = self.common_settings()
+        history_login = {f'schema.history.internal.{client}.{key}': value for client in ('producer', 'consumer') for key, value in {
+            'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'AWS_MSK_IAM', 'sasl.jaas.config': 'software.amazon.msk.auth.iam.IAMLoginModule required;',
+            'sasl.client.callback.handler.class': 'software.amazon.msk.auth.iam.IAMClientCallbackHandler'}.items()}
+        source = self.create('source', create_plugin(self.client, 'debezium', 'debezium.zip', 'lake'), {
+            'connector.class': 'io.debezium.connector.mysql.MySqlConnector', 'tasks.max': '1', 'database.hostname': mysql.host,
+            'database.port': str(mysql.port), 'database.user': mysql.user, 'database.password': mysql.password, 'database.server.id': '7',
+            'database.server.name': 'db', 'table.include.list': 'shop.orders', 'include.schema.changes': 'false',
+            'schema.history.internal.kafka.topic': 'db-history', **history_login,
+            'schema.history.internal.kafka.bootstrap.servers': self.account.brokers(self.cluster, self.listener),
+            'transforms': 'row,route', 'transforms.row.type': 'io.debezium.transforms.ExtractNewRecordState',
+            'transforms.route.type': 'org.apache.kafka.connect.transforms.RegexRouter', 'transforms.route.regex': r'db\.shop\.(.*)',
+            'transforms.route.replacement': '$1'}, **common)
+        sink = self.create('sink', create_plugin(self.client, 's3', 'riparium-connectors'), {
+            'connector.class': 'io.confluent.connect.s3.S3SinkConnector', 'tasks.max': '1', 'topics': 'orders', 's3.bucket.name': 'lake',
+            's3.region': aws.REGION, 'format.class': 'io.confluent.connect.s3.format.parquet.ParquetFormat', 'flush.size': '100',
+            'rotate.schedule.interval.ms': '5000', 'partitioner.class': 'io.confluent.connect.storage.partitioner.TimeBasedPartitioner',
+            'path.format': "'year'=YYYY/'month'=MM/'day'=dd", 'partition.duration.ms': '86400000', 'locale': 'en-US', 'timezone': 'UTC',
+            'timestamp.extractor': 'Record', 'consumer.override.isolation.level': 'read_committed'}, **common)
+        return source, sink
+
+    def test_mysql_rows_reach_s3_exactly_once_although_a_broker_and_both_workers_are_killed(self):
+        sys.path.append(str(registries.toolchain('pyarrow')))
+        from pyarrow import parquet
+        database_servers.download(database_servers.MySql)
+        mysql, written = self.enterContext(database_servers.MySql()), []
+
+        def insert():
+            rows = [(number, f'item {number}') for number in range(len(written), len(written) + 450)]
+            mysql.sql(*(f'INSERT INTO orders VALUES {row}' for row in rows))
+            written.extend(rows)
+
+        def stored():
+            tables = [parquet.ParquetFile(io.BytesIO(body)).read() for body in self.objects('topics/').values()]
+            return sorted((row['id'], row['item']) for table in tables for row in table.to_pylist())
+
+        mysql.sql('CREATE TABLE orders (id INT PRIMARY KEY, item VARCHAR(20))')
+        insert()
+        connectors = self.create_pipeline(mysql)
+        eventually(lambda: stored() == written, 'the snapshot is stored')
+        insert()
+        self.ctl('broker', 'kill', 1)
+        for arn in connectors:
+            insert()
+            eventually(lambda: stored()[-1][0] >= len(written) - 450, 'new rows arrive')
+            insert()
+            os.kill(*self.worker_pids(arn), signal.SIGKILL)
+        insert()
+        eventually(lambda: set(stored()) == set(written), 'all rows are stored')
+        for arn in connectors:
+            msk_connect.delete_connector(self.client, arn)
+            self.assertEqual(self.worker_pids(arn), [])
+        self.assertTrue(stored() == written, f'{len(stored())} rows instead of {len(written)}')
+        for key in self.objects('topics/'):
+            self.assertRegex(key, r'^topics/orders/year=\d{4}/month=\d\d/day=\d\d/[^/]+\.parquet$')
+
+
+class FileSink(WithAccount):
+    def setUp(self):
+        super().setUp()
+        self.file, self.produced = self.root / 'orders.txt', 0
+        self.config = {'connector.class': FILE_SINK, 'tasks.max': '1', 'topics': 'orders', 'file': str(self.file)}
+        self.plugin = create_plugin(self.client, 'file', 'file')
+
+    def produce(self, count):
+        self.ctl('produce', 'orders', stdin=''.join(f'{number}\n' for number in range(self.produced, self.produced + count)))
+        self.produced += count
+
+    def assert_delivers(self):
+        self.produce(10)
+        eventually(lambda: self.file.exists() and set(map(int, self.file.read_text().split())) == set(range(self.produced)), 'no record is missing')
+
+    def assert_ends_as(self, state, response):
+        settled(self.client, response['connectorArn'])
+        operation = self.client.describe_connector_operation(connectorOperationArn=response['connectorOperationArn'])
+        self.assertEqual(operation['connectorOperationState'], state, operation.get('errorInfo'))
+        return operation
+
+    def update(self, arn, **changes):
+        return self.client.update_connector(connectorArn=arn, currentVersion=settled(self.client, arn)['currentVersion'], **changes)
+
+    def metric(self, name):
+        points = self.account.client('cloudwatch').get_metric_statistics(
+            Namespace='AWS/KafkaConnect', MetricName=name, Dimensions=[{'Name': 'ConnectorName', 'Value': 'sink'}],
+            StartTime=time.time() - 60, EndTime=time.time() + 1, Period=1, Statistics=['Maximum'])['Datapoints']
+        return max(points, key=lambda point: point['Timestamp'])['Maximum'] if points else None
+
+    def test_operations_survive_kill_9_and_a_bad_update_is_rolled_back(self):
+        arn = self.create('sink', self.plugin, self.config)
+        self.assert_delivers()
+        self.assertIn('connect-mcu-hour', self.ctl('cost', '--details'))
+        broken = self.update(arn, connectorConfiguration={**self.config, 'file': '/no/such/folder'})
+        self.assertIn('/no/such/folder', self.assert_ends_as('ROLLBACK_COMPLETE', broken)['errorInfo']['message'])
+        self.assert_delivers()
+        self.assert_ends_as('PAUSE_COMPLETE', self.client.pause_connector(connectorArn=arn))
+        self.produce(1)
+        update = self.update(arn, capacity=msk_connect.fixed(1, mcus=2), skipHealthValidation=True)
+        self.account.kill()
+        self.client = self.account.start().client('kafkaconnect')
+        self.assert_ends_as('UPDATE_COMPLETE', update)
+        self.assertNotIn(str(self.produced - 1), self.file.read_text().split())
+        self.assert_ends_as('RESUME_COMPLETE', self.client.resume_connector(connectorArn=arn))
+        self.assert_ends_as('RESTART_COMPLETE', self.client.restart_connector(connectorArn=arn))
+        self.assert_delivers()
+        self.assertEqual(len(self.worker_pids(arn)), 1)
+        self.ctl('az', 'cut', 'use1-az2')
+        eventually(lambda: 'use1-az2' in str(settled(self.client, arn).get('stateDescription')), 'the AZ takes its worker with it')
+
+    def test_a_failed_connector_delivers_its_logs_to_all_destinations(self):
+        self.s3.create_bucket(Bucket='lake')
+        self.account.client('firehose').create_delivery_stream(DeliveryStreamName='logs', ExtendedS3DestinationConfiguration={
+            'BucketARN': 'arn:aws:s3:::lake', 'RoleARN': 'arn:aws:iam::000000000000:role/a', 'Prefix': 'stream/',
+            'BufferingHints': {'IntervalInSeconds': 0, 'SizeInMBs': 1}})
+        arn = self.create('sink', self.plugin, {**self.config, 'connector.class': 'example.Missing'}, 'FAILED', logDelivery={'workerLogDelivery': {
+            'cloudWatchLogs': {'enabled': True, 'logGroup': 'workers'}, 's3': {'enabled': True, 'bucket': 'lake', 'prefix': 'logs'},
+            'firehose': {'enabled': True, 'deliveryStream': 'logs'}}})
+        self.assertIn('example.Missing', settled(self.client, arn)['stateDescription']['message'])
+        eventually(lambda: not self.worker_pids(arn), 'its worker ends')
+        logs = self.account.client('logs')
+        for read in (lambda: '\n'.join(it['message'] for it in logs.filter_log_events(logGroupName='workers')['events']),
+                     lambda: gzip.decompress(b''.join(self.objects('logs/AWSLogs/000000000000/KafkaConnectLogs/').values())).decode(),
+                     lambda: b''.join(self.objects('stream/').values()).decode()):
+            eventually(lambda: 'Kafka Connect stopped' in read(), 'the last lines are delivered')
+            self.assertRegex(read(), r'^\[Worker-[0-9a-f]{17}\] \[[-\d :,]+\] [A-Z]+ ')
+            self.assertEqual(read().count('Kafka Connect started'), 1)
+
+    def test_autoscaling_adds_a_worker_under_load_and_removes_it_without_loss(self):
+        # The regular expression backtracks, so that few records keep a worker busy.
+        costly = {'transforms': 'busy', 'transforms.busy.type': 'org.apache.kafka.connect.transforms.RegexRouter',
+                  'transforms.busy.regex': '.*' * 14 + '!', 'transforms.busy.replacement': 'unused'}
+        arn = self.create('sink', self.plugin, {**self.config, **costly}, capacity=msk_connect.scaling(10, 20))
+        eventually(lambda: self.produce(1000) or self.metric('RunningTaskCount') == 4, 'it scales out')
+        self.assertEqual((len(self.worker_pids(arn)), self.metric('WorkerCount')), (2, 2))
+        eventually(lambda: self.produce(1) or len(self.worker_pids(arn)) == 1 and self.metric('RunningTaskCount') == 2, 'it scales in')
+        self.assert_delivers()
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
