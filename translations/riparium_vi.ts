@@ -3436,6 +3436,14 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Bỏ %1?</translation>
     </message>
     <message>
+        <source>The logs of the workers are on the Connectors page.</source>
+        <translation>Nhật ký của các worker nằm ở trang Connector.</translation>
+    </message>
+    <message>
+        <source>This also deletes all plugins, including those that you added. Connectors and their offsets are kept.</source>
+        <translation>Thao tác này cũng xóa mọi plugin, kể cả plugin do bạn thêm. Các connector và offset của chúng được giữ nguyên.</translation>
+    </message>
+    <message>
         <source>Whatever uses the component stops working until you install it again. Its data is kept.</source>
         <translation>Những gì dùng thành phần này sẽ ngừng hoạt động cho đến khi bạn cài lại. Dữ liệu của nó được giữ nguyên.</translation>
     </message>

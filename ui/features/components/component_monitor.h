@@ -11,6 +11,8 @@
 namespace ui {
 
 inline constexpr QLatin1StringView awsEmulatorComponent("aws-emulator");
+/// Its processes belong to clusters, so the account has no log of them.
+inline constexpr QLatin1StringView connectComponent("connect");
 
 /// An element of riparium:ListComponents.
 struct ComponentStatus {

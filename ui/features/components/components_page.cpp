@@ -46,7 +46,7 @@ void addComponentPanes(PaneRegistry& registry) {
                           .icon = u"download"_s,
                           .create = makePage<ComponentsPage>,
                           .section = PaneSection::account,
-                          .keywords = u"install, aws-emulator, MiniStack, upstream"_s,
+                          .keywords = u"install, aws-emulator, MiniStack, upstream, Java"_s,
                           .needs = &api::Capabilities::local_cluster});
     registry.add(pageAction(u"components.upstream"_s, ComponentsPage::tr("Choose the AWS emulator…"),
                             u"upstream, LocalStack, Floci, moto"_s,
@@ -118,7 +118,9 @@ void ComponentsPage::showSelected() {
     const QString missing = it && !installed ? tr("The component is not installed.") : none;
     enableUnless(install_, installed ? tr("The component is already installed.") : none);
     enableUnless(remove_, missing);
-    enableUnless(showLog_, missing);
+    enableUnless(showLog_, installed && it->name == connectComponent
+                               ? tr("The logs of the workers are on the Connectors page.")
+                               : missing);
     summary_->setText(it ? it->summary : QString());
     problem_->setText(it ? componentProblem(*it) : QString());
     problem_->setVisible(!problem_->text().isEmpty());
@@ -128,7 +130,10 @@ void ComponentsPage::confirmRemove() {
     const QString name = list_->key();
     const Deletion deletion{
         name, tr("Remove %1?").arg(name),
-        tr("Whatever uses the component stops working until you install it again. Its data is kept."),
+        name == connectComponent
+            ? tr("This also deletes all plugins, including those that you added. Connectors and their "
+                 "offsets are kept.")
+            : tr("Whatever uses the component stops working until you install it again. Its data is kept."),
         tr("Remove")};
     confirmDeletion(cluster_, this, deletion, [this, name] {
         banner_->progress(tr("Removing %1…").arg(name));

@@ -121,7 +121,7 @@ void LogsPage::listSources() {
     for (const auto& [key, row] : cluster_.bridge().controllers())
         nodes.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
     for (const ComponentStatus& it : ComponentMonitor::of(cluster_.account()).components())
-        if (it.state == ComponentStatus::State::installed)
+        if (it.state == ComponentStatus::State::installed && it.name != connectComponent)
             nodes.emplaceBack(it.name, QString(component_source_prefix + it.name));
     node_->setItems(nodes);
 }
