@@ -57,6 +57,8 @@ private slots:
         QCOMPARE(it.now().health, Health::starting);
         it.worker().problem = "Out of memory.";
         QCOMPARE(it.now().failure.value().cause, "Out of memory.");
+        it.worker().state = api::WorkerStatus::State::running;
+        QVERIFY(it.now().notices.at(0).ends_with("Out of memory."));
         it.seen.group->workers.clear();
         QCOMPARE(it.now().tasks.at(0).health, Health::worker_down);
     }

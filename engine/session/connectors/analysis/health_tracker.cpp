@@ -97,6 +97,12 @@ struct HealthTracker::Evaluation {
         status.state = report.instance.state;
         status.topics = topics_of(report);
         status.notices = report.notices;
+        // A worker that keeps running out of memory looks healthy between its crashes.
+        if (seen.group)
+            for (const api::WorkerStatus& worker : seen.group->workers)
+                if (worker.state == api::WorkerStatus::State::running && !worker.problem.empty())
+                    status.notices.push_back(fmt::format("Worker {} was restarted (restarts: {}). {}",
+                                                         worker.id, worker.restarts, worker.problem));
         if (report.type != api::ConnectorType::sink) return;
         status.consumer_group = consumer_group_of(report);
         status.lag = seen.sink.lag;
