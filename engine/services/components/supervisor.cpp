@@ -119,7 +119,8 @@ struct Supervisor::State {
     }
 
     std::optional<int> poll(ProcessGroup& group, base::Duration timeout) {
-        const auto exit_code = group.poll(timeout, partial_line, partial_line);
+        auto exit_code = group.poll(timeout, partial_line, partial_line);
+        if (!exit_code && program.has_failed && program.has_failed()) exit_code = 1;
         std::string_view rest = partial_line;
         std::vector<std::string> added;
         while (!rest.empty()) {

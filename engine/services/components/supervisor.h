@@ -21,6 +21,8 @@ struct SupervisedProgram {
     /// If set, it receives the output instead of recent_output(), on the supervisor's thread. A call without
     /// lines means that the program is silent or has ended.
     std::function<void(std::span<const std::string> lines)> on_output{};
+    /// If it returns true, the program is killed and counts as having exited with code 1. Same thread.
+    std::function<bool()> has_failed{};
     /// If set, it turns an event such as "exited with code 1" into ProcessStatus::last_error. Same thread.
     std::function<std::string(std::string_view event)> explain_exit{};
 };

@@ -29,6 +29,8 @@ logger.plugins=WARN
 logger.plugins.name=org.apache.kafka.connect.runtime.isolation
 logger.requests=WARN
 logger.requests.name=org.apache.kafka.connect.runtime.rest.RestServer
+logger.jvm=WARN
+logger.jvm.name=org.apache.kafka.connect.runtime.WorkerInfo
 logger.jetty=WARN
 logger.jetty.name=org.eclipse.jetty
 )";

@@ -17,6 +17,12 @@ bool starts_log_event(std::string_view line) {
     return line.starts_with('@') && line.find('\t') <= 6 && line.find('\t') != line.rfind('\t');
 }
 
+/// Classifies output that did not come from the logger.
+bool is_jvm_error(std::string_view text) {
+    return text.starts_with("Error") || text.starts_with("Exception") || text.starts_with("Terminating") ||
+           text.find("\nError") != text.npos;
+}
+
 /// A context is "[NAME|worker] ", "[NAME|task-0] " or "[NAME|task-0|offsets] " (KIP-449).
 std::string_view connector_of_context(std::string_view context) {
     if (!context.starts_with('[')) return {};
@@ -85,16 +91,15 @@ void LogEventReader::finish_event(std::vector<api::WorkerLogEvent>& events) {
     api::WorkerLogEvent& event = events.emplace_back(std::move(*pending_));
     pending_.reset();
     event.message = api::mask_connector_secrets(event.message, secrets_);
-    if (event.level.empty()) {
-        const bool failed =
-            event.message.find("Error") != std::string::npos || event.message.starts_with("Exception");
-        event.level = failed ? "ERROR" : "INFO";
-    }
-    if (event.level == "ERROR" && event.connector.empty()) last_error_ = event.message;
+    if (event.level.empty()) event.level = is_jvm_error(event.message) ? "ERROR" : "INFO";
+    if (event.level != "ERROR" || !event.connector.empty() || fatal_error_) return;
+    last_error_ = event.message;
+    fatal_error_ = last_error_.find("Uncaught exception in herder work thread") < last_error_.find('\n');
 }
 
 std::string LogEventReader::explain_exit(std::string_view event) {
     const std::string error = std::exchange(last_error_, {});
+    fatal_error_ = false;
     if (std::exchange(out_of_memory_, false))
         return "The worker ran out of memory (OutOfMemoryError); its offsets are kept. Reduce the "
                "connectors' batch sizes, "

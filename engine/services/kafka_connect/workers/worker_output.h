@@ -15,6 +15,8 @@ public:
     /// Returns the events that are complete, without sequence, time and worker. An event ends at the start of
     /// the next one, or at a call without lines. A long stack trace loses frames, but keeps its causes.
     std::vector<api::WorkerLogEvent> read(std::span<const std::string> lines);
+    /// After a fatal error, Connect's shutdown hook waits over a minute for the thread that called exit().
+    bool has_fatal_error() const { return fatal_error_; }
     /// Returns the cause and the next step, and forgets the run. `event` is such as "exited with code 3".
     std::string explain_exit(std::string_view event);
 
@@ -25,7 +27,7 @@ private:
     std::vector<std::string> secrets_;
     std::optional<api::WorkerLogEvent> pending_;
     std::string last_error_; ///< The last error that belongs to no connector, or the JVM's own output.
-    bool out_of_memory_ = false;
+    bool out_of_memory_ = false, fatal_error_ = false;
 };
 
 } // namespace kafka_connect

@@ -33,6 +33,7 @@ base::Result<> WorkerProcess::start(const std::string& sharing_option) {
     program.on_output = [this](std::span<const std::string> lines) {
         for (api::WorkerLogEvent& event : reader_.read(lines)) append_to_log(std::move(event));
     };
+    program.has_failed = [this] { return reader_.has_fatal_error(); };
     program.explain_exit = [this](std::string_view event) { return explain_exit(event); };
     supervisor_.emplace(std::move(program));
     return {};
