@@ -1,6 +1,7 @@
 #include "services/kafka_connect/workers/class_archive.h"
 
 #include "base/hash.h"
+#include "base/niceness.h"
 #include "services/components/child_process.h"
 
 #include <fcntl.h>
@@ -40,12 +41,13 @@ std::string ClassArchive::jvm_option(const std::filesystem::path& worker_folder)
 }
 
 void ClassArchive::build_from(const std::filesystem::path& worker_folder) {
-    if (builder_.joinable()) return;
+    if (builder_.joinable() || base::SystemClock().now() < earliest_build_) return;
     std::string classes;
     std::getline(std::ifstream(worker_folder / class_list_file), classes, '\0');
     classes.resize(classes.rfind('\n') + 1); // The worker may be writing the last line.
     if (classes.empty()) return;
     builder_ = std::jthread([this, classes](const std::stop_token& stop) {
+        base::set_niceness(5);
         const int lock = ::open(installation_.scratch.c_str(), O_RDONLY | O_CLOEXEC);
         if (lock < 0) return;
         if (::flock(lock, LOCK_EX | LOCK_NB) == 0 && ::access(archive_.c_str(), R_OK) != 0)
