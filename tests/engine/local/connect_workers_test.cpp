@@ -1,0 +1,86 @@
+#include "api/commands/lifecycle_commands.h"
+#include "api/commands/topic_commands.h"
+#include "engine/local/watcher.h"
+#include "session/local/connect/worker_access.h"
+#include "session/local/security/approval_store.h"
+#include "support/test_program.h"
+
+#include <QTemporaryDir>
+
+using namespace cluster_test;
+
+/// Nothing is installed, so no JVM starts.
+class ConnectWorkersTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir dir_;
+
+    static QString problem_of(Watcher& watch, const std::string& name) {
+        auto listed = watch.ask(api::ListWorkerGroups{});
+        for (const api::WorkerGroupStatus& group : listed.get<api::WorkerGroupsResponse>().groups)
+            if (group.name == name) return QString::fromStdString(group.problem);
+        return QStringLiteral("no group");
+    }
+
+private slots:
+    void initTestCase() {
+        for (const char* variable : {"XDG_CACHE_HOME", "XDG_STATE_HOME"})
+            qputenv(variable, dir_.path().toUtf8());
+    }
+
+    void stored_connectors_need_an_approval_and_named_groups_are_not_saved() {
+        local::EmbeddedOptions options;
+        options.data_dir = dir_.path().toStdString() + "/data";
+        local::EmbeddedCluster session(*api::preset("single"), options);
+        Watcher watch(session);
+        QVERIFY(watch.ask(api::EnableConnect{11}).is<api::Failed>());
+        QVERIFY(watch.ask(api::EnableConnect{1}).is<api::Done>());
+        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+        QVERIFY(problem_of(watch, "").contains(u"not installed"));
+        QCOMPARE(watch.cluster.connect.state, api::ConnectRow::State::not_installed);
+
+        api::PutWorkerGroup put;
+        put.spec.name = "orders";
+        put.spec.listener = api::WorkerGroupSpec::Listener::iam;
+        QVERIFY(watch.ask(put).is<api::Done>());
+        QVERIFY(problem_of(watch, "orders").contains(u"SASL_IAM listener"));
+        QVERIFY(watch.ask(api::DeleteWorkerGroup{"orders"}).is<api::Done>());
+        QCOMPARE(problem_of(watch, "orders"), u"no group");
+        QVERIFY(watch.ask(put).is<api::Done>());
+
+        api::CreateTopic topic;
+        topic.name = kafka_connect::default_config_topic;
+        QVERIFY(watch.ask(topic).is<api::Done>());
+        QVERIFY(watch.ask(api::StopCluster{}).is<api::Done>());
+        local::ApprovalStore().revoke_all(options.data_dir);
+        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+        QCOMPARE(problem_of(watch, "orders"), u"no group");
+        QVERIFY(problem_of(watch, "").contains(u"not approved"));
+        QVERIFY(watch.ask(api::EnableConnect{1}).is<api::Done>());
+        QVERIFY(problem_of(watch, "").contains(u"not installed"));
+    }
+
+    void workers_do_not_run_while_containers_need_no_credentials() {
+        api::ListenerPlan plan{.scram = true, .reach = api::ListenerReach::network};
+        QVERIFY(local::check_worker_exposure(plan, {}));
+        plan.reach = api::ListenerReach::containers;
+        QVERIFY(!local::check_worker_exposure(plan, {}));
+        plan.plaintext = false;
+        QVERIFY(local::check_worker_exposure(plan, {}));
+        plan.iam = true;
+        QVERIFY(!local::check_worker_exposure(plan, {}));
+        QVERIFY(
+            local::check_worker_exposure(plan, *base::parse_object(R"({"iam": {"anyCredentials": false}})")));
+    }
+
+    void an_account_gives_its_endpoint_region_and_root_key() {
+        auto variables = local::account_environment(*base::parse_object(
+            R"({"arn": "arn:aws:kafka:eu-west-1:1:x", "endpoint": "URL", "iam": {"root": {"keys": {"K": "s"}}}})"));
+        QCOMPARE(variables["AWS_REGION"], "eu-west-1");
+        QCOMPARE(variables["AWS_ENDPOINT_URL"], "URL");
+        QCOMPARE(variables["AWS_SECRET_ACCESS_KEY"], "s");
+    }
+};
+
+RIPARIUM_TEST(ConnectWorkersTest)
+#include "connect_workers_test.moc"
