@@ -1791,6 +1791,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cho phép tài khoản quản lý cụm trong thư mục này</translation>
     </message>
     <message>
+        <source>Run the connectors in this topic, which can read your files and run code</source>
+        <translation>Chạy các connector trong topic này; chúng có thể đọc tệp của bạn và chạy mã</translation>
+    </message>
+    <message>
         <source>Approvals</source>
         <translation>Phê duyệt</translation>
     </message>
