@@ -6,7 +6,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_NAME riparium)
 set(CPACK_DEBIAN_RIPARIUM_PACKAGE_DEPENDS "qt6-qpa-plugins, libqt6svg6 (<< 6.7) | qt6-svg-plugins")
-set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ripariumctl, ca-certificates, libsecret-tools, tzdata, fonts-dejavu-core | fonts-inter")
+set(CPACK_DEBIAN_RIPARIUM_PACKAGE_RECOMMENDS "ripariumctl, ca-certificates, graphviz, libsecret-tools, tzdata, fonts-dejavu-core | fonts-inter")
 set(CPACK_DEBIAN_RIPARIUM_DESCRIPTION
     "Riparium runs Kafka-compatible brokers in several availability zones in one\nprocess. Any Kafka client on the machine can connect. This package contains\nthe desktop program, which creates and monitors clusters, browses records and\ninjects faults.")
 set(CPACK_DEBIAN_RIPARIUMCTL_PACKAGE_NAME ripariumctl)

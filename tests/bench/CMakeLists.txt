@@ -26,3 +26,9 @@ target_link_libraries(riparium_tls_bench PRIVATE riparium_net)
 add_executable(riparium_polling_bench EXCLUDE_FROM_ALL polling.cpp)
 target_include_directories(riparium_polling_bench PRIVATE "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_polling_bench PRIVATE riparium_external riparium_local)
+
+# The window's event-loop gap with a data flow graph of 200 nodes.
+if(RIPARIUM_UI)
+    add_executable(riparium_flow_bench EXCLUDE_FROM_ALL data_flow.cpp)
+    target_link_libraries(riparium_flow_bench PRIVATE riparium_ui_test_support)
+endif()

@@ -1,5 +1,6 @@
 #include "support/scenes.h"
 
+#include "support/flow_scenes.h"
 #include "support/migration_scenes.h"
 #include "support/pipeline_scenes.h"
 #include "ui/core/bridge/health.h"
@@ -588,9 +589,10 @@ std::vector<Scene> dialogScenes() {
 const std::vector<Scene>& scenes() {
     static const std::vector<Scene> all = [] {
         std::vector<Scene> joined;
-        for (const auto& family : {homeScenes(), topicScenes(), pageScenes(), securityScenes(),
-                                   monitoringScenes(), accountScenes(), externalScenes(), migrationScenes(),
-                                   pipelineScenes(), schemaScenes(), connectorScenes(), dialogScenes()})
+        for (const auto& family :
+             {homeScenes(), topicScenes(), pageScenes(), securityScenes(), monitoringScenes(),
+              accountScenes(), externalScenes(), migrationScenes(), pipelineScenes(), flowScenes(),
+              schemaScenes(), connectorScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

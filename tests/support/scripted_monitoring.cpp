@@ -74,6 +74,7 @@ api::LogFilesResponse compacted_files(std::int64_t now_ms) {
 
 api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     watched.push_back(command);
+    if (command.is<api::DescribeTraffic>()) return api::TrafficResponse{traffic};
     if (const auto* timeseries = command.get_if<api::ReadSeries>())
         return topics_.empty() ? api::SeriesResponse() : sine_wave_series(*timeseries, now_ms() / 1000);
     if (const auto* set = command.get_if<api::SetAlarm>()) {

@@ -80,7 +80,7 @@ ScriptedSession::ScriptedSession(api::ClusterLayout layout, std::string data_dir
 
 api::RequestId ScriptedSession::submit(api::Command command) {
     const api::RequestId request_id = ++last_request_id_;
-    if (command.is_one_of(api::MonitoringCommands())) {
+    if (command.is_one_of(api::MonitoringCommands()) || command.is<api::DescribeTraffic>()) {
         feed_.respond(request_id, watch(command));
         return request_id;
     }

@@ -8,6 +8,7 @@
 #include "api/commands/quota_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/security_commands.h"
+#include "api/commands/traffic_commands.h"
 #include "api/commands/transaction_commands.h"
 #include "api/feed.h"
 #include "api/rows/layout.h"
@@ -81,6 +82,9 @@ public:
     /// Publishes the row of `connect` after a test has changed it.
     void publish_connect();
     ScriptedConnect connect;
+
+    /// The response to DescribeTraffic.
+    std::vector<api::TopicTraffic> traffic;
 
     /// If set, DumpResources has this warning instead of the ACLs.
     std::string acl_read_failure;

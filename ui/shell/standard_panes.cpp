@@ -4,6 +4,7 @@
 #include "ui/features/components/components_page.h"
 #include "ui/features/configuration/configuration_panes.h"
 #include "ui/features/connectors/connectors_page.h"
+#include "ui/features/dataflow/data_flow_page.h"
 #include "ui/features/faults/fault_panes.h"
 #include "ui/features/groups/group_panes.h"
 #include "ui/features/home/home_panes.h"
@@ -42,6 +43,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addConfigurationPanes(registry);
     addMonitoringPanes(registry);
     addTimelinePanes(registry);
+    addDataFlowPanes(registry);
     addMskPanes(registry);
     addPipelinePanes(registry);
     addComponentPanes(registry);

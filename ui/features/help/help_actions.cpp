@@ -69,6 +69,7 @@ constexpr PaneTopic pane_topics[] = {
     {"account", "aws.md#behave-more-like-aws"},
     {"identities", "aws.md#authenticate-with-iam"},
     {"cost", "aws.md#estimate-the-cost-on-aws"},
+    {"dataflow", "data-flow.md#read-the-graph"},
     {"replicators", "aws.md#replicate-between-clusters"},
     {"pipelines", "lambda.md#use-the-pipelines-page"},
     {"s3", "firehose.md#browse-the-objects-in-the-window"},

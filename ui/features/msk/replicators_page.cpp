@@ -60,6 +60,16 @@ std::vector<Line> replicatorDetailLines(const QJsonObject& replicator) {
 
 } // namespace
 
+void readReplicatorLag(AccountLink& account, const QString& name, QObject* context,
+                       std::function<void(std::optional<qint64>)> done) {
+    account.call(u"monitoring:GetMetricStatistics"_s, messageLagQuery(name), context,
+                 [done](const QJsonObject& response) {
+                     const QJsonArray points = response["Datapoints"_L1].toArray(); // Oldest first.
+                     if (points.isEmpty()) return done(std::nullopt);
+                     done(qRound64(points.last()["Maximum"_L1].toDouble()));
+                 });
+}
+
 ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : AccountPage(cluster, parent) {
     delete_ = makeButton(tr("Delete…"), "deleteReplicator", this, [this] { confirmDelete(); });
     edit_ = makeButton(tr("Edit…"), "editReplicator", this, [this] {
@@ -140,15 +150,11 @@ void ReplicatorsPage::describe(const QString& replicatorArn, const QString& name
                      replicators_[replicatorArn].description = description;
                      showList();
                  });
-    account.call(u"monitoring:GetMetricStatistics"_s, messageLagQuery(name), this,
-                 [this, replicatorArn](const QJsonObject& response) {
-                     if (!replicators_.contains(replicatorArn)) return;
-                     const QJsonArray points = response["Datapoints"_L1].toArray(); // Oldest first.
-                     std::optional<qint64>& lag = replicators_[replicatorArn].lag;
-                     lag.reset();
-                     if (!points.isEmpty()) lag = qRound64(points.last()["Maximum"_L1].toDouble());
-                     showList();
-                 });
+    readReplicatorLag(account, name, this, [this, replicatorArn](std::optional<qint64> lag) {
+        if (!replicators_.contains(replicatorArn)) return;
+        replicators_[replicatorArn].lag = lag;
+        showList();
+    });
 }
 
 void ReplicatorsPage::showList() {

@@ -8,6 +8,10 @@ class QLabel;
 
 namespace ui {
 
+/// Reads the latest value of a replicator's MessageLag metric. `done` is not called after an error.
+void readReplicatorLag(AccountLink& account, const QString& name, QObject* context,
+                       std::function<void(std::optional<qint64>)> done);
+
 class ReplicatorsPage : public AccountPage {
     Q_OBJECT
 public:

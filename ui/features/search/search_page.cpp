@@ -106,6 +106,10 @@ QWidget* SearchPage::buildResults() {
     return results;
 }
 
+void SearchPage::open(const QStringList& path) {
+    if (!path.isEmpty()) picker_->checkOnly(path);
+}
+
 bool SearchPage::find() {
     bar_->focusFilter();
     return true;

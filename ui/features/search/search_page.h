@@ -23,6 +23,9 @@ class SearchPage : public Page {
 public:
     explicit SearchPage(ClusterContext& cluster, QWidget* parent = nullptr);
 
+    /// A path that is not empty lists the topics to search.
+    void open(const QStringList& path) override;
+    QStringList crumbs(const QStringList&) const override { return {}; }
     bool find() override;
 
 private:

@@ -71,6 +71,13 @@ QStringList TopicPicker::topics() const {
     return names;
 }
 
+void TopicPicker::checkOnly(const QStringList& names) {
+    filterLine_->clear();
+    refresh();
+    checked_.setAll(false);
+    checked_.setChecked(names, true);
+}
+
 TopicPicker::Draft TopicPicker::draft() const {
     Draft input{filterLine_->text(), {}};
     for (const auto& [key, row] : bridge_.topics())

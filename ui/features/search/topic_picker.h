@@ -19,6 +19,7 @@ public:
 
     /// The checked topics that exist and match the filter, sorted by name. At first, all are checked.
     QStringList topics() const;
+    void checkOnly(const QStringList& names);
 
     /// The user's input, which Drafts saves and restores.
     struct Draft {

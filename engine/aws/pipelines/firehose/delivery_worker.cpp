@@ -166,7 +166,7 @@ private:
             buffer_ = {};
             connection_ = config_->connection;
             auto opened = KafkaSource::open(
-                {connection_, "firehose", stream_.group, {stream_.topic}, stream_.start_ms});
+                {connection_, stream_.group, stream_.group, {stream_.topic}, stream_.start_ms});
             if (!opened) {
                 problems_.read = firehose_source_problem({.message = opened.error().detail}, stream_.topic);
                 return pause();

@@ -1,0 +1,212 @@
+// The data flow graph: its builder, its layout and its page.
+
+#include "api/commands/connector_status.h"
+#include "support/flow_scenes.h"
+#include "support/test_program.h"
+#include "ui/core/widgets/choice.h"
+#include "ui/core/widgets/empty_state.h"
+#include "ui/features/connectors/connector_detail.h"
+#include "ui/features/dataflow/commit_rates.h"
+#include "ui/features/dataflow/flow_builder.h"
+#include "ui/features/dataflow/flow_painter.h"
+#include "ui/features/dataflow/flow_view.h"
+#include "ui/features/search/topic_picker.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QXmlStreamReader>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+api::TopicTraffic flowWrite(const std::string& client, const std::string& topic, double rate = 1) {
+    return {.client_id = client, .topic = topic, .produced = true, .records_rate = rate};
+}
+
+api::TopicTraffic flowRead(const std::string& client, const std::string& topic, double rate = 1) {
+    return {.client_id = client, .topic = topic, .records_rate = rate};
+}
+
+ui::FlowInputs flowInputs(std::vector<api::TopicTraffic> traffic) {
+    return {.topics = {{"in"}, {"out"}, {"__configs"}}, .traffic = std::move(traffic)};
+}
+
+/// Returns the sorted edges as "FROM>TO RATE, ...".
+QString flowEdges(const ui::FlowGraph& graph) {
+    QStringList edges;
+    for (const auto& [key, edge] : graph.edges)
+        edges << graph.find(key.first)->name + u'>' + graph.find(key.second)->name +
+                     (edge.recordsRate ? u" %1"_s.arg(*edge.recordsRate) : QString());
+    edges.sort();
+    return edges.join(u", "_s);
+}
+
+QString flowEdges(const ui::FlowInputs& inputs) {
+    return flowEdges(ui::buildFlowGraph(inputs));
+}
+
+bool flowNodesOverlap(const ui::FlowLayout& layout) {
+    for (const auto& [id, box] : layout.nodes)
+        for (const auto& [otherId, other] : layout.nodes)
+            if (id != otherId && box.intersects(other)) return true;
+    return false;
+}
+
+ui::FlowView& playFlowScene(support::WindowFixture& f, std::string_view name) {
+    for (const support::Scene& scene : support::flowScenes())
+        if (name == scene.name) scene.play(f);
+    return *f.window().findChild<ui::FlowView*>();
+}
+
+} // namespace
+
+class DataFlowTest : public QObject {
+    Q_OBJECT
+private slots:
+    void internal_topics_and_the_record_browser_are_left_out() {
+        auto inputs = flowInputs({flowWrite("shop", "in", 5), flowRead("tail", "in", 4),
+                                  flowWrite("worker", "__configs"), flowWrite("old", "deleted"),
+                                  flowRead("riparium", "in")});
+        inputs.traffic->back().software = "riparium";
+        QCOMPARE(flowEdges(inputs), u"in>tail 4, shop>in 5"_s);
+        QCOMPARE(ui::buildFlowGraph(inputs).nodes.size(), 4u);
+    }
+    void current_and_former_members_fold_into_their_group() {
+        auto inputs = flowInputs({flowRead("a", "in", 2), flowRead("gone", "in", 3)});
+        inputs.traffic->back().groups = {"billing"};
+        inputs.groups["billing"] = {.topics = {{"in", {7}}}, .clientIds = {"a"}};
+        QCOMPARE(flowEdges(inputs), u"in>billing 5"_s);
+        QCOMPARE(ui::buildFlowGraph(inputs).edges.begin()->second.lag, 7);
+    }
+    void commit_rates_stand_in_where_fetches_cannot_be_attributed() {
+        auto inputs = flowInputs({flowRead("rdkafka", "in", 100)});
+        inputs.groups["a"] = {.topics = {{"in", {0, 30}}}, .clientIds = {"rdkafka"}};
+        inputs.groups["b"] = {.topics = {{"in", {}}}, .clientIds = {"rdkafka"}};
+        QCOMPARE(flowEdges(inputs), u"in>a 30, in>b"_s);
+        inputs.traffic.reset();
+        QCOMPARE(flowEdges(inputs), u"in>a 30, in>b"_s);
+    }
+    void a_rewind_restarts_the_commit_rate() {
+        ui::CommitRates rates;
+        QVERIFY(rates.sample("g", {{"in", 0, 100}}, 0).empty());
+        QCOMPARE(rates.sample("g", {{"in", 0, 400}}, 10'000).at("in"), 30.0);
+        QVERIFY(rates.sample("g", {{"in", 0, 0}}, 20'000).empty());
+    }
+    void an_application_that_reads_and_writes_is_one_node_unless_its_client_id_is_a_default() {
+        auto inputs = flowInputs({flowWrite("app-1f-StreamThread-1-producer", "out"),
+                                  flowWrite("mine", "out"), flowWrite("rdkafka", "out")});
+        inputs.groups["app"] = {.topics = {{"in", {}}},
+                                .clientIds = {"app-1f-StreamThread-1-consumer", "mine", "rdkafka"}};
+        QCOMPARE(flowEdges(inputs), u"app>out 2, in>app, rdkafka>out 1"_s);
+    }
+    void a_connector_has_its_clients_its_group_and_its_system_without_credentials() {
+        auto inputs = flowInputs({flowRead("connector-consumer-sink-0", "in"),
+                                  flowRead("connector-consumer-sink-1", "in"),
+                                  flowRead("connector-consumer-sink-1-0", "in", 9)});
+        inputs.groups["connect-sink"].topics["in"].lag = 3;
+        inputs.stages = {
+            ui::connectorStage({.ref = {"sink"},
+                                .connector_class = "x.HttpSinkConnector",
+                                .config = {{"http.api.url", "https://token@hooks:8443/secret?key=1"}},
+                                .consumer_group = "connect-sink",
+                                .dead_letter_topic = "out"}),
+            ui::connectorStage({.ref = {"sink-1"}})};
+        QCOMPARE(flowEdges(inputs), u"in>sink 2, in>sink-1 9, sink>hooks:8443, sink>out"_s);
+    }
+    void a_replicator_has_the_topics_of_its_patterns_at_both_ends() {
+        const QJsonObject description = support::fixedResponse(u"DescribeReplicator"_s);
+        const QStringList topics{u"orders"_s, u"payroll"_s, u"orders2"_s, u"orders-lab-1a15d361.orders"_s};
+        QCOMPARE(ui::replicatorStage(description, 0, u"arn:cluster/orders-lab/1"_s, topics)->reads,
+                 topics.first(2));
+        QCOMPARE(ui::replicatorStage(description, 0, u"arn:cluster/staging/2"_s, topics)->writes,
+                 topics.last(1));
+        QVERIFY(!ui::replicatorStage(description, 0, u"arn:other"_s, topics));
+    }
+    void a_flood_of_clients_hides_neither_problems_nor_other_topics() {
+        auto inputs = flowInputs({flowWrite("steady", "out"), flowWrite("unlucky", "in")});
+        inputs.traffic->back().errors = 1;
+        for (int i = 0; i < 100; ++i) inputs.traffic->push_back(flowWrite(std::to_string(i), "in"));
+        QCOMPARE(flowEdges(ui::limitGraph(ui::buildFlowGraph(inputs), 5)),
+                 u"0>in 1, steady>out 1, unlucky>in 1"_s);
+        QCOMPARE(flowEdges(ui::filterGraph(ui::buildFlowGraph(inputs), {.problemsOnly = true})),
+                 u"unlucky>in 1"_s);
+    }
+    void cycles_and_hostile_names_are_laid_out_and_exported() {
+        auto inputs = flowInputs({flowWrite("\"];}<a>&\x01\n\xff", "in"), flowWrite("app", "in")});
+        inputs.groups["app"] = {.topics = {{"in", {}}}, .clientIds = {"app"}};
+        const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
+        const ui::FlowLayout layout = ui::layOutFlow(graph);
+        QCOMPARE(layout.problem, QString());
+        QVERIFY(layout.matches(graph) && !flowNodesOverlap(layout));
+        for (const auto& [key, route] : layout.edges)
+            QVERIFY(layout.nodes.at(key.second).adjusted(-3, -3, 3, 3).contains(route.points.last()));
+        QXmlStreamReader svg(ui::flowAsSvg(graph, layout));
+        svg.readNextStartElement();
+        QVERIFY(svg.readElementText(QXmlStreamReader::IncludeChildElements).contains(u"\"];}<a>&"_s));
+        QVERIFY(!svg.hasError());
+    }
+    void a_missing_failing_or_hanging_graphviz_gives_columns_and_a_notice() {
+        const QTemporaryDir dir;
+        QFile hanging(dir.filePath(u"dot"_s));
+        QVERIFY(hanging.open(QFile::WriteOnly, QFile::ReadOwner | QFile::ExeOwner));
+        hanging.write("#!/bin/sh\nexec tail -f /dev/null\n");
+        hanging.close();
+        const auto graph = ui::buildFlowGraph(flowInputs({flowWrite("a", "in"), flowWrite("b", "in")}));
+        for (const QString& program : {u"/missing"_s, u"false"_s, hanging.fileName()}) {
+            const ui::FlowLayout layout = ui::layOutFlow(graph, {program, std::chrono::milliseconds(1)});
+            QVERIFY(layout.problem.contains(program == u"/missing"_s ? u"Install"_s : u"failed"_s));
+            QVERIFY(layout.matches(graph) && !flowNodesOverlap(layout));
+            QVERIFY(layout.nodes.at(u"producer/a"_s).right() < layout.nodes.at(u"topic/in"_s).left());
+        }
+    }
+    void keys_follow_edges_focus_on_a_lineage_and_open_a_node() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = support::showSampleFlow(f);
+        auto* view = f.window().findChild<ui::FlowView*>();
+        QTRY_VERIFY(view->graph().find(u"consumer/audit"_s));
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
+                          view->mapFromScene(view->graphLayout().nodes.at(u"consumer/audit"_s).center()));
+        QTest::keyClick(view, Qt::Key_Left);
+        QVERIFY(view->accessibleDescription().contains(u"Upstream: billing\nDownstream: audit"_s));
+        QTest::keyClick(view, Qt::Key_F);
+        QTRY_COMPARE(flowEdges(view->graph()),
+                     u"billing>invoices 12, checkout>orders 680, invoices>audit 12, orders>billing 655"_s);
+        QTest::keyClick(view, Qt::Key_Return);
+        QCOMPARE(cluster.navigator().current().path, QStringList{u"invoices"_s});
+        cluster.navigator().back();
+        f.find<QPushButton>("traceRecord")->click();
+        QCOMPARE(f.window().findChild<ui::TopicPicker*>()->topics(),
+                 (QStringList{u"invoices"_s, u"orders"_s}));
+    }
+    void the_filter_and_the_time_window_change_the_graph() {
+        support::WindowFixture f;
+        const ui::FlowView& view = playFlowScene(f, "flow");
+        f.find<QLineEdit>("flowFilter")->setText(u"CHECK"_s);
+        QTRY_COMPARE(flowEdges(view.graph()), u"checkout>orders 680"_s);
+        f.session().traffic.clear();
+        f.find<ui::Choice>("flowWindow")->choose(15);
+        QCOMPARE(f.session().watched.back().get<api::DescribeTraffic>().window_s, 15);
+        QTRY_VERIFY(f.find<ui::EmptyState>("flowEmpty")->isVisible());
+        f.find<ui::EmptyState>("flowEmpty")->button()->click();
+        QTRY_VERIFY(view.isVisible());
+    }
+    void a_selected_connector_shows_its_details() {
+        support::WindowFixture f;
+        ui::FlowView& view = playFlowScene(f, "flow-connector");
+        const auto* detail = f.window().findChild<ui::ConnectorDetail*>();
+        QVERIFY(detail && detail->isVisible());
+        QTest::keyClick(&view, Qt::Key_Escape);
+        QVERIFY(!detail->isVisible());
+    }
+    void an_external_cluster_says_what_it_cannot_show() {
+        support::WindowFixture f;
+        const ui::FlowView& view = playFlowScene(f, "flow-external");
+        QTRY_VERIFY(flowEdges(view.graph()).contains(u"orders>billing"_s));
+        QVERIFY(f.find<QLabel>("flowLimitations")->text().contains(u"does not report its producers"_s));
+    }
+};
+
+RIPARIUM_TEST(DataFlowTest)
+#include "data_flow_test.moc"

@@ -1,0 +1,219 @@
+#include "ui/features/dataflow/flow_builder.h"
+
+#include "ui/core/style/format.h"
+
+#include <QHash>
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::string_view session_software = "riparium";
+
+QString topicNodeId(const QString& name) {
+    return u"topic/"_s + name;
+}
+
+/// Unrelated applications share the default client ID of their library.
+bool isDefaultClientId(std::string_view id) {
+    return id.empty() || id == "rdkafka" || id == "sarama" || id == "kgo" || id == "kafkajs" ||
+           id == "ruby-kafka" || id.starts_with("kafka-python-") || id.starts_with("aiokafka-");
+}
+
+FlowNode clientNode(const api::TopicTraffic& traffic) {
+    const QString id = qt(traffic.client_id);
+    const QString acks = traffic.acks < 0 ? u"acks=all"_s : u"acks=%1"_s.arg(traffic.acks);
+    return {.id = (traffic.produced ? u"producer/"_s : u"consumer/"_s) + id,
+            .kind = FlowKind::client,
+            .caption = traffic.produced ? DataFlow::tr("Producer") : DataFlow::tr("Consumer"),
+            .name = id.isEmpty() ? DataFlow::tr("(no client ID)") : id,
+            .status = joinFacts({traffic.produced ? acks : DataFlow::tr("no group"),
+                                 qt(traffic.software + ' ' + traffic.version).trimmed()}),
+            .page = u"clients"_s};
+}
+
+FlowNode groupNode(const QString& id, const FlowGroup& group) {
+    std::optional<qint64> lag;
+    for (const auto& [name, topic] : group.topics)
+        if (topic.lag) lag = lag.value_or(0) + *topic.lag;
+    return {.id = u"group/"_s + id,
+            .kind = FlowKind::group,
+            .caption = group.isShareGroup ? DataFlow::tr("Share group") : DataFlow::tr("Consumer group"),
+            .name = id,
+            .status = joinFacts({lagFact(lag), group.isLagRising
+                                                   ? DataFlow::tr("rising")
+                                                   : DataFlow::tr("%n member(s)", nullptr, group.members)}),
+            .health = group.isLagRising ? FlowHealth::warning : FlowHealth::ok,
+            .page = u"group"_s,
+            .path = {id}};
+}
+
+class FlowBuilder {
+public:
+    explicit FlowBuilder(const FlowInputs& inputs) : inputs_(inputs) {}
+
+    FlowGraph build() {
+        for (const api::TopicRow& topic : inputs_.topics) addTopic(topic);
+        for (const FlowStage& stage : inputs_.stages) addStage(stage);
+        for (const auto& [id, group] : inputs_.groups) addGroup(id, group);
+        if (inputs_.traffic)
+            for (const api::TopicTraffic& traffic : *inputs_.traffic) addTraffic(traffic);
+        for (const auto& [key, rate] : commitRates_) {
+            graph_.edges[key].recordsRate = rate;
+            graph_.edges[key].bytesRate.reset();
+        }
+        return std::move(graph_);
+    }
+
+private:
+    QString addNode(FlowNode node) {
+        for (QString* text : {&node.name, &node.status}) *text = printableName(*text);
+        const QString id = node.id;
+        graph_.nodes.try_emplace(id, std::move(node));
+        return id;
+    }
+
+    bool hasTopic(const QString& name) const { return graph_.find(topicNodeId(name)) != nullptr; }
+
+    FlowEdge& topicEdge(const QString& node, const QString& topic, bool writes) {
+        const QString other = topicNodeId(topic);
+        return graph_.edges[writes ? FlowEdgeKey(node, other) : FlowEdgeKey(other, node)];
+    }
+
+    void addTopic(const api::TopicRow& topic) {
+        if (topic.internal || topic.name.starts_with("__")) return;
+        const auto schema = inputs_.schemas.find(topic.name + "-value");
+        QString fact = topic.cleanup_policy.starts_with("compact") ? u"compact"_s : QString();
+        // Without producers in the graph, only the topic can show the incoming rate.
+        if (!inputs_.traffic && topic.records_in_rate > 0) fact = shortRate(topic.records_in_rate);
+        addNode({.id = topicNodeId(qt(topic.name)),
+                 .caption = joinFacts(
+                     {DataFlow::tr("Topic"), schema == inputs_.schemas.end() ? QString() : schema->second}),
+                 .name = qt(topic.name),
+                 .status = joinFacts({DataFlow::tr("%n partition(s)", nullptr, topic.partitions), fact}),
+                 .page = u"topic"_s,
+                 .path = {qt(topic.name)}});
+    }
+
+    void addStage(const FlowStage& stage) {
+        const QString id = addNode(stage.node);
+        for (const bool writes : {false, true})
+            for (const QString& topic : writes ? stage.writes : stage.reads) {
+                if (!hasTopic(topic)) continue;
+                topicEdge(id, topic, writes).health = stage.node.health;
+                if (stage.usesSessionClient) sessionClientUsers_[{topic, writes}] << id;
+            }
+        if (hasTopic(stage.deadLetterTopic)) {
+            topicEdge(id, stage.deadLetterTopic, true);
+            graph_.nodes[topicNodeId(stage.deadLetterTopic)].caption = DataFlow::tr("Dead letter queue");
+        }
+        if (stage.source) graph_.edges[{addNode(*stage.source), id}].recordsRate = stage.recordsRate;
+        if (stage.sink) graph_.edges[{id, addNode(*stage.sink)}].recordsRate = stage.recordsRate;
+        for (const QString& group : stage.groups)
+            if (!group.isEmpty()) groupNodes_[group] = id;
+        for (const QString& client : stage.clientIds)
+            if (!client.isEmpty()) stagesByClient_[client] = id;
+    }
+
+    void addGroup(const std::string& id, const FlowGroup& group) {
+        for (const auto& [name, topic] : group.topics) {
+            if (!hasTopic(qt(name))) continue;
+            QString& node = groupNodes_[qt(id)];
+            if (node.isEmpty()) node = addNode(groupNode(qt(id), group));
+            FlowEdge& edge = topicEdge(node, qt(name), false);
+            edge.lag = topic.lag;
+            if (topic.lag > 0) edge.health = graph_.nodes[node].health;
+            if (!inputs_.traffic) edge.recordsRate = topic.commitRate;
+        }
+        if (!groupNodes_.contains(qt(id))) return;
+        for (const std::string& client : group.clientIds) groupsByClient_[client].push_back(id);
+    }
+
+    /// Returns the stage that the client belongs to, or an empty string.
+    QString stageOf(const QString& client) const {
+        bool isTask = false;
+        client.section(u'-', -1).toUInt(&isTask);
+        const QString ofTask = isTask ? stagesByClient_.value(client.section(u'-', 0, -2)) : QString();
+        return ofTask.isEmpty() ? stagesByClient_.value(client) : ofTask;
+    }
+
+    /// Returns the node of the group in whose application the client runs, or an empty string. Kafka Streams
+    /// names a thread's clients "PREFIX-StreamThread-1-consumer", "…-producer" and "…-restore-consumer".
+    QString applicationOf(const api::TopicTraffic& traffic) const {
+        constexpr std::string_view thread = "-StreamThread-";
+        std::string member = traffic.client_id;
+        if (const auto at = member.find(thread); at != std::string::npos)
+            member = member.substr(0, member.find('-', at + thread.size())) + "-consumer";
+        const auto found = groupsByClient_.find(member);
+        if (isDefaultClientId(member) || found == groupsByClient_.end() || found->second.size() != 1)
+            return {};
+        return groupNodes_.value(qt(found->second.front()));
+    }
+
+    /// A fetch names no group. These are the groups that have the client ID and read the topic.
+    std::vector<std::string> groupsOf(const api::TopicTraffic& traffic) {
+        if (traffic.produced) return {};
+        for (std::vector<std::string> groups : {groupsByClient_[traffic.client_id], traffic.groups}) {
+            std::erase_if(groups, [&](const std::string& id) {
+                return !inputs_.groups.contains(id) || !inputs_.groups.at(id).topics.contains(traffic.topic);
+            });
+            if (!groups.empty()) return groups;
+        }
+        return {};
+    }
+
+    void addTraffic(const api::TopicTraffic& traffic) {
+        const QString topic = qt(traffic.topic);
+        if (!hasTopic(topic)) return;
+        if (traffic.software == session_software) {
+            const QStringList& users = sessionClientUsers_[{topic, traffic.produced}];
+            if (users.size() == 1) count(users.first(), traffic);
+            if (!users.isEmpty() || !traffic.produced) return;
+        }
+        if (const QString stage = stageOf(qt(traffic.client_id)); !stage.isEmpty())
+            return count(stage, traffic);
+        const std::vector<std::string> groups = groupsOf(traffic);
+        if (groups.size() == 1) return count(groupNodes_[qt(groups.front())], traffic);
+        for (const std::string& id : groups)
+            commitRates_[{topicNodeId(topic), groupNodes_[qt(id)]}] =
+                inputs_.groups.at(id).topics.at(traffic.topic).commitRate;
+        if (!groups.empty()) return;
+        const QString application = applicationOf(traffic);
+        count(application.isEmpty() ? addNode(clientNode(traffic)) : application, traffic);
+    }
+
+    void count(const QString& id, const api::TopicTraffic& traffic) {
+        FlowEdge& edge = topicEdge(id, qt(traffic.topic), traffic.produced);
+        edge.recordsRate = edge.recordsRate.value_or(0) + traffic.records_rate;
+        edge.bytesRate = edge.bytesRate.value_or(0) + traffic.bytes_rate;
+        if (traffic.errors == 0) return;
+        edge.errors += traffic.errors;
+        edge.lastError = qt(traffic.last_error);
+        edge.health = std::max(edge.health, traffic.failing ? FlowHealth::failed : FlowHealth::warning);
+        FlowNode& node = graph_.nodes[id];
+        if (node.health >= edge.health) return;
+        node.health = edge.health;
+        node.status = edge.lastError;
+        node.problem =
+            DataFlow::tr("Requests for the topic %1 failed with %2.").arg(qt(traffic.topic), edge.lastError);
+    }
+
+    const FlowInputs& inputs_;
+    FlowGraph graph_;
+    QHash<QString, QString> groupNodes_, stagesByClient_; ///< The values are node IDs.
+    std::map<std::string, std::vector<std::string>> groupsByClient_;
+    std::map<std::pair<QString, bool>, QStringList> sessionClientUsers_; ///< By topic and direction.
+    /// For groups that share a client ID and a topic, so that their fetches cannot be told apart.
+    std::map<FlowEdgeKey, std::optional<double>> commitRates_;
+};
+
+} // namespace
+
+FlowGraph buildFlowGraph(const FlowInputs& inputs) {
+    return FlowBuilder(inputs).build();
+}
+
+} // namespace ui

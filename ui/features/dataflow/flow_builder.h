@@ -1,0 +1,34 @@
+#pragma once
+// Builds the data flow graph from what is known about a cluster. Pure; any thread. Rationale: decision 0093.
+
+#include "api/commands/traffic_commands.h"
+#include "api/rows/rows.h"
+#include "ui/features/dataflow/flow_stages.h"
+
+namespace ui {
+
+struct FlowGroup {
+    /// A topic that is assigned to the group, or for which it has committed offsets.
+    struct Topic {
+        std::optional<qint64> lag;
+        std::optional<double> commitRate; ///< How fast the committed offsets advance, per second.
+    };
+    std::map<std::string, Topic> topics;
+    std::set<std::string> clientIds; ///< Of its members, if they are known.
+    int members = 0;
+    bool isShareGroup = false, isLagRising = false;
+};
+
+struct FlowInputs {
+    std::vector<api::TopicRow> topics;
+    std::map<std::string, QString> schemas;  ///< Such as "Avro v2", by subject.
+    std::map<std::string, FlowGroup> groups; ///< By ID.
+    /// Unset for an external cluster, whose brokers do not report it.
+    std::optional<std::vector<api::TopicTraffic>> traffic;
+    std::vector<FlowStage> stages;
+};
+
+/// Omits internal topics, clients and groups that use no other topic, and what the window itself reads.
+FlowGraph buildFlowGraph(const FlowInputs& inputs);
+
+} // namespace ui
