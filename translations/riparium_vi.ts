@@ -5812,6 +5812,319 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
 </context>
 <context>
+    <name>ui::DataFlow</name>
+    <message>
+        <source>Data flow</source>
+        <translation>Luồng dữ liệu</translation>
+    </message>
+    <message>
+        <source>Export the data flow as SVG…</source>
+        <translation>Xuất luồng dữ liệu ra SVG…</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Lọc theo tên</translation>
+    </message>
+    <message>
+        <source>Time window</source>
+        <translation>Khoảng thời gian</translation>
+    </message>
+    <message>
+        <source>Last 15 seconds</source>
+        <translation>15 giây qua</translation>
+    </message>
+    <message>
+        <source>Last minute</source>
+        <translation>1 phút qua</translation>
+    </message>
+    <message>
+        <source>Last 5 minutes</source>
+        <translation>5 phút qua</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>15 phút qua</translation>
+    </message>
+    <message>
+        <source>Problems only</source>
+        <translation>Chỉ vấn đề</translation>
+    </message>
+    <message>
+        <source>Trace a record…</source>
+        <translation>Truy vết…</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Thêm</translation>
+    </message>
+    <message>
+        <source>Topic…</source>
+        <translation>Topic…</translation>
+    </message>
+    <message>
+        <source>Producer…</source>
+        <translation>Producer…</translation>
+    </message>
+    <message>
+        <source>Consumer group…</source>
+        <translation>Consumer group…</translation>
+    </message>
+    <message>
+        <source>Connector…</source>
+        <translation>Connector…</translation>
+    </message>
+    <message>
+        <source>Lambda event source mapping…</source>
+        <translation>Event source mapping của Lambda…</translation>
+    </message>
+    <message>
+        <source>Firehose stream…</source>
+        <translation>Firehose stream…</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Mở</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>Thu nhỏ</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>Phóng to</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Vừa khung</translation>
+    </message>
+    <message>
+        <source>Export SVG…</source>
+        <translation>Xuất SVG…</translation>
+    </message>
+    <message>
+        <source>The graph is too large to show in full. Use the filter, or focus on a node.</source>
+        <translation>Sơ đồ quá lớn để hiện đầy đủ. Hãy dùng bộ lọc hoặc tập trung vào một nút.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n nút</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n vấn đề</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No data flow yet</source>
+        <translation>Chưa có luồng dữ liệu</translation>
+    </message>
+    <message>
+        <source>Start cluster</source>
+        <translation>Khởi động cụm</translation>
+    </message>
+    <message>
+        <source>No matching nodes</source>
+        <translation>Không có nút nào khớp</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Hiện tất cả</translation>
+    </message>
+    <message>
+        <source>Topics appear here with the applications, connectors and pipelines that write and read them.</source>
+        <translation>Các topic hiện ở đây cùng những ứng dụng, connector và pipeline ghi và đọc chúng.</translation>
+    </message>
+    <message>
+        <source>Load sample</source>
+        <translation>Nạp ví dụ</translation>
+    </message>
+    <message>
+        <source>Select a node first.</source>
+        <translation>Hãy chọn một nút trước.</translation>
+    </message>
+    <message>
+        <source>Focus</source>
+        <translation>Tập trung</translation>
+    </message>
+    <message>
+        <source>Show only what is upstream and downstream of the selected node</source>
+        <translation>Chỉ hiện thượng nguồn và hạ nguồn của nút đã chọn</translation>
+    </message>
+    <message>
+        <source>This system is outside Riparium.</source>
+        <translation>Hệ thống này nằm ngoài Riparium.</translation>
+    </message>
+    <message>
+        <source>The graph is empty.</source>
+        <translation>Sơ đồ đang trống.</translation>
+    </message>
+    <message>
+        <source>Search the topics upstream and downstream of the selected node</source>
+        <translation>Tìm trong các topic ở thượng nguồn và hạ nguồn của nút đã chọn</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>Producer</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>(no client ID)</source>
+        <translation>(không có client ID)</translation>
+    </message>
+    <message>
+        <source>no group</source>
+        <translation>không có group</translation>
+    </message>
+    <message>
+        <source>Share group</source>
+        <translation>Share group</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer group</translation>
+    </message>
+    <message>
+        <source>rising</source>
+        <translation>đang tăng</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member(s)</source>
+        <translation>
+            <numerusform>%n thành viên</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Dead letter queue</source>
+        <translation>Dead letter queue</translation>
+    </message>
+    <message>
+        <source>Requests for the topic %1 failed with %2.</source>
+        <translation>Các yêu cầu tới topic %1 thất bại với lỗi %2.</translation>
+    </message>
+    <message>
+        <source>Upstream</source>
+        <translation>Thượng nguồn</translation>
+    </message>
+    <message>
+        <source>Downstream</source>
+        <translation>Hạ nguồn</translation>
+    </message>
+    <message>
+        <source>Connected nodes</source>
+        <translation>Các nút được nối</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>Hướng</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>Throughput</source>
+        <translation>Thông lượng</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Lỗi</translation>
+    </message>
+    <message>
+        <source>No traffic in this time window</source>
+        <translation>Không có lưu lượng trong khoảng thời gian này</translation>
+    </message>
+    <message>
+        <source>Upstream: %1</source>
+        <translation>Thượng nguồn: %1</translation>
+    </message>
+    <message>
+        <source>Downstream: %1</source>
+        <translation>Hạ nguồn: %1</translation>
+    </message>
+    <message>
+        <source>Graphviz failed or timed out, so the layout is simplified. Use the filter to show fewer nodes.</source>
+        <translation>Graphviz bị lỗi hoặc quá thời gian chờ nên bố cục được đơn giản hóa. Hãy dùng bộ lọc để hiện ít nút hơn.</translation>
+    </message>
+    <message>
+        <source>The program dot was not found, so the layout is simplified. Install the package graphviz.</source>
+        <translation>Không tìm thấy chương trình dot nên bố cục được đơn giản hóa. Hãy cài gói graphviz.</translation>
+    </message>
+    <message>
+        <source>An external cluster does not report its producers, consumers without a group, or request errors. Rates are estimated from offsets.</source>
+        <translation>Cụm bên ngoài không báo cáo producer, consumer không có group hay lỗi yêu cầu. Tốc độ được ước tính từ offset.</translation>
+    </message>
+    <message>
+        <source>Some clients are missing, because there were too many to count.</source>
+        <translation>Thiếu một số client vì số lượng vượt quá giới hạn đếm.</translation>
+    </message>
+    <message>
+        <source>The graph may be out of date: %1</source>
+        <translation>Sơ đồ có thể đã cũ: %1</translation>
+    </message>
+    <message>
+        <source>lag %1</source>
+        <translation>lag %1</translation>
+    </message>
+    <message>
+        <source>Source connector</source>
+        <translation>Source connector</translation>
+    </message>
+    <message>
+        <source>Sink connector</source>
+        <translation>Sink connector</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n task(s)</source>
+        <translation>
+            <numerusform>%n task</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Connector</source>
+        <translation>Connector</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Đang lỗi</translation>
+    </message>
+    <message>
+        <source>flush in %1</source>
+        <translation>ghi sau %1</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cụm</translation>
+    </message>
+    <message>
+        <source>Data flow graph</source>
+        <translation>Sơ đồ luồng dữ liệu</translation>
+    </message>
+</context>
+<context>
     <name>ui::DataStatusText</name>
     <message>
         <source>Metadata</source>
