@@ -126,7 +126,7 @@ void ScriptedConnect::add_samples() {
     failed.tasks.push_back({1, "FAILED", worker, "a", Health::failed, 0});
     const std::string root = "JsonParseException: Unexpected character ('<' (code 60)) at line 1, column 1";
     failed.failure = {1,
-                      "Task 1 stopped at enriched-4, offset 18822: the value is not valid JSON.",
+                      "The value is not valid JSON.",
                       "Send such records to a dead letter queue, or skip this one.",
                       root,
                       "DataException: conversion failed\n\tat JsonConverter.toConnectData\nCaused by: " +

@@ -105,7 +105,10 @@ private slots:
         f.go({u"plugins"_s});
         QCOMPARE(f.column("plugins", 4), u"Riparium|MySQL 9.6|Only loaded and validated"_s);
         f.click("removePlugin");
+        QVERIFY(f.says("also removes all plugins"));
         f.click("Remove plugin");
+        f.enter("pluginFilter", u"BINLOG"_s);
+        QCOMPARE(f.column("plugins", 0), u"Debezium for MySQL"_s);
         f.go({u"connectors"_s});
         QVERIFY(f.says("Kafka Connect is not installed"));
         f.cluster.run(u"connector.addPlugin"_s);
@@ -125,7 +128,7 @@ private slots:
     }
     void a_poison_record_is_opened_previewed_skipped_or_sent_to_a_queue() {
         ConnectorsFixture f;
-        QVERIFY(f.says("the value is not valid JSON") && !f.says("toConnectData"));
+        QVERIFY(f.says("enriched-4, offset 18822. The value is not valid JSON") && !f.says("toConnectData"));
         f.click("wholeTrace");
         QVERIFY(f.says("toConnectData"));
         f.click("openFailedRecord");

@@ -53,11 +53,14 @@ void CauseTab::setConnector(const api::ConnectorStatus& connector) {
     if (connector.ref != connector_.ref) wholeTrace_->setChecked(false);
     connector_ = connector;
     failure_ = connector.failure.value_or(api::ConnectorFailure());
-    setOptionalText(cause_, qt(failure_.cause));
+    QString cause = qt(failure_.cause);
+    if (failure_.task && failure_.record)
+        cause.prepend(tr("Task %1 stopped at %2.").arg(*failure_.task).arg(recordPlace(*failure_.record)) +
+                      u' ');
+    setOptionalText(cause_, cause);
     setOptionalText(fix_, qt(failure_.fix));
     const bool hasRecord = failure_.record && connector.type == api::ConnectorType::sink;
     openRecord_->setVisible(hasRecord);
-    if (hasRecord) openRecord_->setToolTip(recordPlace(*failure_.record));
     skip_->setVisible(hasRecord);
     addQueue_->setVisible(hasRecord && !usesDeadLetterQueue(connector));
     editKey_->setText(tr("Edit %1…").arg(qt(failure_.config_key)));

@@ -50,7 +50,7 @@ ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorSt
     identity_->setVisible(draft_->isNew());
     buildTabs();
     column->addWidget(tabs_, 1);
-    column->addWidget(notices_ = makePlainLabel("editorNotices", style::Tone::warning, this));
+    column->addWidget(notices_ = makePlainLabel("editorNotices", style::Tone::muted, this));
     column->addWidget(status_ = makePlainLabel("validationStatus", style::Tone::muted, this));
     column->addWidget(banner_ = new Banner(this));
     save_ = endDialog(this, draft_->isNew() ? tr("Create connector") : tr("Save and restart tasks"),

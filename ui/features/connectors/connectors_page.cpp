@@ -82,11 +82,10 @@ ConnectorsPage::ConnectorsPage(ClusterContext& cluster, QWidget* parent) : Page(
     create_ = makeButton(tr("Create connector…"), "createConnector", this,
                          [this] { ConnectorEditor::start(cluster_, this); });
     style::setKind(create_, "primary"_L1);
-    QVBoxLayout* column = beginPage(this, tr("Connectors"), {filter_}, {create_});
     url_ = new CopyField(tr("REST API URL"), CopyField::Lines::one, this);
-    QHBoxLayout* row = lineOf({enabled_, url_}, {});
-    row->setStretchFactor(url_, 1);
-    column->addLayout(row);
+    url_->setMinimumWidth(QFontMetrics(style::font(style::Text::mono)).horizontalAdvance(u'0') * 32);
+    filter_->setMinimumWidth(fontMetrics().horizontalAdvance(filter_->placeholderText()) + 48);
+    QVBoxLayout* column = beginPage(this, tr("Connectors"), {filter_}, {enabled_, url_, create_});
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(tabs_ = makeTabs("connectTabs", this), 1);
     tabs_->setTabBarAutoHide(true);

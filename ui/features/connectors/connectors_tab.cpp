@@ -60,7 +60,7 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, QLineEdit& filter, QWidget
     table_->empty().set(u"search"_s, tr("No connector matches the filter"), {}, {});
     detail_ = new ConnectorDetail(cluster, splitter_);
     splitter_->setChildrenCollapsible(false);
-    splitter_->setSizes({2000, 3400});
+    splitter_->setSizes({2000, 4200});
     poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
         if (!hasConnect(cluster_)) return std::nullopt;
         return api::ListConnectors{};

@@ -56,7 +56,8 @@ Line pluginLine(const api::PluginPackage& it, int position) {
 
 PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     : QWidget(parent), cluster_(cluster), banner_(banner) {
-    QLineEdit* filter = makeFilterLine(tr("Filter plugins"), tr("Filter plugins"), this);
+    filter_ = makeFilterLine(tr("Filter plugins"), tr("Filter plugins"), this);
+    filter_->setObjectName(u"pluginFilter"_s);
     QPushButton* add =
         makeButton(tr("Add from a file or Maven…"), "addPlugin", this, [this] { install({}); });
     table_ = new TableCard(
@@ -64,10 +65,10 @@ PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
         {{tr("Plugin")}, {tr("State")}, {tr("Version")}, {tr("Publisher")}, {tr("Tested with")}},
         {220, 120, 100, 120, -190}, this);
     buildDetail();
-    QVBoxLayout* column = beginTab(this, lineOf({filter}, {add}));
+    QVBoxLayout* column = beginTab(this, lineOf({filter_}, {add}));
     column->addWidget(table_, 1);
     column->addWidget(detail_);
-    connect(filter, &QLineEdit::textChanged, table_, &TableCard::filter);
+    connect(filter_, &QLineEdit::textChanged, this, &PluginsTab::showPackages);
     connect(table_, &TableCard::selectionChanged, this, &PluginsTab::showSelected);
     connect(&table_->table(), &DataTable::rowActivated, this, [this] {
         for (QPushButton* button : {install_, create_})
@@ -105,7 +106,8 @@ api::PluginPackage PluginsTab::selected() const {
 void PluginsTab::showPackages() {
     std::vector<Line> lines;
     for (const api::PluginPackage& it : packages_)
-        lines.push_back(pluginLine(it, static_cast<int>(lines.size())));
+        if (qt(it.name + ' ' + it.title + ' ' + it.summary).contains(filter_->text(), Qt::CaseInsensitive))
+            lines.push_back(pluginLine(it, static_cast<int>(lines.size())));
     table_->set(std::move(lines));
     table_->empty().set(u"plug"_s,
                         !poller_->failure().isEmpty() ? tr("Could not load the plugins")
@@ -127,10 +129,13 @@ void PluginsTab::showSelected() {
     for (const std::string& name : it.connector_classes) classes << simpleClassName(name);
     if (!classes.isEmpty()) facts << tr("Classes: %1").arg(classes.join(u", "_s));
     if (!it.licence.empty()) facts << tr("Licence: %1").arg(qt(it.licence));
+    if (!it.tested_with.empty()) facts << tr("Tested with") + u": "_s + qt(it.tested_with);
     if (!installed) facts << tr("Download: %1").arg(format::bytes(it.download_bytes));
     setOptionalText(facts_, facts.join(u" · "_s));
     install_->setVisible(it.state == api::PluginPackage::State::not_installed);
-    remove_->setVisible(installed);
+    const bool comesWithWorker =
+        it.origin == api::PluginPackage::Origin::apache_kafka && it.name != "connect";
+    remove_->setVisible(installed && !comesWithWorker);
     create_->setVisible(installed && !classes.isEmpty());
     enableUnless(create_, connectorCreateDisabledReason(cluster_));
 }
@@ -141,15 +146,18 @@ void PluginsTab::install(const api::PluginPackage& package) {
 
 void PluginsTab::confirmRemove() {
     const api::PluginPackage it = selected();
-    confirmDeletion(cluster_, this,
-                    {qt(it.name), tr("Remove %1?").arg(qt(it.title)),
-                     tr("Connectors that use it fail in all your local clusters until you install it again. "
-                        "They keep their configuration and offsets."),
-                     tr("Remove plugin")},
-                    [this, name = it.name] {
-                        submitOrShowError(cluster_, api::RemovePlugin{name}, &banner_,
-                                          [this] { poller_->poll(); });
-                    });
+    confirmDeletion(
+        cluster_, this,
+        {qt(it.name), tr("Remove %1?").arg(qt(it.title)),
+         it.name == "connect"
+             ? tr("This also removes all plugins, including those that you added. Connectors keep their "
+                  "configuration and offsets.")
+             : tr("Connectors that use it fail in all your local clusters until you install it again. "
+                  "They keep their configuration and offsets."),
+         tr("Remove plugin")},
+        [this, name = it.name] {
+            submitOrShowError(cluster_, api::RemovePlugin{name}, &banner_, [this] { poller_->poll(); });
+        });
 }
 
 } // namespace ui

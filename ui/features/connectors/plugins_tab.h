@@ -7,6 +7,8 @@
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/table_card.h"
 
+#include <QLineEdit>
+
 namespace ui {
 
 class PluginsTab : public QWidget {
@@ -28,6 +30,7 @@ private:
     Banner& banner_;
     std::vector<api::PluginPackage> packages_;
     Poller* poller_;
+    QLineEdit* filter_;
     TableCard* table_;
     Card* detail_;
     QLabel *summary_, *facts_;

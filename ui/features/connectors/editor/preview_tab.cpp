@@ -42,7 +42,7 @@ QString previewStagesText(const api::Record& record, const std::vector<api::Prev
 }
 
 LineCell previewResultCell(const api::PreviewStage& last) {
-    if (!last.error.empty()) return {qt(last.name + ": " + last.error).left(300), {}, {}, true};
+    if (!last.error.empty()) return {qt(last.name + ": " + last.error).left(300).simplified(), {}, {}, true};
     return {last.dropped ? PreviewTab::tr("Dropped by %1").arg(qt(last.name)) : qt(last.value).left(300)};
 }
 

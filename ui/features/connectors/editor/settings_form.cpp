@@ -62,9 +62,11 @@ void SettingsForm::showEvent(QShowEvent*) {
 }
 
 SettingsForm::Rank SettingsForm::rankOf(const api::ConnectorConfigKey& key) const {
+    if (key.name.ends_with(".converter.type")) return Rank::other; // It is required, but the worker sets it.
     if (key.required || !key.errors.empty() || key.name == "topics") return Rank::essential;
     if (key.name == "key.converter" || key.name == "value.converter") return Rank::common;
-    const bool isCommon = key.group == "Common" || key.name.find(".converter.") != std::string::npos;
+    const bool isCommon = key.group == "Common" || key.name.starts_with("errors.") ||
+                          key.name.find(".converter.") != std::string::npos;
     if (draft_.config().contains(key.name)) return isCommon ? Rank::common : Rank::essential;
     if (key.importance != "HIGH" || isCommon) return Rank::other;
     return key.default_value ? Rank::important : Rank::essential;
