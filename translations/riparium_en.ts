@@ -70,6 +70,16 @@
     </message>
 </context>
 <context>
+    <name>ui::CauseTab</name>
+    <message numerus="yes">
+        <source>Show the whole stack trace (%n line(s))</source>
+        <translation>
+            <numerusform>Show the whole stack trace (%n line)</numerusform>
+            <numerusform>Show the whole stack trace (%n lines)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ClientList</name>
     <message numerus="yes">
         <source>%n connection(s)</source>
@@ -254,6 +264,16 @@
     </message>
 </context>
 <context>
+    <name>ui::Problems</name>
+    <message numerus="yes">
+        <source>%n failing connector(s)</source>
+        <translation>
+            <numerusform>%n failing connector</numerusform>
+            <numerusform>%n failing connectors</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ProblemsDock</name>
     <message numerus="yes">
         <source>%n found, root causes first</source>
@@ -275,6 +295,13 @@
 </context>
 <context>
     <name>ui::ResourceText</name>
+    <message numerus="yes">
+        <source>%n connector(s)</source>
+        <translation>
+            <numerusform>%n connector</numerusform>
+            <numerusform>%n connectors</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%n schema(s)</source>
         <translation>

@@ -1741,12 +1741,12 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Đang đọc tài liệu…</translation>
     </message>
     <message>
-        <source>The plan makes the cluster&apos;s topics, users, ACLs, quotas and schemas match the document. Nothing changes until you apply it.</source>
-        <translation>Kế hoạch làm cho topic, người dùng, ACL, quota và schema của cụm khớp với tài liệu. Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
+        <source>The plan makes the cluster&apos;s topics, users, ACLs, quotas, schemas and connectors match the document. Nothing changes until you apply it.</source>
+        <translation>Kế hoạch làm cho topic, người dùng, ACL, quota, schema và connector của cụm khớp với tài liệu. Chưa có gì thay đổi cho đến khi bạn áp dụng.</translation>
     </message>
     <message>
-        <source>The document declares no topics, users, ACLs, quotas or schemas.</source>
-        <translation>Tài liệu không khai báo topic, người dùng, ACL, quota hay schema nào.</translation>
+        <source>The document declares no topics, users, ACLs, quotas, schemas or connectors.</source>
+        <translation>Tài liệu không khai báo topic, người dùng, ACL, quota, schema hay connector nào.</translation>
     </message>
 </context>
 <context>
@@ -2188,6 +2188,39 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Partitions, configuration and draining (Menu key)</source>
         <translation>Partition, cấu hình và rút replica (phím Menu)</translation>
+    </message>
+</context>
+<context>
+    <name>ui::CauseTab</name>
+    <message>
+        <source>Open the record</source>
+        <translation>Mở bản ghi</translation>
+    </message>
+    <message>
+        <source>Add a dead letter queue…</source>
+        <translation>Thêm dead letter queue…</translation>
+    </message>
+    <message>
+        <source>Skip this record…</source>
+        <translation>Bỏ qua bản ghi này…</translation>
+    </message>
+    <message>
+        <source>Task %1 stopped at %2.</source>
+        <translation>Task %1 đã dừng tại %2.</translation>
+    </message>
+    <message>
+        <source>Edit %1…</source>
+        <translation>Sửa %1…</translation>
+    </message>
+    <message>
+        <source>Show only the root cause</source>
+        <translation>Chỉ hiện nguyên nhân gốc</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show the whole stack trace (%n line(s))</source>
+        <translation>
+            <numerusform>Hiện toàn bộ stack trace (%n dòng)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3179,6 +3212,10 @@ Bảng cho biết những việc còn lại.</translation>
         <source>Subject</source>
         <translation>Subject</translation>
     </message>
+    <message>
+        <source>Connector</source>
+        <translation>Connector</translation>
+    </message>
 </context>
 <context>
     <name>ui::CompareDialog</name>
@@ -3309,6 +3346,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Schemas</source>
         <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Connectors</source>
+        <translation>Connector</translation>
     </message>
 </context>
 <context>
@@ -3703,6 +3744,21 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Readable</source>
         <translation>Dễ đọc</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConfigTextTab</name>
+    <message>
+        <source>Format</source>
+        <translation>Định dạng</translation>
+    </message>
+    <message>
+        <source>You can paste JSON, properties or a curl command.</source>
+        <translation>Bạn có thể dán JSON, properties hoặc lệnh curl.</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Cấu hình</translation>
     </message>
 </context>
 <context>
@@ -4178,6 +4234,463 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Test connection</source>
         <translation>Kiểm tra kết nối</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorConfig</name>
+    <message>
+        <source>line %1: %2</source>
+        <translation>dòng %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 must be a string. Separate the items of a list with commas.</source>
+        <translation>%1 phải là chuỗi. Hãy phân tách các mục của danh sách bằng dấu phẩy.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorDetail</name>
+    <message>
+        <source>Edit…</source>
+        <translation>Sửa…</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Khởi động lại</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Khác</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Nguyên nhân</translation>
+    </message>
+    <message>
+        <source>Tasks</source>
+        <translation>Task</translation>
+    </message>
+    <message>
+        <source>Task</source>
+        <translation>Task</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Tình trạng</translation>
+    </message>
+    <message>
+        <source>Reported state</source>
+        <translation>Trạng thái báo cáo</translation>
+    </message>
+    <message>
+        <source>Worker</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Bản ghi</translation>
+    </message>
+    <message>
+        <source>No tasks</source>
+        <translation>Không có task</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Cấu hình</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Nhật ký</translation>
+    </message>
+    <message>
+        <source>Dead letter queue</source>
+        <translation>Dead letter queue</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Tiếp tục</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Tạm dừng</translation>
+    </message>
+    <message>
+        <source>Edit the configuration</source>
+        <translation>Sửa cấu hình</translation>
+    </message>
+    <message>
+        <source>Restart the failed tasks</source>
+        <translation>Khởi động lại các task bị lỗi</translation>
+    </message>
+    <message>
+        <source>Restart the connector and all its tasks</source>
+        <translation>Khởi động lại connector và mọi task của nó</translation>
+    </message>
+    <message>
+        <source>Show the consumer group</source>
+        <translation>Xem consumer group</translation>
+    </message>
+    <message>
+        <source>Copy ARN</source>
+        <translation>Sao chép ARN</translation>
+    </message>
+    <message>
+        <source>Restart task %1</source>
+        <translation>Khởi động lại task %1</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Dừng</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Xóa…</translation>
+    </message>
+    <message>
+        <source>Delete connector %1?</source>
+        <translation>Xóa connector %1?</translation>
+    </message>
+    <message>
+        <source>Its tasks stop, and its configuration is deleted. Its topics are kept.</source>
+        <translation>Các task sẽ dừng và cấu hình bị xóa. Các topic được giữ lại.</translation>
+    </message>
+    <message>
+        <source>Delete connector</source>
+        <translation>Xóa connector</translation>
+    </message>
+    <message>
+        <source>Waiting for Kafka Connect…</source>
+        <translation>Đang chờ Kafka Connect…</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorEditor</name>
+    <message>
+        <source>Create connector</source>
+        <translation>Tạo connector</translation>
+    </message>
+    <message>
+        <source>Edit connector %1</source>
+        <translation>Sửa connector %1</translation>
+    </message>
+    <message>
+        <source>Save and restart tasks</source>
+        <translation>Lưu và khởi động lại task</translation>
+    </message>
+    <message>
+        <source>Connector class</source>
+        <translation>Lớp connector</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Thiết lập</translation>
+    </message>
+    <message>
+        <source>Transforms</source>
+        <translation>Transform</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Văn bản</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Xem trước</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Chọn…</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>Đang lưu…</translation>
+    </message>
+    <message>
+        <source>Validating…</source>
+        <translation>Đang kiểm tra…</translation>
+    </message>
+    <message>
+        <source>Waiting for Kafka Connect…</source>
+        <translation>Đang chờ Kafka Connect…</translation>
+    </message>
+    <message>
+        <source>Choose a connector class, or paste a configuration on the Text tab. Each plugin that you install adds classes.</source>
+        <translation>Hãy chọn lớp connector, hoặc dán cấu hình vào thẻ Văn bản. Mỗi plugin bạn cài sẽ bổ sung các lớp mới.</translation>
+    </message>
+    <message>
+        <source>The configuration is validated when you save it or leave this tab.</source>
+        <translation>Cấu hình được kiểm tra khi bạn lưu hoặc rời thẻ này.</translation>
+    </message>
+    <message>
+        <source>Check these settings: %1</source>
+        <translation>Hãy kiểm tra các thiết lập sau: %1</translation>
+    </message>
+    <message>
+        <source>The configuration is valid.</source>
+        <translation>Cấu hình hợp lệ.</translation>
+    </message>
+    <message>
+        <source>Correct the text first.</source>
+        <translation>Hãy sửa văn bản trước.</translation>
+    </message>
+    <message>
+        <source>Enter a name.</source>
+        <translation>Hãy nhập tên.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorRequests</name>
+    <message>
+        <source>Add Kafka Connect to this cluster&apos;s connection first.</source>
+        <translation>Hãy thêm Kafka Connect vào kết nối của cụm này trước.</translation>
+    </message>
+    <message>
+        <source>Enable Kafka Connect on the Connectors page first.</source>
+        <translation>Hãy bật Kafka Connect ở trang Connector trước.</translation>
+    </message>
+    <message>
+        <source>Create connectors of MSK Connect with the AWS console, the AWS CLI or Terraform.</source>
+        <translation>Hãy tạo connector của MSK Connect bằng AWS console, AWS CLI hoặc Terraform.</translation>
+    </message>
+    <message>
+        <source>Kafka Connect is not running. The Connectors page shows the cause.</source>
+        <translation>Kafka Connect không chạy. Trang Connector cho biết nguyên nhân.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorText</name>
+    <message>
+        <source>Starting</source>
+        <translation>Đang khởi động</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Đang chạy</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>Tạm dừng</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Đã dừng</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Bị kẹt</translation>
+    </message>
+    <message>
+        <source>Worker down</source>
+        <translation>Mất worker</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Thất bại</translation>
+    </message>
+    <message>
+        <source>Sink</source>
+        <translation>Đích</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Nguồn</translation>
+    </message>
+    <message>
+        <source>lag %1</source>
+        <translation>trễ %1</translation>
+    </message>
+    <message>
+        <source>reads %1</source>
+        <translation>đọc %1</translation>
+    </message>
+    <message>
+        <source>writes %1</source>
+        <translation>ghi %1</translation>
+    </message>
+    <message>
+        <source>%1-%2, offset %3</source>
+        <translation>%1-%2, offset %3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorsPage</name>
+    <message>
+        <source>Connectors</source>
+        <translation>Connector</translation>
+    </message>
+    <message>
+        <source>Create connector…</source>
+        <translation>Tạo connector…</translation>
+    </message>
+    <message>
+        <source>Enable or disable Kafka Connect</source>
+        <translation>Bật hoặc tắt Kafka Connect</translation>
+    </message>
+    <message>
+        <source>Install a connector plugin</source>
+        <translation>Cài plugin connector</translation>
+    </message>
+    <message>
+        <source>Add a plugin from a file or Maven…</source>
+        <translation>Thêm plugin từ tệp hoặc Maven…</translation>
+    </message>
+    <message>
+        <source>Scale Kafka Connect workers</source>
+        <translation>Đổi số worker của Kafka Connect</translation>
+    </message>
+    <message>
+        <source>Filter connectors</source>
+        <translation>Lọc connector</translation>
+    </message>
+    <message>
+        <source>Enable Kafka Connect</source>
+        <translation>Bật Kafka Connect</translation>
+    </message>
+    <message>
+        <source>Connectors and their offsets are kept while Kafka Connect is off</source>
+        <translation>Connector và offset của chúng được giữ lại khi Kafka Connect tắt</translation>
+    </message>
+    <message>
+        <source>REST API URL</source>
+        <translation>URL của REST API</translation>
+    </message>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugin</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorsTab</name>
+    <message>
+        <source>Connectors</source>
+        <translation>Connector</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Tên</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Tình trạng</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Loại</translation>
+    </message>
+    <message>
+        <source>Topics</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Tasks</source>
+        <translation>Task</translation>
+    </message>
+    <message>
+        <source>Rate</source>
+        <translation>Tốc độ</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Độ trễ</translation>
+    </message>
+    <message>
+        <source>No connector matches the filter</source>
+        <translation>Không có connector nào khớp bộ lọc</translation>
+    </message>
+    <message>
+        <source>Kafka Connect is off</source>
+        <translation>Kafka Connect đang tắt</translation>
+    </message>
+    <message>
+        <source>Connectors move records between topics and databases, S3, search engines and other systems. Riparium runs them on Apache Kafka Connect workers, which need Java 17 or later.</source>
+        <translation>Connector chuyển bản ghi giữa topic và cơ sở dữ liệu, S3, công cụ tìm kiếm cùng các hệ thống khác. Riparium chạy chúng trên worker của Apache Kafka Connect, cần Java 17 trở lên.</translation>
+    </message>
+    <message>
+        <source>Enable Kafka Connect</source>
+        <translation>Bật Kafka Connect</translation>
+    </message>
+    <message>
+        <source>No connectors to show</source>
+        <translation>Không có connector để hiển thị</translation>
+    </message>
+    <message>
+        <source>Start the cluster</source>
+        <translation>Khởi động cụm</translation>
+    </message>
+    <message>
+        <source>Add Kafka Connect to this cluster&apos;s connection first.</source>
+        <translation>Hãy thêm Kafka Connect vào kết nối của cụm này trước.</translation>
+    </message>
+    <message>
+        <source>Edit connection…</source>
+        <translation>Sửa kết nối…</translation>
+    </message>
+    <message>
+        <source>Kafka Connect is not installed</source>
+        <translation>Chưa cài Kafka Connect</translation>
+    </message>
+    <message>
+        <source>Riparium downloads it once for all your clusters. You see its size and licence first.</source>
+        <translation>Riparium tải về một lần cho mọi cụm của bạn. Bạn sẽ thấy dung lượng và giấy phép trước.</translation>
+    </message>
+    <message>
+        <source>Install…</source>
+        <translation>Cài đặt…</translation>
+    </message>
+    <message>
+        <source>Kafka Connect cannot start</source>
+        <translation>Kafka Connect không thể khởi động</translation>
+    </message>
+    <message>
+        <source>Start Kafka Connect</source>
+        <translation>Khởi động Kafka Connect</translation>
+    </message>
+    <message>
+        <source>Kafka Connect is starting…</source>
+        <translation>Kafka Connect đang khởi động…</translation>
+    </message>
+    <message>
+        <source>The Workers tab shows the log.</source>
+        <translation>Thẻ Worker hiển thị log.</translation>
+    </message>
+    <message>
+        <source>Could not load the connectors</source>
+        <translation>Không tải được danh sách connector</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Thử lại</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>No connectors</source>
+        <translation>Chưa có connector</translation>
+    </message>
+    <message>
+        <source>A source connector writes to topics, and a sink connector reads from them. Each kind of system needs its plugin.</source>
+        <translation>Connector nguồn ghi vào topic, còn connector đích đọc từ topic. Mỗi loại hệ thống cần plugin riêng.</translation>
+    </message>
+    <message>
+        <source>Create connector…</source>
+        <translation>Tạo connector…</translation>
+    </message>
+    <message>
+        <source>Browse plugins</source>
+        <translation>Xem các plugin</translation>
     </message>
 </context>
 <context>
@@ -6177,6 +6690,77 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>%1: not authorized. %2</source>
         <translation>%1: không có quyền. %2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DeadLetterTab</name>
+    <message>
+        <source>Add a dead letter queue</source>
+        <translation>Thêm dead letter queue</translation>
+    </message>
+    <message>
+        <source>Sets errors.tolerance=all and restarts the tasks. Records that cannot be converted or transformed then go to this topic, with the error in their headers.</source>
+        <translation>Đặt errors.tolerance=all và khởi động lại các task. Bản ghi không qua được converter hoặc transform sẽ vào topic này, kèm lỗi trong header.</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Add queue</source>
+        <translation>Thêm hàng đợi</translation>
+    </message>
+    <message>
+        <source>Enter a topic name.</source>
+        <translation>Hãy nhập tên topic.</translation>
+    </message>
+    <message>
+        <source>Open the topic</source>
+        <translation>Mở topic</translation>
+    </message>
+    <message>
+        <source>Dead letter queue</source>
+        <translation>Dead letter queue</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Thời gian</translation>
+    </message>
+    <message>
+        <source>Original record</source>
+        <translation>Bản ghi gốc</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Giá trị</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Lỗi</translation>
+    </message>
+    <message>
+        <source>%1 skipped since the tasks started</source>
+        <translation>đã bỏ qua %1 từ khi các task khởi động</translation>
+    </message>
+    <message>
+        <source>The dead letter queue is empty</source>
+        <translation>Dead letter queue đang trống</translation>
+    </message>
+    <message>
+        <source>No dead letter queue</source>
+        <translation>Không có dead letter queue</translation>
+    </message>
+    <message>
+        <source>A dead letter queue keeps bad records while the connector continues.</source>
+        <translation>Dead letter queue giữ các bản ghi lỗi trong khi connector tiếp tục chạy.</translation>
+    </message>
+    <message>
+        <source>Add a dead letter queue…</source>
+        <translation>Thêm dead letter queue…</translation>
+    </message>
+    <message>
+        <source>Could not read the topic</source>
+        <translation>Không đọc được topic</translation>
     </message>
 </context>
 <context>
@@ -10736,6 +11320,14 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Serves Confluent&apos;s API on port 8081. You can change this later on the Schemas page.</source>
         <translation>Cung cấp API của Confluent trên cổng 8081. Bạn có thể đổi sau ở trang Schema.</translation>
     </message>
+    <message>
+        <source>Enable Kafka Connect</source>
+        <translation>Bật Kafka Connect</translation>
+    </message>
+    <message>
+        <source>Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page.</source>
+        <translation>Chạy một worker trên cổng 8083. Cần Java 17 trở lên và tải về ở trang Connector.</translation>
+    </message>
 </context>
 <context>
     <name>ui::NodeRows</name>
@@ -10841,6 +11433,101 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Show keys</source>
         <translation>Xem các khóa</translation>
+    </message>
+</context>
+<context>
+    <name>ui::OffsetsTab</name>
+    <message>
+        <source>The connector continues after %1. The record stays in the topic.</source>
+        <translation>Connector sẽ tiếp tục sau %1. Bản ghi vẫn còn trong topic.</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2 are not committed, so they are skipped too, and may never reach the destination. To deliver them, add a dead letter queue instead.</source>
+        <translation>Các offset từ %1 đến %2 chưa được commit nên cũng bị bỏ qua và có thể không bao giờ tới đích. Để chuyển chúng tới đích, hãy dùng dead letter queue.</translation>
+    </message>
+    <message>
+        <source>Edit offset…</source>
+        <translation>Sửa offset…</translation>
+    </message>
+    <message>
+        <source>Reset offsets…</source>
+        <translation>Đặt lại offset…</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Committed offset</source>
+        <translation>Offset đã commit</translation>
+    </message>
+    <message>
+        <source>Could not load the offsets</source>
+        <translation>Không tải được offset</translation>
+    </message>
+    <message>
+        <source>No committed offsets</source>
+        <translation>Chưa có offset nào được commit</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>Select a partition first.</source>
+        <translation>Hãy chọn một partition trước.</translation>
+    </message>
+    <message>
+        <source>The connector stops, and then continues from the new offset of %1. It may repeat or skip records.</source>
+        <translation>Connector sẽ dừng rồi tiếp tục từ offset mới của %1. Bản ghi có thể bị lặp hoặc bị bỏ qua.</translation>
+    </message>
+    <message>
+        <source>Edit offset</source>
+        <translation>Sửa offset</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Set offset</source>
+        <translation>Đặt offset</translation>
+    </message>
+    <message>
+        <source>Enter a whole number of 0 or more.</source>
+        <translation>Hãy nhập số nguyên từ 0 trở lên.</translation>
+    </message>
+    <message>
+        <source>Enter a JSON object.</source>
+        <translation>Hãy nhập một đối tượng JSON.</translation>
+    </message>
+    <message>
+        <source>Reset the offsets of %1?</source>
+        <translation>Đặt lại offset của %1?</translation>
+    </message>
+    <message>
+        <source>The connector starts again as if it were new, so the destination may get duplicates.</source>
+        <translation>Connector sẽ chạy lại như mới tạo, nên đích có thể nhận bản ghi trùng.</translation>
+    </message>
+    <message>
+        <source>Reset offsets</source>
+        <translation>Đặt lại offset</translation>
+    </message>
+    <message>
+        <source>Skip this record?</source>
+        <translation>Bỏ qua bản ghi này?</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Bỏ qua</translation>
+    </message>
+    <message>
+        <source>Changing the offsets of %1…</source>
+        <translation>Đang đổi offset của %1…</translation>
     </message>
 </context>
 <context>
@@ -11927,10 +12614,251 @@ và không thể giảm số lượng. Số partition mới:</translation>
     </message>
 </context>
 <context>
+    <name>ui::PluginInstallDialog</name>
+    <message>
+        <source>Installation progress</source>
+        <translation>Tiến độ cài đặt</translation>
+    </message>
+    <message>
+        <source>Install</source>
+        <translation>Cài đặt</translation>
+    </message>
+    <message>
+        <source>Download and install</source>
+        <translation>Tải về và cài đặt</translation>
+    </message>
+    <message>
+        <source>Install %1?</source>
+        <translation>Cài đặt %1?</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Phiên bản</translation>
+    </message>
+    <message>
+        <source>Licence</source>
+        <translation>Giấy phép</translation>
+    </message>
+    <message>
+        <source>Download</source>
+        <translation>Tải về</translation>
+    </message>
+    <message>
+        <source>Riparium downloads this version into your cache folder and verifies its checksums. It needs Java 17 or later, but no root. Running workers restart to load it.</source>
+        <translation>Riparium tải phiên bản này vào thư mục cache của bạn và xác minh checksum. Cần Java 17 trở lên, không cần quyền root. Các worker đang chạy sẽ khởi động lại để nạp nó.</translation>
+    </message>
+    <message>
+        <source>Add a plugin</source>
+        <translation>Thêm plugin</translation>
+    </message>
+    <message>
+        <source>Choose a JAR or ZIP file, or enter Maven coordinates. A plugin runs with your permissions, so add only one that you trust. Kafka Connect is downloaded too if it is missing.</source>
+        <translation>Hãy chọn tệp JAR hoặc ZIP, hoặc nhập tọa độ Maven. Plugin chạy với quyền của bạn, nên chỉ thêm plugin mà bạn tin cậy. Kafka Connect cũng được tải về nếu chưa có.</translation>
+    </message>
+    <message>
+        <source>File, or group:artifact:version</source>
+        <translation>Tệp, hoặc group:artifact:version</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Chọn…</translation>
+    </message>
+    <message>
+        <source>Plugins (*.jar *.zip)</source>
+        <translation>Plugin (*.jar *.zip)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Mọi tệp (*)</translation>
+    </message>
+    <message>
+        <source>Choose a file, or enter Maven coordinates.</source>
+        <translation>Hãy chọn tệp hoặc nhập tọa độ Maven.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PluginsTab</name>
+    <message>
+        <source>Third party</source>
+        <translation>Bên thứ ba</translation>
+    </message>
+    <message>
+        <source>Added by you</source>
+        <translation>Do bạn thêm</translation>
+    </message>
+    <message>
+        <source>Installed</source>
+        <translation>Đã cài đặt</translation>
+    </message>
+    <message>
+        <source>Installing: %1</source>
+        <translation>Đang cài: %1</translation>
+    </message>
+    <message>
+        <source>Not installed</source>
+        <translation>Chưa cài đặt</translation>
+    </message>
+    <message>
+        <source>Only loaded and validated</source>
+        <translation>Chỉ nạp và kiểm tra cấu hình</translation>
+    </message>
+    <message>
+        <source>Filter plugins</source>
+        <translation>Lọc plugin</translation>
+    </message>
+    <message>
+        <source>Add from a file or Maven…</source>
+        <translation>Thêm từ tệp hoặc Maven…</translation>
+    </message>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugin</translation>
+    </message>
+    <message>
+        <source>Plugin</source>
+        <translation>Plugin</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Phiên bản</translation>
+    </message>
+    <message>
+        <source>Publisher</source>
+        <translation>Nhà phát hành</translation>
+    </message>
+    <message>
+        <source>Tested with</source>
+        <translation>Đã thử với</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Bỏ…</translation>
+    </message>
+    <message>
+        <source>Install…</source>
+        <translation>Cài đặt…</translation>
+    </message>
+    <message>
+        <source>Use this plugin…</source>
+        <translation>Dùng plugin này…</translation>
+    </message>
+    <message>
+        <source>Could not load the plugins</source>
+        <translation>Không tải được danh sách plugin</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>No plugin matches the filter</source>
+        <translation>Không có plugin nào khớp bộ lọc</translation>
+    </message>
+    <message>
+        <source>Classes: %1</source>
+        <translation>Lớp: %1</translation>
+    </message>
+    <message>
+        <source>Licence: %1</source>
+        <translation>Giấy phép: %1</translation>
+    </message>
+    <message>
+        <source>Download: %1</source>
+        <translation>Tải về: %1</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>Bỏ %1?</translation>
+    </message>
+    <message>
+        <source>This also removes all plugins, including those that you added. Connectors keep their configuration and offsets.</source>
+        <translation>Thao tác này cũng gỡ mọi plugin, kể cả plugin do bạn thêm. Cấu hình và offset của các connector được giữ lại.</translation>
+    </message>
+    <message>
+        <source>Connectors that use it fail in all your local clusters until you install it again. They keep their configuration and offsets.</source>
+        <translation>Các connector dùng nó sẽ lỗi ở mọi cụm cục bộ cho đến khi bạn cài lại. Cấu hình và offset của chúng được giữ lại.</translation>
+    </message>
+    <message>
+        <source>Remove plugin</source>
+        <translation>Gỡ plugin</translation>
+    </message>
+</context>
+<context>
     <name>ui::Poller</name>
     <message>
         <source>The brokers are not responding. This data is from %1; ages and lags are extrapolated from it.</source>
         <translation>Broker không phản hồi. Dữ liệu này có từ %1; tuổi và độ trễ được ngoại suy từ đó.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PreviewTab</name>
+    <message>
+        <source>In the topic</source>
+        <translation>Trong topic</translation>
+    </message>
+    <message>
+        <source>After %1</source>
+        <translation>Sau %1</translation>
+    </message>
+    <message>
+        <source>Dropped by %1</source>
+        <translation>Bị %1 loại bỏ</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Choose a topic</source>
+        <translation>Chọn topic</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Làm mới</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Xem trước</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Kết quả</translation>
+    </message>
+    <message>
+        <source>Stages of the record</source>
+        <translation>Các bước xử lý bản ghi</translation>
+    </message>
+    <message>
+        <source>Its newest records pass through the converters and transforms. Nothing is written.</source>
+        <translation>Các bản ghi mới nhất sẽ đi qua converter và transform. Không có gì được ghi.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Đang tải…</translation>
+    </message>
+    <message>
+        <source>Could not read the topic</source>
+        <translation>Không đọc được topic</translation>
+    </message>
+    <message>
+        <source>The topic has no records</source>
+        <translation>Topic không có bản ghi</translation>
+    </message>
+    <message>
+        <source>The preview failed</source>
+        <translation>Xem trước thất bại</translation>
     </message>
 </context>
 <context>
@@ -12366,6 +13294,20 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Undoing the fault restores power, but not unflushed data. All in-sync replicas of %1 lose power. Brokers flush every %2 ms; later records are lost permanently, even if acknowledged with acks=all.</source>
         <translation>Hoàn tác sự cố sẽ có điện lại, nhưng không lấy lại dữ liệu chưa flush. Mọi bản sao đồng bộ của %1 đều mất điện. Broker flush mỗi %2 ms; bản ghi sau đó mất vĩnh viễn, dù đã xác nhận với acks=all.</translation>
+    </message>
+    <message>
+        <source>Show connectors</source>
+        <translation>Xem connector</translation>
+    </message>
+    <message>
+        <source>Kafka Connect is unavailable</source>
+        <translation>Kafka Connect không khả dụng</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failing connector(s)</source>
+        <translation>
+            <numerusform>%n connector đang lỗi</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14734,6 +15676,20 @@ phút vừa qua</translation>
         <source>schemas</source>
         <translation>schema</translation>
     </message>
+    <message>
+        <source>Connector</source>
+        <translation>Connector</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connector(s)</source>
+        <translation>
+            <numerusform>%n connector</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>connectors</source>
+        <translation>connector</translation>
+    </message>
 </context>
 <context>
     <name>ui::ResultLine</name>
@@ -16498,6 +17454,32 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::SettingField</name>
+    <message>
+        <source>Show suggested values</source>
+        <translation>Hiện giá trị gợi ý</translation>
+    </message>
+    <message>
+        <source>Hidden. Type to replace it.</source>
+        <translation>Đã ẩn. Nhập để thay thế.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::SettingsForm</name>
+    <message>
+        <source>Search settings</source>
+        <translation>Tìm thiết lập</translation>
+    </message>
+    <message>
+        <source>Add as a key</source>
+        <translation>Thêm làm khóa</translation>
+    </message>
+    <message>
+        <source>Show all settings</source>
+        <translation>Hiện mọi thiết lập</translation>
+    </message>
+</context>
+<context>
     <name>ui::Sidebar</name>
     <message>
         <source>Pages of the cluster</source>
@@ -17878,6 +18860,41 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::TransformsTab</name>
+    <message>
+        <source>Add transform</source>
+        <translation>Thêm transform</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>Chuyển lên</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Bỏ</translation>
+    </message>
+    <message>
+        <source>Transforms</source>
+        <translation>Transform</translation>
+    </message>
+    <message>
+        <source>No transforms</source>
+        <translation>Không có transform</translation>
+    </message>
+    <message>
+        <source>A transform changes each record. For example, it renames the topic or masks a field.</source>
+        <translation>Transform thay đổi từng bản ghi, ví dụ đổi tên topic hoặc che một trường.</translation>
+    </message>
+    <message>
+        <source>The workers list no transforms. Use the Text tab.</source>
+        <translation>Các worker không liệt kê transform nào. Hãy dùng thẻ Văn bản.</translation>
+    </message>
+    <message>
+        <source>This transform already runs first.</source>
+        <translation>Transform này đã chạy đầu tiên.</translation>
+    </message>
+</context>
+<context>
     <name>ui::TrendDelegate</name>
     <message>
         <source>Steady for %1</source>
@@ -18746,6 +19763,96 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>connecting</source>
         <translation>đang kết nối</translation>
+    </message>
+</context>
+<context>
+    <name>ui::WorkerLogView</name>
+    <message>
+        <source>Filter the log</source>
+        <translation>Lọc log</translation>
+    </message>
+    <message>
+        <source>Only warnings and errors</source>
+        <translation>Chỉ cảnh báo và lỗi</translation>
+    </message>
+    <message>
+        <source>Worker log</source>
+        <translation>Log của worker</translation>
+    </message>
+    <message>
+        <source>No log events</source>
+        <translation>Không có sự kiện log</translation>
+    </message>
+</context>
+<context>
+    <name>ui::WorkersTab</name>
+    <message>
+        <source>Starting</source>
+        <translation>Đang khởi động</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Đang chạy</translation>
+    </message>
+    <message>
+        <source>Restarting</source>
+        <translation>Khởi động lại</translation>
+    </message>
+    <message>
+        <source>AZ down</source>
+        <translation>Mất AZ</translation>
+    </message>
+    <message>
+        <source>Stopping</source>
+        <translation>Đang dừng</translation>
+    </message>
+    <message>
+        <source>Default</source>
+        <translation>Mặc định</translation>
+    </message>
+    <message>
+        <source>Workers in the default group</source>
+        <translation>Số worker trong nhóm mặc định</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Áp dụng</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Group</translation>
+    </message>
+    <message>
+        <source>Worker</source>
+        <translation>Worker</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Bộ nhớ</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Khởi động lại</translation>
+    </message>
+    <message>
+        <source>No workers</source>
+        <translation>Không có worker</translation>
+    </message>
+    <message>
+        <source>A worker is a Java process that runs the tasks of connectors.</source>
+        <translation>Worker là tiến trình Java chạy các task của connector.</translation>
+    </message>
+    <message>
+        <source>Change the number first.</source>
+        <translation>Hãy đổi số lượng trước.</translation>
     </message>
 </context>
 </TS>
