@@ -22,7 +22,6 @@ def eventually(probe, what):
     deadline = time.monotonic() + ConnectServer.ready_seconds
     while not (found := probe()):
         assert time.monotonic() < deadline, f'never: {what}'
-        time.sleep(0.3)
     return found
 
 
