@@ -72,7 +72,7 @@ class ChangeDataCapture(WithAccount):
     cluster_settings, listener, plugins = msk_connect.IAM_CLUSTER, 'SaslIam', ('debezium-mysql', 'riparium-connectors')
 
     def common_settings(self):
-        """The role has only the permissions that the guide lists."""
+        """The role has only the Kafka permissions that the guide lists."""
         def allow(actions, kind, *names):
             return 'Allow', [f'kafka-cluster:{it}' for it in actions.split()], [self.cluster.replace(':cluster/', f':{kind}/') + it for it in names]
         role = msk_connect.create_role(
