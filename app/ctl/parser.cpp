@@ -24,6 +24,7 @@ constexpr std::array kinds{
     ValueKind{"ID", "a node ID", Completion::brokers},
     ValueKind{"ID,ID,ID", "comma-separated broker IDs, e.g. 1,2,3", Completion::nothing},
     ValueKind{"PARTITION", "the number of a partition", Completion::nothing},
+    ValueKind{"CONNECTOR", "the name of a connector", Completion::nothing},
     ValueKind{"SUBJECT", "the name of a subject", Completion::nothing},
     ValueKind{"TOPIC", "the name of a topic", Completion::topics},
     ValueKind{"TOPIC[:PARTITIONS]", "the name of a topic", Completion::topics},

@@ -48,6 +48,7 @@ Commands completion_commands();
 Commands components_commands();
 Commands plugin_commands();
 Commands config_commands();
+Commands connector_commands();
 Commands consume_commands();
 Commands document_commands();
 Commands context_commands();
