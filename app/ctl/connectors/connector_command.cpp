@@ -36,7 +36,7 @@ std::optional<api::ConnectorStatus> select_connector(const Invocation& call, Blo
 }
 
 int connector_list(const Invocation& call) {
-    BlockingSession session(call);
+    BlockingSession session(call, BlockingSession::Rows::with);
     const auto listed = session.send_request<api::ConnectorsResponse>(api::ListConnectors{});
     if (!listed) return session.exit_code();
     if (!call.wants_json())
@@ -48,7 +48,7 @@ int connector_list(const Invocation& call) {
 }
 
 int connector_status(const Invocation& call) {
-    BlockingSession session(call);
+    BlockingSession session(call, BlockingSession::Rows::with);
     const auto connector = select_connector(call, session);
     if (!connector) return session.exit_code();
     if (call.wants_json()) return print_json(connector_json(*connector));

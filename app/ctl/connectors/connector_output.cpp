@@ -65,7 +65,8 @@ boost::json::object connector_json(const api::ConnectorStatus& connector) {
     if (connector.failure) json["failure"] = connector_failure_json(*connector.failure);
     json["topics"] = boost::json::array(connector.topics.begin(), connector.topics.end());
     json["notices"] = boost::json::array(connector.notices.begin(), connector.notices.end());
-    json["config"] = boost::json::object(connector.config.begin(), connector.config.end());
+    boost::json::object& config = json["config"].emplace_object();
+    for (const auto& [key, value] : connector.config) config[key] = value;
     boost::json::array& tasks = json["tasks"].emplace_array();
     for (const api::ConnectorTask& task : connector.tasks)
         tasks.push_back({{"id", task.id},
