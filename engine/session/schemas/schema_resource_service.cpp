@@ -7,7 +7,8 @@ namespace schemas {
 
 void SchemaResourceService::register_commands(router::CommandRouter& router) {
     using Next = const router::CommandRouter::Handler&;
-    const auto stage = [this](const api::ApplyResources& command, ReconcileMode mode) -> Stage {
+    const auto stage = [this](const api::ApplyResources& command,
+                              ReconcileMode mode) -> router::PlanRunner::Stage {
         return [this, command, mode](api::RequestId id) {
             schemas_.run(id, [command, mode](RegistryClient& client, Stop stop) {
                 return router::response_of(reconcile_schemas(client, command, mode, stop));
@@ -21,22 +22,19 @@ void SchemaResourceService::register_commands(router::CommandRouter& router) {
     router.decorate<api::PlanResources>(
         {}, [this, stage](api::RequestId id, api::PlanResources command, Next next) {
             if (!involves_registry(command.resources)) return next(id, std::move(command));
-            runs_[id].stages = {[=](api::RequestId inner) { next(inner, command); },
-                                stage({command.resources, command.prune, {}, false}, ReconcileMode::plan)};
-            advance(id, api::PlanResponse());
+            runner_.run(id, {[=](api::RequestId inner) { next(inner, command); },
+                             stage({command.resources, command.prune, {}, false}, ReconcileMode::plan)});
         });
     router.decorate<api::ApplyResources>(
         {}, [this, stage](api::RequestId id, api::ApplyResources command, Next next) {
             if (!involves_registry(command.resources)) return next(id, std::move(command));
-            runs_[id].stages = {stage(command, ReconcileMode::check),
-                                [=](api::RequestId inner) { next(inner, command); },
-                                stage(command, ReconcileMode::apply)};
-            advance(id, api::PlanResponse());
+            runner_.run(id, {stage(command, ReconcileMode::check),
+                             [=](api::RequestId inner) { next(inner, command); },
+                             stage(command, ReconcileMode::apply)});
         });
     router.decorate<api::CancelScan>({}, [this](api::RequestId id, api::CancelScan command, Next next) {
-        if (const auto run = runs_.extract(command.scan)) {
-            responder_.fail(command.scan, kafka::ErrorCode::operation_not_attempted, "Stopped.");
-            command.scan = run.mapped().current;
+        if (const auto current = runner_.cancel(command.scan)) {
+            command.scan = *current;
             schemas_.cancel(command.scan);
         }
         next(id, command);
@@ -58,24 +56,6 @@ void SchemaResourceService::add_to_dump(api::RequestId request_id, api::Response
             dump.warnings.push_back("The schemas were left out. " + specs.error().detail);
         return dump;
     });
-}
-
-void SchemaResourceService::advance(api::RequestId request_id, api::ResponseBody last) {
-    const auto found = runs_.find(request_id);
-    if (found == runs_.end()) return;
-    Run& run = found->second;
-    const auto* plan = last.get_if<api::PlanResponse>();
-    if (plan) run.result.changes.insert(run.result.changes.end(), plan->changes.begin(), plan->changes.end());
-    if (!plan || run.stages.empty()) {
-        if (plan) last = std::move(run.result);
-        runs_.erase(found);
-        return responder_.respond(request_id, std::move(last));
-    }
-    const Stage stage = std::move(run.stages.front());
-    run.stages.pop_front();
-    run.current =
-        responder_.request_with_callback(std::bind_front(&SchemaResourceService::advance, this, request_id));
-    stage(run.current);
 }
 
 } // namespace schemas
