@@ -1,0 +1,53 @@
+#include "api/analysis/connector_plan.h"
+#include "support/test_program.h"
+
+class ConnectorPlanTest : public QObject {
+    Q_OBJECT
+    using Action = api::ResourceChange::Action;
+    std::vector<api::ConnectorStatus> current_;
+    api::ClusterResources desired_;
+
+private slots:
+    void init() {
+        current_.assign(2, {});
+        current_[0].ref.name = "shop-cdc";
+        current_[0].config = {{"name", "shop-cdc"},
+                              {"connector.class", "C"},
+                              {"tasks.max", "1"},
+                              {"database.password", std::string(api::masked_secret)}};
+        current_[1].ref = {"of-msk", "group"};
+        desired_.connectors = api::connector_specs_of(current_);
+    }
+
+    void a_dump_names_variables_for_secrets_and_plans_no_change() {
+        QCOMPARE(desired_.connectors->size(), 1U);
+        const api::ConnectorSpec& spec = desired_.connectors->front();
+        QCOMPARE(spec.config_env.at("database.password"), "CONNECTOR_SHOP_CDC_DATABASE_PASSWORD");
+        QCOMPARE(spec.config.size(), 2U);
+        QVERIFY(api::plan_connectors(current_, desired_, true).empty());
+    }
+
+    void a_change_needs_the_secrets_and_never_shows_them() {
+        api::ConnectorSpec& spec = desired_.connectors->front();
+        spec.config.erase("tasks.max");
+        QCOMPARE(api::plan_connectors(current_, desired_, false).at(0).action, Action::impossible);
+        spec.secrets["database.password"] = "hunter2";
+        const auto update = api::plan_connectors(current_, desired_, false).at(0);
+        QCOMPARE(update.action, Action::update);
+        QCOMPARE(update.fields, (std::vector<api::FieldChange>{{"tasks.max", "1", std::nullopt}}));
+        QCOMPARE(api::plan_connectors({}, desired_, false).at(0).fields.back().after,
+                 "(from $CONNECTOR_SHOP_CDC_DATABASE_PASSWORD)");
+    }
+
+    void pruning_spares_the_connectors_of_msk_connect() {
+        desired_.connectors->clear();
+        QCOMPARE(api::plan_connectors(current_, desired_, false).at(0).action, Action::keep);
+        const auto pruned = api::plan_connectors(current_, desired_, true);
+        QCOMPARE(pruned.size(), 1U);
+        QCOMPARE(pruned[0].name, "shop-cdc");
+        QCOMPARE(pruned[0].action, Action::remove);
+    }
+};
+
+RIPARIUM_TEST(ConnectorPlanTest)
+#include "connector_plan_test.moc"

@@ -1,0 +1,99 @@
+#!/usr/bin/env python3
+"""One real Kafka Connect worker runs a pipeline from a cluster file, and `ripariumctl connector` operates it."""
+import json
+import os
+import pathlib
+import subprocess
+import time
+import unittest
+
+import kafka_connect
+from server import CTL, Folder, Server
+
+STRING = 'org.apache.kafka.connect.storage.StringConverter'
+JSON_VALUES = {'key.converter': STRING, 'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}
+PASSWORD = 'correct-horse'
+
+
+class PipelineTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(Folder()))
+        self.source, self.sink, self.document = (self.folder / name for name in ('in.txt', 'out.txt', 'pipe.riparium'))
+        self.environment = {**os.environ, 'XDG_CACHE_HOME': kafka_connect.install(), 'PIPE_PASSWORD': PASSWORD}
+        self.connector = {'name': 'in', 'config_env': {'database.password': 'PIPE_PASSWORD'},
+                          'config': {'connector.class': 'FileStreamSource', 'file': str(self.source), 'topic': 'lines', 'value.converter': STRING}}
+        self.write_document()
+
+    def write_document(self):
+        self.document.write_text(json.dumps({'name': 'pipe', 'preset': 'ha', 'topics': [{'name': 'lines', 'partitions': 1}], 'connectors': [self.connector]}))
+
+    def ctl(self, *words, code=0, text=''):
+        done = subprocess.run([CTL, *map(str, words)], env=self.environment, input=text, capture_output=True, text=True, timeout=180, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        self.assertNotIn(PASSWORD, done.stdout + done.stderr)
+        return done.stderr if code else done.stdout
+
+    def connectors(self):
+        return {it['name']: it for it in json.loads(self.ctl('connector', 'list', '-o', 'json'))}
+
+    def until(self, condition):
+        deadline = time.monotonic() + 120
+        while not (result := condition()):
+            if time.monotonic() > deadline:
+                self.fail(f'timed out: {self.connectors()}')
+            time.sleep(0.1)
+        return result
+
+    def await_ids(self, *ids):
+        self.until(lambda: self.sink.exists() and self.sink.read_text().split() == [f'{{id={number}}}' for number in ids])
+
+    def await_poison_record(self, offset):
+        record = {'topic': 'lines', 'partition': 0, 'offset': offset}
+        self.until(lambda: (self.connectors()['out']['failure'] or {}).get('record') == record)
+
+    def test_a_pipeline_is_approved_repaired_and_pruned(self):
+        self.source.write_text('poison\n{"id":1}\npoison\n{"id":2}\n')
+        with Server(str(self.document), environment=self.environment) as server:
+            self.until(lambda: 'It is not approved' in server.stderr())
+            self.assertEqual(self.connectors(), {})
+            self.ctl('approval', 'grant', self.document, '--yes')
+            sink = {'name': 'out', 'config': {'connector.class': 'FileStreamSink', 'file': str(self.sink), 'topics': 'lines', **JSON_VALUES}}
+            self.ctl('connector', 'create', '-f', '-', '--no-wait', text=json.dumps(sink))
+            self.until(lambda: len(self.connectors()) == 2)
+            self.await_poison_record(0)
+            self.ctl('connector', 'offsets', 'out', '--skip')
+            self.await_poison_record(2)
+            self.assertIn('would be skipped too', self.ctl('connector', 'offsets', 'out', '--skip', code=1))
+            self.ctl('connector', 'update', 'out', '--config', 'errors.tolerance=all', '--config', 'errors.deadletterqueue.topic.name=dlq')
+            self.await_ids(1, 2)
+            self.assertIn('JsonParseException', self.ctl('connector', 'logs', 'out', '--tail', 1000))
+            self.ctl('connector', 'pause', 'out')
+            self.until(lambda: self.connectors()['out']['health'] == 'paused')
+            self.ctl('connector', 'offsets', 'out', '--set', 'lines:0=3')
+            self.ctl('connector', 'resume', 'out')
+            self.await_ids(1, 2, 2)
+            self.assertIn('CONNECTOR_IN_DATABASE_PASSWORD', self.ctl('dump'))
+            self.assertIn('No changes', self.ctl('apply', '-f', self.document))
+            self.ctl('apply', '-f', self.document, '--prune')
+            self.until(lambda: list(self.connectors()) == ['in'])
+
+    def test_a_changed_connector_needs_a_new_approval(self):
+        self.ctl('approval', 'grant', self.document, '--yes')
+        self.connector['config']['file'] = '/etc/passwd'
+        self.write_document()
+        self.assertIn('approval grant', self.ctl('run', '-f', self.document, '--', 'true', code=1))
+
+    def test_a_password_in_a_cluster_file_is_refused(self):
+        self.connector['config']['connection.password'] = PASSWORD
+        self.write_document()
+        self.assertIn('config_env', self.ctl('serve', self.document, code=1))
+
+    def test_bad_input_is_reported_without_a_cluster(self):
+        self.assertIn('line 2', self.ctl('connector', 'create', 'a', '-f', '-', text='{\n,}', code=1))
+        self.assertIn('connector.class', self.ctl('connector', 'create', 'a', code=2))
+        for position in 'a', 'a:1', 'a=1', ':0=1', 'a:0=-1':
+            self.assertIn('TOPIC:PARTITION=OFFSET', self.ctl('connector', 'offsets', 'a', '--set', position, code=2))
+
+
+if __name__ == '__main__':
+    unittest.main()
