@@ -41,7 +41,6 @@ class PipelineTest(unittest.TestCase):
         while not (result := condition()):
             if time.monotonic() > deadline:
                 self.fail(f'timed out: {self.connectors()}')
-            time.sleep(0.1)
         return result
 
     def await_ids(self, *ids):
@@ -53,8 +52,8 @@ class PipelineTest(unittest.TestCase):
 
     def test_a_pipeline_is_approved_repaired_and_pruned(self):
         self.source.write_text('poison\n{"id":1}\npoison\n{"id":2}\n')
-        with Server(str(self.document), environment=self.environment) as server:
-            self.until(lambda: 'It is not approved' in server.stderr())
+        with Server(str(self.document), environment=self.environment):
+            self.until(lambda: 'It is not approved' in self.ctl('status', '-o', 'json'))
             self.assertEqual(self.connectors(), {})
             self.ctl('approval', 'grant', self.document, '--yes')
             sink = {'name': 'out', 'config': {'connector.class': 'FileStreamSink', 'file': str(self.sink), 'topics': 'lines', **JSON_VALUES}}

@@ -25,6 +25,8 @@ QString approvalTitle(api::ApprovalKind kind) {
     switch (kind) {
     case api::ApprovalKind::command:
         return ApprovalDialog::tr("Run this shell command when an alarm changes state");
+    case api::ApprovalKind::declared_connector:
+        return ApprovalDialog::tr("Run this connector, which can read and write your files");
     case api::ApprovalKind::webhook:
         return ApprovalDialog::tr("Call this webhook when an alarm changes state");
     case api::ApprovalKind::log_folder:

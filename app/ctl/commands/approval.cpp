@@ -113,7 +113,7 @@ Commands approval_commands() {
     return {
         {section::clusters, "approval list", "PATH", "List the settings that are blocked until you approve them", Target::no_cluster, approval_list,
          {document_data_option, output_option},
-         "PATH is a cluster file, a data folder or an AWS account folder. Files from someone else could run commands or expose data. So their alarm commands, webhooks, log delivery folder, "
+         "PATH is a cluster file, a data folder or an AWS account folder. Files from someone else could run commands or expose data. So their alarm commands, webhooks, connectors, log delivery folder, "
          "network access, symbolic links and references to clusters in other folders are blocked until you approve them. Settings that you "
          "make yourself are approved automatically.\n  ripariumctl approval list shop.riparium"},
         {section::clusters, "approval grant", "PATH [APPROVAL-ID...]", "Approve blocked settings by ID, or all of them", Target::no_cluster, approval_change,

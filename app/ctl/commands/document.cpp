@@ -119,6 +119,12 @@ bool confirm_plan(const Invocation& call, const ChangeList& changes) {
     std::vector<std::string> topics;
     for (const api::ResourceChange& change : changes)
         if (can_delete_topic_records(change)) topics.push_back(change.name);
+    const auto starts_connector = [](const api::ResourceChange& change) {
+        return change.type == api::ResourceType::connector && !change.fields.empty();
+    };
+    if (count == 0 && std::ranges::any_of(changes, starts_connector))
+        return confirm(call, "Apply this plan? Its connectors can read and write the workers' files.",
+                       topics);
     if (count == 0)
         return topics.empty() ||
                confirm_in_production(call, "Apply this plan? Its retention changes can delete records.",
@@ -221,6 +227,7 @@ int compare_clusters(const Invocation& call) {
     warn_if_one_sided("ACLs", a->acls, b->acls);
     warn_if_one_sided("quotas", a->quotas, b->quotas);
     warn_if_one_sided("schemas", a->schemas, b->schemas);
+    warn_if_one_sided("connectors", a->connectors, b->connectors);
     const ChangeList changes = api::compare_resources(*a, *b);
     std::vector<api::FieldChange> brokers;
     if (a->brokers && b->brokers) brokers = api::compare_brokers(*a->brokers, *b->brokers);

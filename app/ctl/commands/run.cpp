@@ -68,6 +68,23 @@ base::Result<> check_reach(const std::string& document, api::ListenerReach reach
                     document));
 }
 
+/// Fails unless the user has approved the document's connectors, or has passed --connect.
+base::Result<> enable_declared_connectors(const Invocation& call, const api::ClusterResources& resources,
+                                          api::ClusterLayout& layout) {
+    if (!resources.connectors || resources.connectors->empty()) return {};
+    layout.connect_workers = std::max(layout.connect_workers, 1);
+    const std::string document = *call.value("--file");
+    for (const api::ConnectorSpec& connector : *resources.connectors)
+        if (!call.has("--connect") &&
+            !local::ApprovalStore().contains(local::declared_connector_approval(document, connector)))
+            return base::Error(
+                kafka::ErrorCode::policy_violation,
+                fmt::format("{0} declares connectors, which can read and write your files. Allow them with "
+                            "--connect, or run 'ripariumctl approval grant {0}'.",
+                            document));
+    return {};
+}
+
 base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     const auto preset = call.value("--preset");
     const auto document = call.value("--file");
@@ -89,6 +106,8 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
         if (const auto approved = check_reach(*document, layout->listeners.reach); !approved)
             return approved.error();
     layout->schema_registry |= declared->resources.schemas && !declared->resources.schemas->empty();
+    if (const auto enabled = enable_declared_connectors(call, declared->resources, *layout); !enabled)
+        return enabled.error();
     layout->address_range = 0; // The document's cluster may be running in that range.
     auto parsed = parse_serve_options(call, std::move(*layout), base::log::Level::error);
     if (!parsed) return parsed.error();

@@ -87,6 +87,9 @@ boost::system::result<Arguments, int> parse_serve(const Invocation& call) {
         kept_layout = std::move(amended->layout);
     };
     arguments.options.master_key = call.value("--master-key").value_or("");
+    if (call.has("--connect") && !file.empty())
+        for (const api::Approval& approval : local::declared_connector_approvals(file))
+            local::ApprovalStore().grant(approval);
     if (!file.empty() && data_dir.empty()) data_dir = local::default_data_dir(file);
     approve_serve_options(call, arguments.serve_options.layout.listeners.reach, data_dir);
     return arguments;

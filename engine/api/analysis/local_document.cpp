@@ -216,6 +216,10 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
     // Applying the schemas would give them new IDs, so the caller copies them if the clone has a registry.
     layout.schema_registry = resources.schemas.has_value();
     resources.schemas.reset();
+    if (resources.connectors && !resources.connectors->empty())
+        clone.notes.push_back(
+            "The connectors were left out, because they would use the original's databases and buckets.");
+    resources.connectors.reset();
     if (!dump.layout && resources.acls && !resources.acls->empty()) {
         layout.broker_config["super.users"] = "User:ANONYMOUS";
         clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "

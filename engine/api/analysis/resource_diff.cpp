@@ -94,6 +94,15 @@ ResourceTable resource_table(const std::vector<SchemaSpec>& schemas) {
     return table;
 }
 
+ResourceTable resource_table(const std::vector<ConnectorSpec>& connectors) {
+    ResourceTable table;
+    for (const ConnectorSpec& spec : connectors) {
+        ResourceFields& fields = table[spec.name] = spec.config;
+        for (const auto& [key, variable] : spec.config_env) fields[key] = "(secret)";
+    }
+    return table;
+}
+
 enum class DiffMode { keep_undeclared, prune, compare };
 
 /// A count that one side leaves to the broker's default matches any count.
@@ -164,8 +173,10 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
     append(ResourceType::user, before.users, after.users);
     append(ResourceType::quota, before.quotas, after.quotas);
     append(ResourceType::acl, before.acls, after.acls);
-    // Only the registry can plan schemas: see session/schemas/schema_reconciler.h.
-    if (mode == DiffMode::compare) append(ResourceType::schema, before.schemas, after.schemas);
+    // These have their own plans: see session/schemas/schema_reconciler.h and connector_plan.h.
+    if (mode != DiffMode::compare) return changes;
+    append(ResourceType::schema, before.schemas, after.schemas);
+    append(ResourceType::connector, before.connectors, after.connectors);
     return changes;
 }
 
@@ -202,7 +213,7 @@ bool is_system_topic(std::string_view name) {
 }
 
 std::string_view resource_type_name(ResourceType type) {
-    constexpr std::string_view names[] = {"topic", "user", "acl", "quota", "schema"};
+    constexpr std::string_view names[] = {"topic", "user", "acl", "quota", "schema", "connector"};
     return names[static_cast<std::size_t>(type)];
 }
 

@@ -16,10 +16,11 @@ enum class ApprovalKind {
     symlink,    ///< Write through a symbolic link. Value: "NAME -> TARGET".
     cluster,    ///< Let an account manage a cluster outside its folder. Value: the data folder.
     connectors, ///< Run the Kafka Connect connectors that a cluster stores. Value: their config topic.
+    declared_connector, ///< Run a connector that a document declares. Value: its name and its configuration.
 };
 /// The names of the kinds, in order. They are part of stored approvals and must not change.
-inline constexpr std::array<std::string_view, 7> approval_kind_names{
-    "command", "webhook", "log-folder", "reach", "symlink", "cluster", "connectors"};
+inline constexpr std::array<std::string_view, 8> approval_kind_names{
+    "command", "webhook", "log-folder", "reach", "symlink", "cluster", "connectors", "declared-connector"};
 
 /// One action of one folder. An approval does not cover another folder or a changed value.
 struct Approval {

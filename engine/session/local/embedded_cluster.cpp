@@ -27,10 +27,11 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,       &account,       &security,   &local_admin,  &local_schemas,
-                            &local_connectors, &document,      &monitoring, &faults,       &topology,
-                            &restarts,         &static_config, &workload,   &default_port, &registry,
-                            &plugins,          &workers,       &history,    &ipc};
+        cluster.services = {&encryption,    &account,          &security,     &local_admin,
+                            &local_schemas, &local_connectors, &document,     &declared_connectors,
+                            &monitoring,    &faults,           &topology,     &restarts,
+                            &static_config, &workload,         &default_port, &registry,
+                            &plugins,       &workers,          &history,      &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -52,7 +53,8 @@ struct EmbeddedCluster::Services {
     schemas::SchemaService schema_client{cluster.control, cluster.responder};
     LocalSchemaService local_schemas{cluster, schema_client};
     LocalConnectorService local_connectors{cluster};
-    DocumentService document{cluster};
+    DeclaredConnectorService declared_connectors{cluster};
+    DocumentService document{cluster, declared_connectors};
     HistoryService history{cluster};
     IpcService ipc{cluster, history};
     MonitoringService monitoring{cluster, approvals, [this] { history.save_new_events(); }};
@@ -64,7 +66,7 @@ struct EmbeddedCluster::Services {
     PluginService plugins{cluster};
     DefaultPortService default_port{cluster};
     SchemaRegistryService registry{cluster, security, local_admin, schema_client};
-    ConnectWorkerService workers{cluster, approvals, account, registry};
+    ConnectWorkerService workers{cluster, approvals, account, registry, declared_connectors};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 
     bool shutting_down = false;

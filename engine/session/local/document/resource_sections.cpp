@@ -1,6 +1,7 @@
 #include "session/local/document/resource_sections.h"
 
 #include "api/acl_text.h"
+#include "api/analysis/connector_secrets.h"
 #include "api/analysis/resource_diff.h"
 #include "base/text.h"
 #include "kafka/metadata/client_quotas.h"
@@ -104,9 +105,22 @@ bool is_credential_variable(std::string_view variable) {
     constexpr std::string_view suffixes[] = {"_token", "_api_key", "_access_key", "_secret_key",
                                              "_private_key"};
     const std::string name = base::lower_case(variable);
-    if (name.starts_with("kafka_password")) return false; // A dump appends any user name to this.
+    // A dump appends any name to these prefixes.
+    if (name.starts_with("kafka_password") || name.starts_with("connector_")) return false;
     return std::ranges::any_of(prefixes, [&](std::string_view it) { return name.starts_with(it); }) ||
            std::ranges::any_of(suffixes, [&](std::string_view it) { return name.ends_with(it); });
+}
+
+std::string read_secret_variable(const DocumentField& field) {
+    const std::string name = field.text();
+    if (!is_variable_name(name))
+        field.fail(
+            "the name of an environment variable is expected here, such as APP_PASSWORD, without a $.");
+    else if (is_credential_variable(name))
+        field.fail(fmt::format("{} usually holds a credential of another service, so a cluster file may not "
+                               "read it. Use a variable such as APP_PASSWORD.",
+                               name));
+    return name;
 }
 
 void read_users(const DocumentField& section, ClusterResources& resources) {
@@ -123,15 +137,7 @@ void read_users(const DocumentField& section, ClusterResources& resources) {
         user.name = item["name"].text();
         if (user.name == "*" || user.name == "ANONYMOUS" || base::trimmed(user.name) != user.name)
             item["name"].fail("a user name cannot be * or ANONYMOUS, or start or end with a space.");
-        user.password_env = item["password_env"].text();
-        if (!is_variable_name(user.password_env))
-            item["password_env"].fail("the name of an environment variable is expected here, such as "
-                                      "APP_PASSWORD, without a $.");
-        else if (is_credential_variable(user.password_env))
-            item["password_env"].fail(
-                fmt::format("{} usually holds a credential of another service, so a cluster "
-                            "file may not read it. Use a variable such as APP_PASSWORD.",
-                            user.password_env));
+        user.password_env = read_secret_variable(item["password_env"]);
         if (const auto field = item["mechanism"])
             if (field.choice({scram_mechanism_name(ScramMechanism::sha_512),
                               scram_mechanism_name(ScramMechanism::sha_256)}) == 1)
@@ -299,6 +305,52 @@ void write_quotas(const ClusterResources& resources, DocumentNode& root) {
     }
 }
 
+// ---- connectors
+
+api::ConnectorSpec read_connector(const DocumentField& item) {
+    item.expect_keys({"name", "config", "config_env"});
+    api::ConnectorSpec spec{item["name"].text(), item["config"].settings(), {}, {}};
+    if (base::trimmed(spec.name) != spec.name ||
+        std::ranges::any_of(spec.name, [](unsigned char c) { return c < ' '; }))
+        item["name"].fail("a connector name cannot have control characters, or start or end with a space.");
+    if (!spec.config.contains("connector.class")) item["config"].fail("the key connector.class is missing.");
+    if (const auto name = spec.config.extract("name"); name && name.mapped() != spec.name)
+        item["config"]["name"].fail("this differs from the connector's name. Remove it.");
+    for (const auto& [key, value] : spec.config)
+        if (api::is_connector_secret(key, value))
+            item["config"][key].fail("a secret must not be written into the file. Name an environment "
+                                     "variable for this key in config_env instead.");
+    if (const auto variables = item["config_env"])
+        for (const DocumentField& field : variables.members()) {
+            if (spec.config.contains(field.key()))
+                field.fail("this key is also in config. Remove one of them.");
+            spec.config_env[field.key()] = read_secret_variable(field);
+        }
+    return spec;
+}
+
+void read_connectors(const DocumentField& section, ClusterResources& resources) {
+    auto& specs = resources.connectors.emplace();
+    for (const DocumentField& item : section.items())
+        if (!record_locations(resources, ResourceType::connector,
+                              specs.emplace_back(read_connector(item)).name, item, {}))
+            item["name"].fail("this connector is declared twice. Remove one of them.");
+}
+
+void write_connectors(const ClusterResources& resources, DocumentNode& root) {
+    if (!resources.connectors) return;
+    DocumentNode& list = root.add("connectors", ValueKind::list);
+    for (const api::ConnectorSpec& spec : *resources.connectors) {
+        DocumentNode& item = list.add({}, ValueKind::map);
+        item.add("name", ValueKind::string, spec.name);
+        DocumentNode& config = item.add("config", ValueKind::map);
+        for (const auto& [key, value] : spec.config) config.add(key, ValueKind::string, value);
+        if (spec.config_env.empty()) continue;
+        DocumentNode& variables = item.add("config_env", ValueKind::map);
+        for (const auto& [key, variable] : spec.config_env) variables.add(key, ValueKind::string, variable);
+    }
+}
+
 struct ResourceSection {
     std::string_view key;
     ResourceType type;
@@ -310,7 +362,8 @@ constexpr ResourceSection resource_sections[] = {
     {"users", ResourceType::user, read_users, write_users},
     {"acls", ResourceType::acl, read_acls, write_acls},
     {"quotas", ResourceType::quota, read_quotas, write_quotas},
-    {"schemas", ResourceType::schema, read_schemas, write_schemas}};
+    {"schemas", ResourceType::schema, read_schemas, write_schemas},
+    {"connectors", ResourceType::connector, read_connectors, write_connectors}};
 
 } // namespace
 

@@ -61,6 +61,30 @@ api::Approval connectors_approval(const fs::path& data_dir) {
     return {ApprovalKind::connectors, data_dir, kafka_connect::default_config_topic};
 }
 
+api::Approval declared_connector_approval(const fs::path& document, const api::ConnectorSpec& connector) {
+    // With the separators escaped, different configurations cannot give the same text.
+    const auto escaped = [](std::string_view text) {
+        std::string result;
+        for (const char c : text) result.append(std::string_view(" =$\\").find(c) != text.npos, '\\') += c;
+        return result;
+    };
+    std::string value = escaped(connector.name);
+    for (const auto& [key, setting] : connector.config)
+        value += fmt::format(" {}={}", escaped(key), escaped(setting));
+    for (const auto& [key, variable] : connector.config_env)
+        value += fmt::format(" {}=${}", escaped(key), variable);
+    std::error_code error;
+    return {ApprovalKind::declared_connector, fs::absolute(document, error).parent_path(), value};
+}
+
+std::vector<api::Approval> declared_connector_approvals(const fs::path& document) {
+    std::vector<api::Approval> approvals;
+    if (const auto loaded = load_cluster_document(document); loaded && loaded->resources.connectors)
+        for (const api::ConnectorSpec& connector : *loaded->resources.connectors)
+            approvals.push_back(declared_connector_approval(document, connector));
+    return approvals;
+}
+
 base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, const ApprovalStore& store) {
     std::vector<api::Approval> links;
     if (folder.empty()) return links;
@@ -113,8 +137,8 @@ scan_cluster(const fs::path& document, const fs::path& data_dir, const ApprovalS
     const auto links = find_symlinks(data_dir, store);
     if (!links) return links.error();
     std::vector<api::ApprovalStatus> found;
-    for (const auto& approvals :
-         {monitoring_approvals(data_dir), layout_approvals(document, data_dir), *links})
+    for (const auto& approvals : {monitoring_approvals(data_dir), layout_approvals(document, data_dir),
+                                  declared_connector_approvals(document), *links})
         for (const api::Approval& approval : approvals)
             if (std::ranges::count(found, approval, &api::ApprovalStatus::approval) == 0)
                 found.push_back(store.status_of(approval));

@@ -2,6 +2,7 @@
 // folder. Source: decision 0053.
 #pragma once
 
+#include "api/commands/resource_commands.h"
 #include "api/rows/listeners.h"
 #include "session/local/security/approval_store.h"
 
@@ -11,6 +12,11 @@ namespace local {
 
 api::Approval reach_approval(const std::filesystem::path& data_dir, api::ListenerReach reach);
 api::Approval connectors_approval(const std::filesystem::path& data_dir);
+/// It belongs to the document's folder, so it also covers a temporary cluster that `run` makes from it.
+api::Approval declared_connector_approval(const std::filesystem::path& document,
+                                          const api::ConnectorSpec& connector);
+/// Returns one for each declared connector, or none if the document cannot be loaded.
+std::vector<api::Approval> declared_connector_approvals(const std::filesystem::path& document);
 
 /// Lists the symbolic links below `folder`, following only the approved ones. Riparium creates none. A
 /// NAME.data that is itself a link is listed too. Fails if a subfolder can be entered but not listed, as it

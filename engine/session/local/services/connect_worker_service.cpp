@@ -8,8 +8,9 @@ namespace local {
 
 ConnectWorkerService::ConnectWorkerService(ClusterContext& cluster, const ClusterApprovals& approvals,
                                            const AccountService& account,
-                                           const SchemaRegistryService& registry)
-    : cluster_(cluster), approvals_(approvals), account_(account), registry_(registry),
+                                           const SchemaRegistryService& registry,
+                                           const DeclaredConnectorService& declared)
+    : cluster_(cluster), approvals_(approvals), account_(account), registry_(registry), declared_(declared),
       rest_(cluster.control, [this] { return running_default_workers(); }) {}
 
 void ConnectWorkerService::register_commands(router::CommandRouter& router) {
@@ -177,6 +178,8 @@ void ConnectWorkerService::update_row() {
                      cluster_.row.default_port.listening, row);
     else
         rest_.close();
+    if (row.problem.empty() && row.state == api::ConnectRow::State::running)
+        row.problem = declared_.problem();
     row.connectors = cluster_.row.connect.connectors;
     row.failing_connectors = cluster_.row.connect.failing_connectors;
     cluster_.row.connect = std::move(row);

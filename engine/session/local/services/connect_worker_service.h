@@ -5,6 +5,7 @@
 #include "services/kafka_connect/workers/worker_pool.h"
 #include "session/local/connect/rest_endpoint.h"
 #include "session/local/connect/worker_access.h"
+#include "session/local/services/declared_connector_service.h"
 #include "session/local/services/schema_registry_service.h"
 
 namespace local {
@@ -12,7 +13,8 @@ namespace local {
 class ConnectWorkerService final : public ClusterService {
 public:
     ConnectWorkerService(ClusterContext& cluster, const ClusterApprovals& approvals,
-                         const AccountService& account, const SchemaRegistryService& registry);
+                         const AccountService& account, const SchemaRegistryService& registry,
+                         const DeclaredConnectorService& declared);
 
     void register_commands(router::CommandRouter& router) override;
     base::Result<> prepare() override;
@@ -44,6 +46,7 @@ private:
     const ClusterApprovals& approvals_;
     const AccountService& account_;
     const SchemaRegistryService& registry_;
+    const DeclaredConnectorService& declared_;
     const api::ConnectProperties user_environment_ = components::current_environment();
     std::optional<std::int32_t> choice_for_next_start_;
     bool active_ = false; ///< From start() until drain().

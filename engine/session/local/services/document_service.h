@@ -4,13 +4,14 @@
 // Source: decision 0071.
 
 #include "api/commands/resource_commands.h"
-#include "session/local/cluster_context.h"
+#include "session/local/services/declared_connector_service.h"
 
 namespace local {
 
 class DocumentService final : public ClusterService {
 public:
-    explicit DocumentService(ClusterContext& cluster) : cluster_(cluster) {}
+    DocumentService(ClusterContext& cluster, DeclaredConnectorService& connectors)
+        : cluster_(cluster), connectors_(connectors) {}
 
     void register_commands(router::CommandRouter& router) override;
     /// Reads and checks the document, so that an invalid one fails before any node starts.
@@ -20,6 +21,7 @@ public:
 
 private:
     ClusterContext& cluster_;
+    DeclaredConnectorService& connectors_;
     api::ClusterResources resources_; ///< Held from prepare() to apply().
 };
 

@@ -54,6 +54,8 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
             field.fail("the declared schemas need the registry. Remove this key or the schemas.");
         document.layout->schema_registry = true;
     }
+    if (document.layout && document.resources.connectors && !document.resources.connectors->empty())
+        document.layout->connect_workers = std::max(document.layout->connect_workers, 1);
     if (needs_layout && !document.layout)
         root["azs"].fail(
             "this key is missing. To start a cluster, the file needs a name, and azs or a preset "
@@ -171,6 +173,10 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     if (resources.users)
         for (api::UserSpec& user : *resources.users)
             if (const char* password = std::getenv(user.password_env.c_str())) user.password = password;
+    if (resources.connectors)
+        for (api::ConnectorSpec& spec : *resources.connectors)
+            for (const auto& [key, variable] : spec.config_env)
+                if (const char* secret = std::getenv(variable.c_str())) spec.secrets[key] = secret;
     return document;
 }
 

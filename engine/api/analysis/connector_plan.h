@@ -1,0 +1,19 @@
+#pragma once
+// Compares the connectors that a document declares with those of a cluster. Pure; any thread.
+
+#include "api/commands/connector_status.h"
+#include "api/commands/resource_commands.h"
+
+namespace api {
+
+/// Returns the connectors that a document can declare, which excludes those of MSK Connect. Each secret gets
+/// an environment variable that is named after the connector and the key.
+std::vector<ConnectorSpec> connector_specs_of(const std::vector<ConnectorStatus>& connectors);
+
+/// Returns the steps that make `current` match `desired`. A declared configuration replaces the whole current
+/// one. Masked values cannot be compared, so they count as unchanged. No step contains a secret.
+/// REQUIRES: desired.connectors is set.
+std::vector<ResourceChange> plan_connectors(const std::vector<ConnectorStatus>& current,
+                                            const ClusterResources& desired, bool prune);
+
+} // namespace api
