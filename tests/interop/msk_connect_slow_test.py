@@ -195,6 +195,12 @@ class FileSink(WithAccount):
         self.assertEqual(len(self.worker_pids(arn)), 1)
         self.ctl('az', 'cut', 'use1-az2')
         eventually(lambda: 'use1-az2' in str(settled(self.client, arn).get('stateDescription')), 'the AZ takes its worker with it')
+        self.ctl('az', 'heal', 'use1-az2')
+        self.assert_delivers()
+        self.account.active(self.cluster)
+        self.account.kafka.delete_cluster(ClusterArn=self.cluster)
+        eventually(lambda: settled(self.client, arn)['connectorState'] == 'FAILED', 'it fails without its cluster')
+        msk_connect.delete_connector(self.client, arn)
 
     def test_a_failed_connector_delivers_its_logs_to_all_destinations(self):
         self.s3.create_bucket(Bucket='lake')

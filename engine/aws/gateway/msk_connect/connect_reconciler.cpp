@@ -30,6 +30,9 @@ Problem missing_approval(const std::filesystem::path& account) {
 
 } // namespace
 
+ConnectReconciler::ConnectReconciler(AwsGateway& gateway)
+    : gateway_(gateway), plugins_(gateway), fast_poll_timer_(gateway.loop()) {}
+
 void ConnectReconciler::reconcile() {
     plugins_.reconcile();
     auto& connectors = gateway_.store().connect.connectors;
@@ -75,6 +78,12 @@ void ConnectReconciler::poll(const std::string& cluster_arn) {
         });
 }
 
+void ConnectReconciler::poll_soon(const std::string& cluster_arn) {
+    constexpr std::chrono::milliseconds delay{200};
+    polls_[cluster_arn].due = gateway_.clock().now() + delay;
+    fast_poll_timer_.set_after(delay, [this] { gateway_.schedule_reconcile(); });
+}
+
 void ConnectReconciler::on_polled(const std::string& cluster_arn, const api::ResponseBody& groups,
                                   const api::ResponseBody& connectors) {
     polls_[cluster_arn].is_pending = false;
@@ -100,6 +109,7 @@ void ConnectReconciler::on_polled(const std::string& cluster_arn, const api::Res
     const Problem unapproved = missing_approval(gateway_.options().folder);
     for (auto& [arn, seen] : observations) {
         seen.suspension = unapproved;
+        if (stored.at(arn).phase == ConnectorPhase::creating && !unapproved) poll_soon(cluster_arn);
         publish(stored.at(arn), seen);
         step(stored.at(arn), std::move(seen));
     }

@@ -6,12 +6,13 @@
 #include "aws/gateway/msk_connect/lifecycle.h"
 #include "aws/gateway/msk_connect/plugin_reconciler.h"
 #include "aws/gateway/msk_connect/worker_log_delivery.h"
+#include "io/net/loop.h"
 
 namespace gateway::msk_connect {
 
 class ConnectReconciler {
 public:
-    explicit ConnectReconciler(AwsGateway& gateway) : gateway_(gateway), plugins_(gateway) {}
+    explicit ConnectReconciler(AwsGateway& gateway);
 
     /// Call it after each change of the store, and at least once a second. It does not block.
     void reconcile();
@@ -32,6 +33,7 @@ private:
     };
 
     void poll(const std::string& cluster_arn);
+    void poll_soon(const std::string& cluster_arn);
     void on_polled(const std::string& cluster_arn, const api::ResponseBody& groups,
                    const api::ResponseBody& connectors);
     /// May erase the connector from the store.
@@ -42,6 +44,7 @@ private:
 
     AwsGateway& gateway_;
     PluginReconciler plugins_;
+    net::Timer fast_poll_timer_;
     std::map<std::string, Run> runs_;   ///< By the connector's ARN.
     std::map<std::string, Poll> polls_; ///< By the cluster's ARN.
 };
