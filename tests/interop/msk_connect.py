@@ -1,7 +1,6 @@
 """Helpers for the tests of MSK Connect."""
 import base64
 import json
-import select
 import time
 
 import aws
@@ -13,11 +12,10 @@ WAIT_SECONDS = 400
 
 
 def eventually(probe, what):
-    """Like raw_client.until(), but it waits longer, and backs off to leave the CPU to the workers."""
+    """Like raw_client.until(), but it waits longer."""
     start = time.monotonic()
     while not (found := probe()):
-        assert (elapsed := time.monotonic() - start) < WAIT_SECONDS, f'never: {what}'
-        select.select([], [], [], min(1, elapsed / 4))
+        assert time.monotonic() - start < WAIT_SECONDS, f'never: {what}'
     return found
 
 
