@@ -1,6 +1,7 @@
 #include "session/local/cluster_context.h"
 
 #include "kafka/metadata/controller/controller.h"
+#include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"
 #include "session/router/capabilities.h"
 
@@ -49,6 +50,8 @@ base::Result<> ClusterContext::change_layout(const std::function<void(api::Clust
     if (fleet && row.state != api::ClusterState::running)
         return base::Error(kafka::ErrorCode::operation_not_attempted,
                            "The cluster is starting or stopping. Try again in a moment.");
+    // A link would redirect the lock files, and any approval that the caller grants.
+    if (auto safe = fleet ? base::Result<>() : check_symlinks(data_dir.path()); !safe) return safe;
     if (!fleet && !options.document.empty() && !is_hand_written(options.document)) {
         auto stored = load_document(options.document);
         if (!stored) return stored.error();

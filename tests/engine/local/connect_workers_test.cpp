@@ -60,6 +60,22 @@ private slots:
         QVERIFY(problem_of(watch, "").contains(u"not installed"));
     }
 
+    void a_crafted_folder_gets_no_approval() {
+        namespace fs = std::filesystem;
+        local::EmbeddedOptions options;
+        options.data_dir = dir_.path().toStdString() + "/crafted";
+        fs::create_directories(options.data_dir / "hidden/__riparium_connect_configs-0");
+        fs::create_symlink("elsewhere", options.data_dir / "link");
+        auto layout = *api::preset("single");
+        layout.connect_workers = 1;
+        local::EmbeddedCluster session(layout, options);
+        Watcher watch(session);
+        QVERIFY(watch.ask(api::EnableConnect{1}).is<api::Failed>());
+        fs::remove(options.data_dir / "link");
+        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+        QVERIFY(problem_of(watch, "").contains(u"not approved"));
+    }
+
     void workers_do_not_run_while_containers_need_no_credentials() {
         api::ListenerPlan plan{.scram = true, .reach = api::ListenerReach::network};
         QVERIFY(local::check_worker_exposure(plan, {}));

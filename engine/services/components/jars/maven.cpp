@@ -82,6 +82,8 @@ base::Result<std::vector<fs::path>> resolve_with_maven(const MavenRequest& reque
                                                        const std::stop_token& stop) {
     fs::remove_all(work);
     append_to_file(work / "pom.xml", pom_of(request));
+    // Maven takes JVM options from the nearest .mvn folder, which could be another user's /tmp/.mvn.
+    fs::create_directory(work / ".mvn");
     // --update-snapshots also retries the files whose download failed earlier.
     CommandLine command{{"mvn", "--batch-mode", "--strict-checksums", "--update-snapshots", "--log-file",
                          "log", "dependency:build-classpath", "-DincludeScope=runtime",

@@ -27,14 +27,15 @@ base::Result<std::string> plugin_path_entry(const std::filesystem::path& plugin,
 
 } // namespace
 
-void WorkerLauncher::refresh_installation() {
+void WorkerLauncher::refresh_installation(const std::stop_token& stop) {
     const base::Instant now = base::SystemClock().now();
     std::string revision = installation_revision(cache_);
     if (revision == revision_ && (installation_ || now < next_attempt_)) return;
     close_installation();
     revision_ = std::move(revision);
     next_attempt_ = now + std::chrono::seconds(5); // The user may install Java.
-    installation_ = open_installation(cache_);
+    installation_ = open_installation(cache_, stop);
+    if (stop.stop_requested()) revision_.reset();
     if (installation_) archive_.emplace(*installation_);
 }
 
@@ -45,8 +46,8 @@ void WorkerLauncher::close_installation() {
 }
 
 base::Result<WorkerConfig> WorkerLauncher::configure(const api::WorkerGroupSpec& spec,
-                                                     const KafkaAccess& access) {
-    refresh_installation();
+                                                     const KafkaAccess& access, const std::stop_token& stop) {
+    refresh_installation(stop);
     if (!installation_) return installation_.error();
     WorkerConfig config{spec.name,
                         spec.mcus,

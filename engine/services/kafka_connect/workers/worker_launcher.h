@@ -16,7 +16,8 @@ public:
         : cache_(std::move(cache)), folder_(std::move(folder)), log_(log) {}
 
     /// Opens the installation again if it has changed. Fails as open_installation() does.
-    base::Result<WorkerConfig> configure(const api::WorkerGroupSpec& spec, const KafkaAccess& access);
+    base::Result<WorkerConfig> configure(const api::WorkerGroupSpec& spec, const KafkaAccess& access,
+                                         const std::stop_token& stop);
     /// Lets the user remove the installation.
     void close_installation();
 
@@ -28,7 +29,7 @@ public:
     void on_running(const WorkerProcess& worker);
 
 private:
-    void refresh_installation();
+    void refresh_installation(const std::stop_token& stop);
 
     const std::filesystem::path cache_, folder_;
     WorkerLog& log_;

@@ -17,6 +17,7 @@ public:
     std::vector<api::WorkerLogEvent> read(std::span<const std::string> lines);
     /// After a fatal error, Connect's shutdown hook waits over a minute for the thread that called exit().
     bool has_fatal_error() const { return fatal_error_; }
+    void clear_fatal_error() { fatal_error_ = false; }
     /// Returns the cause and the next step, and forgets the run. `event` is such as "exited with code 3".
     std::string explain_exit(std::string_view event);
 

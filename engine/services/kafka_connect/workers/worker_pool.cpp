@@ -60,6 +60,8 @@ struct WorkerPool::State {
     PoolPlan latest_plan{};
     std::uint64_t latest_version = 0;
     PoolStatus status{};
+    /// Interrupts the current pass, which may be compiling the worker or waiting for another installation.
+    std::stop_source pass{};
 
     std::jthread thread{}; ///< Last, so that it is joined first.
 
@@ -69,6 +71,7 @@ struct WorkerPool::State {
         while (!stop.stop_requested()) {
             const PoolPlan plan = latest_plan;
             const std::uint64_t version = latest_version;
+            pass = {};
             lock.unlock();
             PoolStatus next = reconcile(plan);
             next.version = version;
@@ -76,6 +79,7 @@ struct WorkerPool::State {
             for (const api::WorkerGroupStatus& group : next.groups)
                 for (const api::WorkerStatus& worker : group.workers) settled &= !is_in_transition(worker);
             lock.lock();
+            if (pass.stop_requested()) continue;
             status = std::move(next);
             on_status();
             changed.wait_for(lock, stop, std::chrono::milliseconds(settled ? 2000 : 100),
@@ -100,7 +104,8 @@ struct WorkerPool::State {
     void reconcile_planned(WorkerGroup& group, const GroupPlan& plan, const std::vector<WorkerZone>& zones,
                            PoolStatus& next) {
         const api::WorkerGroupSpec& spec = plan.spec;
-        const auto config = plan.access ? launcher.configure(spec, *plan.access) : plan.access.error();
+        const auto config =
+            plan.access ? launcher.configure(spec, *plan.access, pass.get_token()) : plan.access.error();
         next.groups.push_back({spec.name, spec.connector_arn,
                                group.reconcile(spec, config ? &*config : nullptr, zones),
                                config ? "" : config.error().detail});
@@ -119,6 +124,7 @@ WorkerPool::~WorkerPool() = default;
 
 std::uint64_t WorkerPool::update(PoolPlan plan) {
     const std::lock_guard lock(state_->mutex);
+    if (plan.groups.empty() && !state_->latest_plan.groups.empty()) state_->pass.request_stop();
     state_->latest_plan = std::move(plan);
     state_->changed.notify_all();
     return ++state_->latest_version;

@@ -33,7 +33,7 @@ base::Result<> WorkerProcess::start(const std::string& sharing_option) {
     program.on_output = [this](std::span<const std::string> lines) {
         for (api::WorkerLogEvent& event : reader_.read(lines)) append_to_log(std::move(event));
     };
-    program.has_failed = [this] { return reader_.has_fatal_error(); };
+    program.has_failed = [this] { return has_failed(); };
     program.explain_exit = [this](std::string_view event) { return explain_exit(event); };
     supervisor_.emplace(std::move(program));
     return {};
@@ -72,6 +72,14 @@ bool WorkerProcess::is_ready() {
     const auto response = http::fetch(request);
     next_health_check_ = clock.now() + std::chrono::milliseconds(150);
     return response && response->status == 200;
+}
+
+/// A record that is quoted in the log can imitate a fatal error, so the health check must confirm it.
+bool WorkerProcess::has_failed() {
+    if (!reader_.has_fatal_error()) return false;
+    next_health_check_ = {};
+    if (is_ready()) reader_.clear_fatal_error();
+    return reader_.has_fatal_error();
 }
 
 void WorkerProcess::append_to_log(api::WorkerLogEvent event) {

@@ -29,6 +29,7 @@ public:
 private:
     // These run on the supervisor's thread.
     bool is_ready();
+    bool has_failed();
     void append_to_log(api::WorkerLogEvent event);
     std::string explain_exit(std::string_view event);
 

@@ -5,6 +5,18 @@
 #include "session/local/security/approval_scan.h"
 
 namespace local {
+namespace {
+
+/// A new topic adopts a log without a topic ID, which a crafted folder can contain. Errors count as true.
+bool has_config_topic_files(const std::filesystem::path& data_dir) {
+    std::error_code error;
+    for (std::filesystem::recursive_directory_iterator at(data_dir, error), end; !error && at != end;
+         at.increment(error))
+        if (at->path().filename().native().starts_with(kafka_connect::default_config_topic)) return true;
+    return static_cast<bool>(error);
+}
+
+} // namespace
 
 ConnectWorkerService::ConnectWorkerService(ClusterContext& cluster, const ClusterApprovals& approvals,
                                            const AccountService& account,
@@ -88,7 +100,8 @@ void ConnectWorkerService::start() {
     active_ = true;
     approved_ = false;
     // Without the topic, the folder holds no connectors that somebody else could have put there.
-    if (wants_default_group() && !cluster_.state.topic_row(kafka_connect::default_config_topic))
+    if (wants_default_group() && !cluster_.state.topic_row(kafka_connect::default_config_topic) &&
+        !has_config_topic_files(cluster_.data_dir.path()))
         approvals_.approve(connectors_approval(cluster_.data_dir.path()));
     submit_plan();
     publish();
