@@ -1791,6 +1791,10 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cho phép tài khoản quản lý cụm trong thư mục này</translation>
     </message>
     <message>
+        <source>Run this connector, which can read and write your files</source>
+        <translation>Chạy connector này; nó có thể đọc và ghi tệp của bạn</translation>
+    </message>
+    <message>
         <source>Run the connectors in this topic, which can read your files and run code</source>
         <translation>Chạy các connector trong topic này; chúng có thể đọc tệp của bạn và chạy mã</translation>
     </message>
@@ -3340,8 +3344,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Chỉ các broker khác nhau</translation>
     </message>
     <message>
-        <source>Brokers, topics with their configuration, users, ACLs, quotas and schemas are compared. Records and passwords are not.</source>
-        <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL, quota và schema. Không so sánh bản ghi và mật khẩu.</translation>
+        <source>Brokers, topics with their configuration, users, ACLs, quotas, schemas and connectors are compared. Records and passwords are not.</source>
+        <translation>So sánh broker, topic cùng cấu hình, người dùng, ACL, quota, schema và connector. Không so sánh bản ghi và mật khẩu.</translation>
     </message>
     <message>
         <source>Schemas</source>
@@ -7269,8 +7273,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Không lưu được tài liệu: %1</translation>
     </message>
     <message>
-        <source>The document declares the cluster&apos;s AZs, topics, users, ACLs, quotas and schemas, so that you can keep them in version control. It contains no records and no passwords.</source>
-        <translation>Tài liệu khai báo AZ, topic, người dùng, ACL, quota và schema của cụm để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
+        <source>The document declares the cluster&apos;s AZs, topics, users, ACLs, quotas, schemas and connectors, so that you can keep them in version control. It contains no records and no passwords.</source>
+        <translation>Tài liệu khai báo AZ, topic, người dùng, ACL, quota, schema và connector của cụm để bạn lưu trong hệ thống quản lý phiên bản. Tài liệu không chứa bản ghi và mật khẩu.</translation>
     </message>
 </context>
 <context>

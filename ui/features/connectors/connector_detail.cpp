@@ -201,8 +201,10 @@ void ConnectorDetail::showMenu() {
 
 void ConnectorDetail::control(const api::ConnectorStatus& connector, Action action) {
     banner_->progress(tr("Waiting for Kafka Connect…"));
-    controlConnector(cluster_, connector, action, this, [this](const QString& failure) {
-        failure.isEmpty() ? banner_->hide() : banner_->showMessage(Banner::Kind::bad, failure);
+    controlConnector(cluster_, connector, action, this, [this, ref = connector.ref](const QString& failure) {
+        // The user may have selected another connector by now.
+        const QString message = ref == connector_.ref ? failure : u"%1: %2"_s.arg(qt(ref.name), failure);
+        failure.isEmpty() ? banner_->hide() : banner_->showMessage(Banner::Kind::bad, message);
         emit changed();
     });
 }

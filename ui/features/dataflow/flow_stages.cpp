@@ -2,6 +2,7 @@
 
 #include "api/commands/connector_status.h"
 #include "ui/core/style/format.h"
+#include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_text.h"
 #include "ui/features/msk/replicator_dialog.h"
 #include "ui/features/pipelines/pipeline.h"
@@ -147,7 +148,8 @@ FlowStage connectorStage(const api::ConnectorStatus& connector) {
     // The default client IDs are from KIP-411.
     stage.clientIds << u"connector-producer-"_s + name << u"connector-consumer-"_s + name
                     << u"connector-dlq-producer-"_s + name
-                    << firstSetting(connector, "producer.override.client.id consumer.override.client.id");
+                    << settingOf(connector.config, "producer.override.client.id")
+                    << settingOf(connector.config, "consumer.override.client.id");
     if (const QString prefix = firstSetting(connector, "topic.prefix database.server.name");
         !prefix.isEmpty()) {
         stage.clientIds << prefix + u"-schemahistory"_s; // Debezium's own clients.

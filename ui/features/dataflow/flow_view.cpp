@@ -3,7 +3,6 @@
 #include <QApplication>
 #include <QKeyEvent>
 #include <QScrollBar>
-#include <QTextDocument>
 #include <QToolTip>
 #include <algorithm>
 #include <cmath>
@@ -175,9 +174,7 @@ bool FlowView::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QGraphicsView::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const FlowNode* node = graph_.find(nodeAt(help->pos()));
-    QToolTip::showText(
-        help->globalPos(),
-        node ? Qt::convertFromPlainText(describeNode(graph_, *node), Qt::WhiteSpaceNormal) : QString(), this);
+    QToolTip::showText(help->globalPos(), node ? describeNode(graph_, *node) : QString(), this);
     return true;
 }
 

@@ -30,10 +30,10 @@ constexpr int allResourceTypes = 100;
 CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidget* parent)
     : QDialog(parent), host_(std::move(host)) {
     setWindowTitle(tr("Compare"));
-    QVBoxLayout* column =
-        beginDialog(this, tr("Compare clusters and documents"),
-                    tr("Brokers, topics with their configuration, users, ACLs, quotas and schemas "
-                       "are compared. Records and passwords are not."));
+    QVBoxLayout* column = beginDialog(
+        this, tr("Compare clusters and documents"),
+        tr("Brokers, topics with their configuration, users, ACLs, quotas, schemas and connectors "
+           "are compared. Records and passwords are not."));
     column->addLayout(makePickerRow());
     column->addLayout(makeFilterRow());
     column->addWidget(table_ = new ChangeTable(ChangeMode::comparison, this), 1);

@@ -19,8 +19,8 @@ ExportDialog::ExportDialog(ClusterContext& cluster, MigrationPort port, QWidget*
     setWindowTitle(tr("Export document"));
     QVBoxLayout* column = beginDialog(
         this, tr("Export %1 as a document").arg(cluster.name()),
-        tr("The document declares the cluster's AZs, topics, users, ACLs, quotas and schemas, so that you "
-           "can keep them in version control. It contains no records and no passwords."));
+        tr("The document declares the cluster's AZs, topics, users, ACLs, quotas, schemas and connectors, "
+           "so that you can keep them in version control. It contains no records and no passwords."));
     column->addWidget(banner_ = makePlainBanner(this));
     column->addWidget(contents_ = makePlainLabel("contents", style::Tone::normal, this));
     column->addWidget(notes_ = new NotesView(tr("Warnings and notes"), 6, this));

@@ -13,7 +13,7 @@ namespace ui {
 /// Whether changes are the steps of a plan, or the differences between a left and a right side.
 enum class ChangeMode { plan, comparison };
 
-/// "Topic", "User", "ACL", "Quota" or "Schema".
+/// "Topic", "User", "ACL", "Quota", "Schema" or "Connector".
 QString resourceTypeName(api::ResourceType type);
 /// "4 topics, 2 users, 6 ACLs, 1 quota". A list that is unset is left out.
 QString resourceCountsText(const api::ClusterResources& resources);

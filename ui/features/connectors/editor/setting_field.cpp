@@ -72,8 +72,7 @@ void SettingField::set(const api::ConnectorConfigKey& key, const QString& text) 
     name_->setText(key.required ? label_ + u" *"_s : label_);
     static const QRegularExpression markup(u"</?(?:code|p|br|b|i|em|ul|li|a)\\b[^<>]*>"_s);
     setOptionalText(help_, qt(key.documentation).remove(markup).simplified());
-    edit_->setToolTip(help_->text().isEmpty() ? QString()
-                                              : u"<p>%1</p>"_s.arg(help_->text().toHtmlEscaped()));
+    edit_->setToolTip(help_->text());
     setOptionalText(error_, toStringList(key.errors).join(u'\n'));
     edit_->setAccessibleDescription(key.errors.empty() ? help_->text() : error_->text());
     if (edit_->property("invalid").toBool() == key.errors.empty())
