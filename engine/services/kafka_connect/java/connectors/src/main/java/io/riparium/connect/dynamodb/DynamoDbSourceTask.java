@@ -5,6 +5,7 @@ import io.riparium.connect.common.ShardReader;
 import io.riparium.connect.common.SourceReader;
 import io.riparium.connect.common.Topics;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -50,6 +51,8 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
         boolean hasSnapshot = !settings.is(MODE, "CDC");
         var shards = new StreamShards(streams, table.latestStreamArn(), events, limit("dynamodb.cdc.max.poll.records"),
             () -> hasSnapshot ? snapshot.coveredUntilMs() : 0);
+        var partitions = shards.shards().stream().map(shard -> shards.partition(shard.id())).toList();
+        if (offsets.offsets(partitions).values().stream().anyMatch(Objects::nonNull)) snapshot.onStreamResumed();
         var changes = new ShardReader(shards, offsets, settings.getLong("poll.linger.ms"));
         return () -> hasSnapshot && !snapshot.isDone() ? snapshot.read() : changes.read();
     }

@@ -27,6 +27,7 @@ final class SnapshotReader implements SourceReader {
     private Map<String, AttributeValue> lastKey;
     private boolean hasOffset;
     private boolean isDone;
+    private boolean keepsChanges;
 
     SnapshotReader(DynamoDbClient client, ChangeEvents events, int limit, OffsetStorageReader offsets) {
         this.client = client;
@@ -37,6 +38,7 @@ final class SnapshotReader implements SourceReader {
         startMs = Offsets.number(offset, "start_ms", System.currentTimeMillis());
         hasOffset = offset != null;
         isDone = hasOffset && Boolean.TRUE.equals(offset.get("done"));
+        keepsChanges = hasOffset && Boolean.TRUE.equals(offset.get("keeps_changes"));
         if (hasOffset && !isDone) {
             lastKey = new HashMap<>();
             events.keyNames().forEach(name -> lastKey.put(name, parseKey(String.valueOf(offset.get("key." + name)))));
@@ -47,9 +49,17 @@ final class SnapshotReader implements SourceReader {
         return isDone;
     }
 
+    /**
+     * Call this if the stream was read before. An empty snapshot stores no offset, so a restart repeats it. The new one
+     * cannot replace any change, because it does not show which of the items sent earlier were deleted.
+     */
+    void onStreamResumed() {
+        keepsChanges |= !hasOffset;
+    }
+
     /** Returns a time before which all changes are part of the snapshot. An empty snapshot stores no time. */
     long coveredUntilMs() {
-        return hasOffset ? startMs - CLOCK_MARGIN_MS : 0;
+        return hasOffset && !keepsChanges ? startMs - CLOCK_MARGIN_MS : 0;
     }
 
     @Override
@@ -63,6 +73,7 @@ final class SnapshotReader implements SourceReader {
         for (Map<String, AttributeValue> item : page.items()) {
             boolean isLast = isDone && records.size() + 1 == page.items().size();
             Map<String, Object> offset = new HashMap<>(Map.of("start_ms", startMs, "done", isLast));
+            if (keepsChanges) offset.put("keeps_changes", true);
             events.keyNames().forEach(name -> offset.put("key." + name, formatKey(item.get(name))));
             var change = new ChangeEvents.Change("r", item, Map.of(), item, startMs);
             records.add(events.toRecord(partition, offset, change));
