@@ -69,7 +69,7 @@ class HttpSinksTest {
 
     @Test
     void aRetrySendsOnlyWhatWasNotAccepted() {
-        start(new HttpSinkTask(), "http.api.url=URL/${topic} behavior.on.null.values=delete",
+        start(new HttpSinkTask(), "http.api.url=URL/${topic} behavior.on.null.values=delete retry.backoff.ms=1",
             "200", "503", "200", "200");
         List<SinkRecord> records = records("a", "b", null);
         assertThrows(RetriableException.class, () -> task.put(records));
@@ -79,11 +79,19 @@ class HttpSinksTest {
 
     @Test
     void exhaustedRetriesFailTheTaskAndSkipNothing() {
-        start(new HttpSinkTask(), "http.api.url=URL/hunter2 max.retries=1", "503", "503");
+        start(new HttpSinkTask(), "http.api.url=URL/hunter2 max.retries=1 retry.backoff.ms=1", "503", "503");
         assertThrows(RetriableException.class, () -> task.put(records("a")));
         var error = assertThrows(ConnectException.class, () -> task.put(records("a")));
         assertFalse(error instanceof RetriableException || error.getMessage().contains("hunter2"));
         assertEquals(List.of(), rejected);
+    }
+
+    @Test
+    void aRedeliveryDuringTheBackoffIsNotARetry() {
+        start(new HttpSinkTask(), "http.api.url=URL/ max.retries=1 retry.backoff.ms=3600000", "503", "503");
+        List<SinkRecord> records = records("a");
+        for (int i = 0; i < 3; i++) assertThrows(RetriableException.class, () -> task.put(records));
+        assertEquals(1, requests.size());
     }
 
     @Test

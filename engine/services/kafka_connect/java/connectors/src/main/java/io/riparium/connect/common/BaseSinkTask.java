@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -19,6 +20,7 @@ import org.apache.kafka.connect.sink.SinkTask;
  */
 public abstract class BaseSinkTask extends SinkTask {
     private static final long MAX_BACKOFF_MS = 30_000;
+    private static final long MAX_SLEEP_MS = 250;
 
     /** The backoff doubles with each retry. A negative {@code maxRetries} means no limit. */
     public record RetryPolicy(int maxRetries, long backoffMs) {}
@@ -29,6 +31,8 @@ public abstract class BaseSinkTask extends SinkTask {
     /** After a RetriableException, Connect delivers the same objects again. */
     private final Set<SinkRecord> completed = Collections.newSetFromMap(new IdentityHashMap<>());
     private int retries;
+    private RetriableException lastError;
+    private long retryDueMs;
 
     protected BaseSinkTask(Options options) {
         this.options = options;
@@ -61,6 +65,7 @@ public abstract class BaseSinkTask extends SinkTask {
 
     @Override
     public final void put(Collection<SinkRecord> records) {
+        if (lastError != null) awaitRetry();
         try {
             write(records.stream().filter(record -> !completed.contains(record)).toList());
         } catch (RetriableException e) {
@@ -70,7 +75,10 @@ public abstract class BaseSinkTask extends SinkTask {
                     + " retries are used up.");
             }
             double backoffMs = Math.min(policy.backoffMs * Math.pow(2, retries++), MAX_BACKOFF_MS);
-            context.timeout(Math.max(policy.backoffMs, (long) backoffMs));
+            long delayMs = Math.max(policy.backoffMs, (long) backoffMs);
+            context.timeout(delayMs);
+            retryDueMs = Time.SYSTEM.hiResClockMs() + delayMs;
+            lastError = e;
             notice.set("Retry " + retries + ": " + e.getMessage());
             throw e;
         }
@@ -100,5 +108,16 @@ public abstract class BaseSinkTask extends SinkTask {
         }
         reporter.report(record, new DataException(message));
         complete(record);
+    }
+
+    /** Connect ends its wait at every offset commit (WorkerSinkTask.poll), which must not use up a retry. */
+    private void awaitRetry() {
+        long remainingMs = retryDueMs - Time.SYSTEM.hiResClockMs();
+        if (remainingMs > MAX_SLEEP_MS) {
+            context.timeout(remainingMs);
+            throw lastError;
+        }
+        if (remainingMs > 0) Time.SYSTEM.sleep(remainingMs);
+        lastError = null;
     }
 }
