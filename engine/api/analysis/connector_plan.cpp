@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cctype>
 #include <fmt/format.h>
+#include <set>
 
 namespace api {
 namespace {
@@ -13,10 +14,13 @@ bool is_declarable_connector(const ConnectorStatus& connector) {
     return connector.ref.group.empty() && connector.arn.empty();
 }
 
-std::string connector_secret_variable(const std::string& connector, const std::string& key) {
+/// Connectors such as a-b and a_b must not share a variable, or one would get the password of the other.
+std::string connector_secret_variable(const std::string& connector, const std::string& key,
+                                      std::set<std::string>& taken) {
     std::string name = fmt::format("CONNECTOR_{}_{}", connector, key);
     for (char& c : name)
         c = std::isalnum(static_cast<unsigned char>(c)) ? static_cast<char>(std::toupper(c)) : '_';
+    while (!taken.insert(name).second) name += fmt::format("_{}", taken.size() + 1);
     return name;
 }
 
@@ -26,7 +30,7 @@ std::vector<FieldChange> changed_connector_fields(ConnectProperties current, con
         const auto old = current.extract(key);
         if (!old)
             fields.push_back({key, std::nullopt, value});
-        else if (old.mapped() != value && old.mapped() != masked_secret)
+        else if (old.mapped() != value) // A masked value may differ, so it is written again.
             fields.push_back({key, old.mapped(), value});
     }
     for (const auto& [key, variable] : spec.config_env) {
@@ -47,13 +51,14 @@ std::vector<FieldChange> changed_connector_fields(ConnectProperties current, con
 
 std::vector<ConnectorSpec> connector_specs_of(const std::vector<ConnectorStatus>& connectors) {
     std::vector<ConnectorSpec> specs;
+    std::set<std::string> variables;
     for (const ConnectorStatus& connector : connectors) {
         if (!is_declarable_connector(connector)) continue;
         ConnectorSpec& spec = specs.emplace_back();
         spec.name = connector.ref.name;
         for (const auto& [key, value] : connector.config) {
             if (value == masked_secret)
-                spec.config_env[key] = connector_secret_variable(spec.name, key);
+                spec.config_env[key] = connector_secret_variable(spec.name, key, variables);
             else if (key != "name")
                 spec.config[key] = value;
         }

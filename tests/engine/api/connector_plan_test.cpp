@@ -39,6 +39,20 @@ private slots:
                  "(from $CONNECTOR_SHOP_CDC_DATABASE_PASSWORD)");
     }
 
+    void a_value_in_the_file_replaces_a_masked_one() {
+        api::ConnectorSpec& spec = desired_.connectors->front();
+        spec.config_env.clear();
+        spec.config["database.password"] = "${secretsmanager:shop:password}";
+        QCOMPARE(api::plan_connectors(current_, desired_, false).size(), 1U);
+    }
+
+    void similar_names_do_not_share_a_variable() {
+        current_[1] = current_[0];
+        current_[1].ref.name = "shop_cdc";
+        const auto specs = api::connector_specs_of(current_);
+        QVERIFY(specs.at(0).config_env != specs.at(1).config_env);
+    }
+
     void pruning_spares_the_connectors_of_msk_connect() {
         desired_.connectors->clear();
         QCOMPARE(api::plan_connectors(current_, desired_, false).at(0).action, Action::keep);
