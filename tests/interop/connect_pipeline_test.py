@@ -80,7 +80,7 @@ class PipelineTest(unittest.TestCase):
         self.ctl('approval', 'grant', self.document, '--yes')
         self.connector['config']['file'] = '/etc/passwd'
         self.write_document()
-        self.assertIn('approval grant', self.ctl('run', '-f', self.document, '--', 'true', code=1))
+        self.assertIn('approval grant', self.ctl('run', '-f', self.document, '--', 'true', code=2))
 
     def test_a_password_in_a_cluster_file_is_refused(self):
         self.connector['config']['connection.password'] = PASSWORD
