@@ -267,7 +267,7 @@ base::Result<std::shared_ptr<storage::File>> EncryptedDisk::open(const fs::path&
 std::string EncryptedDisk::recorded_name(const fs::path& path) const {
     std::string file = path.filename().string();
     for (const std::string_view suffix : {".rewritten", ".deleted", ".tmp", ".part", ".cleaned", ".swap"})
-        if (file.ends_with(suffix)) file.resize(file.size() - suffix.size());
+        if (file.ends_with(suffix)) file.erase(file.size() - suffix.size());
     if (path.parent_path().parent_path() == data_dir_) return file;
     std::string folder = path.parent_path().filename().string();
     // A shortened name keeps its suffix, so that an unchecked file is never rewritten under a partition's
