@@ -2,6 +2,7 @@
 """Another operating-system user is not trusted as a client or as a server. Needs root, to run a process as that user."""
 import os
 import pathlib
+import struct
 import subprocess
 import sys
 import tempfile
@@ -11,9 +12,9 @@ from unittest import mock
 import aws
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from msk_connect import location
-from raw_client import RawConnection, first_address
+from raw_client import RawConnection, encode_string, first_address
 from control_test import ctl
-from server import Folder
+from server import Folder, Server, temporary_state_dir
 
 OTHER_UID = 65534
 MADE_UP_KEYS = {'AWS_ACCESS_KEY_ID': 'test', 'AWS_SECRET_ACCESS_KEY': 'test'}
@@ -60,6 +61,19 @@ class OtherUser(unittest.TestCase):
         client.list_custom_plugins()
         error = aws.expect_error(client.create_custom_plugin, name='a', contentType='ZIP', location=location('plugins', 'a.zip'))
         self.assertIn('can run code', error[2])
+
+    def test_only_the_owner_can_write_the_config_topics_of_connect_workers(self):
+        def produce_error(uid, address, topic):
+            request = struct.pack('>hhii', -1, 1, 1000, 1) + encode_string(topic) + struct.pack('>iii', 1, 0, -1)
+            with RawConnection(self.relay(uid, address)) as connection:
+                return struct.unpack('>hqqi', connection.call(0, 3, request)[-22:])[0]
+        unknown_topic, topic_authorization_failed = 3, 29
+        with Folder() as folder, Server('--preset', 'single', '--data-dir', folder, environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()}) as server:
+            for topic in b'__riparium_connect_configs', b'__amazon_msk_connect_configs_sink_1':
+                self.assertEqual(produce_error(0, server.bootstrap, topic), unknown_topic)
+                for address in server.bootstrap, '127.0.0.1:9092':
+                    self.assertEqual(produce_error(OTHER_UID, address, topic), topic_authorization_failed)
+                    self.assertEqual(produce_error(OTHER_UID, address, b'orders'), unknown_topic)
 
     def test_the_aws_endpoint_accepts_unknown_keys_only_from_the_owner(self):
         def list_clusters(uid, keys):

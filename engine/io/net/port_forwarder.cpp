@@ -10,6 +10,8 @@
 #include <boost/asio/write.hpp>
 #include <fmt/format.h>
 #include <list>
+#include <mutex>
+#include <set>
 
 namespace net {
 namespace {
@@ -28,12 +30,22 @@ bool is_client_of_same_user(const tcp::socket& client) {
                                   {remote.address().to_string(), remote.port()});
 }
 
+/// The target and the source of each relay's outgoing connection, for all forwarders of the process.
+using RelayedConnection = std::pair<Endpoint, Endpoint>;
+std::mutex relayed_mutex;
+std::multiset<RelayedConnection> relayed_connections;
+
 /// One client connection and its connection to a target. Its pending operations keep it alive.
 class Relay : public std::enable_shared_from_this<Relay> {
 public:
     Relay(tcp::socket client, std::vector<Endpoint> targets)
         : client_(std::move(client)), target_(client_.get_executor()), timeout_(client_.get_executor()),
           targets_(std::move(targets)) {}
+    ~Relay() {
+        close(); // The connection must not outlive its entry.
+        const std::lock_guard lock(relayed_mutex);
+        if (connection_) relayed_connections.erase(relayed_connections.find(*connection_));
+    }
 
     void connect(std::size_t index) {
         if (index == targets_.size() || !client_.is_open()) return close();
@@ -43,12 +55,12 @@ public:
         if (error || !open_target_socket()) return close();
         timeout_.expires_after(relay_connect_timeout);
         timeout_.async_wait([self = shared_from_this()](error_code cancelled) {
-            if (!cancelled && !self->connected_) self->target_.cancel(cancelled);
+            if (!cancelled && !self->connection_) self->target_.cancel(cancelled);
         });
         target_.async_connect(to, [self = shared_from_this(), index](const error_code& failed) {
             self->timeout_.cancel();
             if (failed) return self->connect(index + 1);
-            self->connected_ = true;
+            if (!self->record_connection(self->targets_[index])) return self->close();
             self->pump(self->client_, self->target_, self->requests_);
             self->pump(self->target_, self->client_, self->responses_);
         });
@@ -62,6 +74,16 @@ public:
 
 private:
     using Chunk = std::array<char, 16384>;
+
+    bool record_connection(const Endpoint& target) {
+        error_code error;
+        const tcp::endpoint source = target_.local_endpoint(error);
+        if (error) return false;
+        connection_.emplace(target, Endpoint{source.address().to_string(), source.port()});
+        const std::lock_guard lock(relayed_mutex);
+        relayed_connections.insert(*connection_);
+        return true;
+    }
 
     bool open_target_socket() {
         error_code error;
@@ -94,11 +116,16 @@ private:
     tcp::socket client_, target_;
     boost::asio::steady_timer timeout_;
     const std::vector<Endpoint> targets_;
-    bool connected_ = false;
+    std::optional<RelayedConnection> connection_;
     Chunk requests_{}, responses_{};
 };
 
 } // namespace
+
+bool is_relayed(const Endpoint& local, const Endpoint& remote) {
+    const std::lock_guard lock(relayed_mutex);
+    return relayed_connections.contains({local, remote});
+}
 
 struct PortForwarder::State : std::enable_shared_from_this<State> {
     struct Port {

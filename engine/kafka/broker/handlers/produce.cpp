@@ -1,5 +1,7 @@
 #include "kafka/broker/handlers/produce.h"
 
+#include "io/net/peer_user.h"
+#include "io/net/port_forwarder.h"
 #include "kafka/broker/background_work.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
@@ -61,6 +63,15 @@ bool has_transactional_records(const wire::ProduceRequest& request) {
     return std::ranges::any_of(request.topic_data, [](const auto& topic) {
         return std::ranges::any_of(topic.partition_data, is_transactional);
     });
+}
+
+/// A record in the config topic of Riparium's Connect workers starts a connector, which runs code as our
+/// operating-system user. So only that user may write one, whatever the ACLs allow (decision 0090).
+bool is_foreign_connector_write(std::string_view topic, const net::Connection& connection) {
+    if (topic != "__riparium_connect_configs" && !topic.starts_with("__amazon_msk_connect_configs_"))
+        return false;
+    return net::is_relayed(connection.local(), connection.remote()) ||
+           !net::is_same_user(connection.local(), connection.remote());
 }
 
 /// `topic` is a topic of a response, which has either a name or an ID.
@@ -192,12 +203,14 @@ ErrorCode ProduceHandler::authorize_transaction(const node::Request& request,
 
 ErrorCode ProduceHandler::authorize_write(const node::Request& request,
                                           const wire::ProduceRequest::TopicProduceData& topic) {
+    const bool by_id = request.version() >= produce_with_topic_ids;
+    const metadata::TopicInfo* known = by_id ? broker_.image().topic(topic.topic_id) : nullptr;
+    if (by_id && !known) return ErrorCode::none;
+    const std::string& name = known ? known->name : topic.name;
+    if (is_foreign_connector_write(name, request.connection())) return ErrorCode::topic_authorization_failed;
     node::AccessControl& access = broker_.access();
     if (access.allows_everything(request)) return ErrorCode::none;
-    if (request.version() < produce_with_topic_ids)
-        return access.authorize_topic(request, wire::AclOperation::write, topic.name);
-    const metadata::TopicInfo* known = broker_.image().topic(topic.topic_id);
-    return known ? access.authorize_topic(request, wire::AclOperation::write, known->name) : ErrorCode::none;
+    return access.authorize_topic(request, wire::AclOperation::write, name);
 }
 
 void ProduceHandler::refuse_topic(Pending& pending, const wire::ProduceRequest& request, std::size_t topic,
