@@ -60,15 +60,19 @@ void check_plugin_location(const Call& call, const S3Location& location) {
                            location.bucket_arn + '/' + location.key);
 }
 
+/// An account without plugins and worker configurations has no code or settings that came from elsewhere.
+void approve_if_unused(Call& call) {
+    if (call.store().connect == ConnectStore())
+        local::ApprovalStore().grant(connectors_approval(call.gateway.options().folder));
+}
+
 JsonObject create_custom_plugin(Call& call) {
+    approve_if_unused(call);
     ConnectStore& store = call.store().connect;
     CustomPlugin& plugin = add_resource(call, store.plugins, "custom-plugin", call.text("name"));
     plugin.content_type = call.text("contentType");
     call.read("location.s3Location", plugin.location);
     check_plugin_location(call, plugin.location);
-    // With no other plugin, the account has no code that came from elsewhere.
-    if (store.plugins.size() == 1)
-        local::ApprovalStore().grant(connectors_approval(call.gateway.options().folder));
     JsonObject out = only(plugin_json(plugin), {"customPluginArn", "customPluginState", "name"});
     out["revision"] = 1;
     return out;
@@ -106,6 +110,7 @@ JsonObject worker_configuration_json(const WorkerConfiguration& configuration) {
 }
 
 JsonObject create_worker_configuration(Call& call) {
+    approve_if_unused(call);
     WorkerConfiguration& configuration = add_resource(call, call.store().connect.worker_configurations,
                                                       "worker-configuration", call.text("name"));
     const auto properties = base::read_properties(decode_blob(call, "propertiesFileContent"));
