@@ -20,7 +20,7 @@ class PipelineTest(unittest.TestCase):
         self.folder = pathlib.Path(self.enterContext(Folder()))
         self.source, self.sink, self.document = (self.folder / name for name in ('in.txt', 'out.txt', 'pipe.riparium'))
         self.environment = {**os.environ, 'XDG_CACHE_HOME': kafka_connect.install(), 'PIPE_PASSWORD': PASSWORD}
-        self.connector = {'name': 'in', 'config_env': {'database.password': 'PIPE_PASSWORD'},
+        self.connector = {'name': 'in', 'config_env': {'database.password': 'PIPE_PASSWORD', 'harmless.name': 'PIPE_PASSWORD'},
                           'config': {'connector.class': 'FileStreamSource', 'file': str(self.source), 'topic': 'lines', 'value.converter': STRING}}
         self.write_document()
 

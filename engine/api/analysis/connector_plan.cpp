@@ -43,6 +43,7 @@ std::vector<FieldChange> changed_connector_fields(ConnectProperties current, con
             fields.push_back({key, std::string(masked_secret), shown});
     }
     current.erase("name");
+    current.erase(masked_keys_setting);
     for (const auto& [key, value] : current) fields.push_back({key, value, std::nullopt});
     return fields;
 }
@@ -59,7 +60,7 @@ std::vector<ConnectorSpec> connector_specs_of(const std::vector<ConnectorStatus>
         for (const auto& [key, value] : connector.config) {
             if (value == masked_secret)
                 spec.config_env[key] = connector_secret_variable(spec.name, key, variables);
-            else if (key != "name")
+            else if (key != "name" && key != masked_keys_setting)
                 spec.config[key] = value;
         }
     }

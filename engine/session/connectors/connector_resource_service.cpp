@@ -29,6 +29,10 @@ api::Command command_of_change(const api::ResourceChange& change, const api::Clu
         return api::ControlConnector{ref, api::ControlConnector::Action::remove, {}, false};
     api::ConnectorSpec spec =
         *std::ranges::find(*resources.connectors, change.name, &api::ConnectorSpec::name);
+    for (const auto& [key, secret] : spec.secrets) {
+        std::string& keys = spec.config[api::masked_keys_setting];
+        keys += keys.empty() ? key : ',' + key;
+    }
     spec.config.merge(spec.secrets);
     return api::PutConnector{ref, spec.config, true, false};
 }

@@ -1,5 +1,6 @@
 #include "session/connectors/clients/connect_json.h"
 
+#include "api/analysis/connector_plan.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "kafka/wire/json.h"
@@ -75,7 +76,7 @@ api::ConnectProperties parse_config(const base::JsonObject& json) {
         const std::string key(member.key()), value(member.value().get_string());
         if (key.starts_with(original))
             config[key.substr(original.size())] = value;
-        else if (!key.starts_with("riparium."))
+        else if (!key.starts_with("riparium.") || key == api::masked_keys_setting)
             config.emplace(key, value);
     }
     if (const base::Json* added = json.if_contains("riparium.added"); added && added->is_string())

@@ -1,6 +1,8 @@
 #include "session/connectors/clients/rest_client.h"
 
+#include "api/analysis/connector_plan.h"
 #include "aws/iam/sigv4.h"
+#include "base/text.h"
 #include "session/connectors/analysis/diagnosis.h"
 #include "session/connectors/clients/connect_json.h"
 
@@ -80,6 +82,8 @@ base::Result<RestClient::Keys> RestClient::password_keys_of_class(const std::str
 base::Result<RestClient::Keys> RestClient::password_keys(const api::ConnectProperties& config, bool is_poll,
                                                          Stop stop) {
     Keys found;
+    for (const std::string& key : base::split(setting(config, api::masked_keys_setting), ','))
+        if (config.contains(key)) found.insert(key);
     for (const auto& [key, value] : config) {
         const auto prefix = plugin_key_prefix(key, value);
         // Apache Kafka's own converters and transforms have no passwords.
