@@ -275,7 +275,15 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
         return base::text_at(status, "connector.state") != "RUNNING" &&
                base::array_at(status, "tasks").empty();
     });
-    const auto altered = call_connector(name, {command.reset ? "DELETE" : "PATCH", "/offsets", *body}, stop);
+    // A task that was still starting has no status, but may have joined the consumer group.
+    base::Result<RestResponse> altered = base::Error(ErrorCode::operation_not_attempted, "Stopped.");
+    endpoint_.repeat(state_change_timeout, stop, [&] {
+        altered = call_connector(name, {command.reset ? "DELETE" : "PATCH", "/offsets", *body}, stop);
+        return altered || altered.error().detail.find("haven't stopped completely") == std::string::npos;
+    });
+    if (!altered && altered.error().detail.find("Failed to alter consumer group") != std::string::npos)
+        altered = base::Error(altered.error().code,
+                              altered.error().detail + " Check that each topic and partition exists.");
     const std::string state = base::text_at(members_of(before->json), "connector.state");
     if (state == "STOPPED") return outcome_of(altered);
     const auto restored = call_connector(name, {"PUT", state == "PAUSED" ? "/pause" : "/resume"}, stop);
