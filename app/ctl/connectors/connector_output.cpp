@@ -97,7 +97,7 @@ std::string connector_failure_text(const api::ConnectorFailure& failure) {
         text += connector_line("Record:", fmt::format("topic {}, partition {}, offset {}", record->topic,
                                                       record->partition, record->offset));
     return text + connector_line("Setting:", failure.config_key) + connector_line("Fix:", failure.fix) +
-           connector_line("Exception:", failure.root_exception);
+           connector_line("Exception:", failure.root_exception.substr(0, failure.root_exception.find('\n')));
 }
 
 std::string connector_text(const api::ConnectorStatus& connector) {
