@@ -57,6 +57,7 @@ class PipelineTest(unittest.TestCase):
             self.assertEqual(self.connectors(), {})
             self.ctl('approval', 'grant', self.document, '--yes')
             sink = {'name': 'out', 'config': {'connector.class': 'FileStreamSink', 'file': str(self.sink), 'topics': 'lines', **JSON_VALUES}}
+            self.assertIn('cannot contain', self.ctl('connector', 'create', 'a/b', '-f', '-', text=json.dumps(sink), code=1))
             self.ctl('connector', 'create', '-f', '-', '--no-wait', text=json.dumps(sink))
             self.until(lambda: len(self.connectors()) == 2)
             self.await_poison_record(0)

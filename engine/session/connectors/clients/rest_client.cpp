@@ -185,6 +185,11 @@ base::Result<api::ConnectorValidationResponse> RestClient::validate(const api::V
 base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnector& command, Stop stop) {
     const std::string& name = command.ref.name;
     if (const auto valid = check_connector_name(name); !valid) return valid.error();
+    // Connect 4 would create such a connector, but its HTTP server refuses every later request for it.
+    if (deployment() == Deployment::local &&
+        (name.find_first_of("/%\\") != name.npos || base::trimmed(name) != name))
+        return base::Error(ErrorCode::invalid_request,
+                           "A connector name cannot contain /, % or \\, or start or end with a space.");
     const auto request = config_request(name, command.config, stop);
     if (!request) return request.error();
     const auto response =
