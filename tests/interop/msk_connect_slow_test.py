@@ -225,9 +225,10 @@ class FileSink(WithAccount):
         costly = {'transforms': 'busy', 'transforms.busy.type': 'org.apache.kafka.connect.transforms.RegexRouter',
                   'transforms.busy.regex': '.*' * 14 + '!', 'transforms.busy.replacement': 'unused'}
         arn = self.create('sink', self.plugin, {**self.config, **costly}, capacity=msk_connect.scaling(10, 20))
-        eventually(lambda: self.produce(1000) or self.metric('RunningTaskCount') == 4, 'it scales out')
+        eventually(lambda: self.produce(1000) or self.assert_delivers() or self.metric('RunningTaskCount') == 4, 'it scales out')
         self.assertEqual((len(self.worker_pids(arn)), self.metric('WorkerCount')), (2, 2))
-        eventually(lambda: self.produce(1) or len(self.worker_pids(arn)) == 1 and self.metric('RunningTaskCount') == 2, 'it scales in')
+        self.produce(1000)
+        eventually(lambda: len(self.worker_pids(arn)) == 1 and self.metric('RunningTaskCount') == 2, 'it scales in')
         self.assert_delivers()
 
 
