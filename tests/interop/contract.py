@@ -124,7 +124,8 @@ def supports_codec(codec):
     def round_trip(case, topic):
         clients.create_topic(case.server, topic)
         case.peer.call('produce', topic, 0, 50, codec, 'plain')
-        case.assertEqual({batch.codec for batch in segments.batches(case.data_dir, topic)}, {codec})
+        # librdkafka and kafka-python send a batch uncompressed if compression would not make it smaller.
+        case.assertEqual({batch.codec for batch in segments.batches(case.data_dir, topic)} - {'none'}, {codec})
         clients.Confluent.produce(case.server, topic, records(50, 50), codec)
         case.assertEqual(clients.Confluent.consume(case.server, topic, 100), records(0, 100))
         case.peer.call('subscribe', topic, topic, 1, 'classic')
