@@ -38,6 +38,8 @@ enum class ProblemKind {
     certificate_expires,   ///< Like certificate_expired, but in the near future.
     connect_failed,        ///< The default workers cannot run; see ConnectRow::problem.
     connectors_failing,    ///< `total` connectors; see ConnectRow::failing_connectors.
+    sql_failed,            ///< The SQL servers cannot run; see SqlRow::problem.
+    sql_queries_failing,   ///< `total` queries; see SqlRow::failing_queries.
     machine_overloaded,    ///< Nodes were delayed for `total` percent of the last seconds.
 };
 

@@ -16,6 +16,7 @@
 #include "api/commands/schema_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
+#include "api/commands/sql_commands.h"
 #include "api/commands/topic_commands.h"
 #include "api/commands/traffic_commands.h"
 #include "api/commands/transaction_commands.h"
@@ -28,11 +29,11 @@ using AllCommands =
              GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + SchemaCommands() +
-             WorkerCommands() + ConnectorCommands() + TrafficCommands());
-using AllResponses =
-    decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
-             GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
-             TransactionResponses() + CaptureResponses() + MetadataResponses() + ResourceResponses() +
-             SchemaResponses() + WorkerResponses() + ConnectorResponses() + TrafficResponses());
+             WorkerCommands() + ConnectorCommands() + TrafficCommands() + SqlCommands());
+using AllResponses = decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
+                              GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
+                              TransactionResponses() + CaptureResponses() + MetadataResponses() +
+                              ResourceResponses() + SchemaResponses() + WorkerResponses() +
+                              ConnectorResponses() + TrafficResponses() + SqlResponses());
 
 } // namespace api

@@ -45,6 +45,12 @@ struct ConnectorSpec {
     std::map<std::string, std::string> secrets;
 };
 
+/// SQL statements that create streams, tables and persistent queries.
+struct SqlScriptSpec {
+    std::string text; ///< The text of a file is read when the document is loaded.
+    std::string file; ///< The absolute path of the SQL file, or empty if the text is inline.
+};
+
 /// An unset list is not declared, or could not be read. It is neither compared nor pruned.
 struct ClusterResources {
     std::optional<std::vector<TopicSpec>> topics;
@@ -56,6 +62,7 @@ struct ClusterResources {
     std::map<std::string, std::string> locations{};
     std::optional<std::vector<SchemaSpec>> schemas{};
     std::optional<std::vector<ConnectorSpec>> connectors{};
+    std::optional<std::vector<SqlScriptSpec>> sql{};
 };
 
 /// The contents of a `.riparium` document.
@@ -64,7 +71,7 @@ struct ClusterDocument {
     ClusterResources resources;
 };
 
-enum class ResourceType { topic, user, acl, quota, schema, connector };
+enum class ResourceType { topic, user, acl, quota, schema, connector, sql };
 
 /// One setting that differs. An unset value is not set on that side.
 struct FieldChange {

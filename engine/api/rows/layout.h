@@ -38,6 +38,7 @@ struct ClusterLayout {
     std::int32_t address_range = 0;
     bool schema_registry = false;     ///< Serve Confluent's Schema Registry API while the cluster runs.
     std::int32_t connect_workers = 0; ///< The size of the default Kafka Connect group. 0 turns it off.
+    std::int32_t sql_servers = 0;     ///< The number of streaming SQL servers. 0 turns SQL off.
 
     std::size_t broker_count() const;
     std::int64_t storage_bytes() const;

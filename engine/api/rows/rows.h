@@ -8,6 +8,7 @@
 #include "api/rows/findings.h"
 #include "api/rows/layout.h"
 #include "api/rows/security.h"
+#include "api/rows/sql.h"
 #include "base/types.h"
 #include "base/uuid.h"
 
@@ -104,6 +105,7 @@ struct ClusterRow {
     DefaultPortRow default_port;
     SchemaRegistryRow schema_registry;
     ConnectRow connect;
+    SqlRow sql;
 };
 
 struct AzRow {

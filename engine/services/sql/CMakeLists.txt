@@ -1,0 +1,1 @@
+riparium_library(sql LINKS riparium_api riparium_components riparium_http riparium_storage)

@@ -1,0 +1,1 @@
+riparium_library(sql_client LINKS riparium_router riparium_connectors)
