@@ -3,6 +3,8 @@ package io.riparium.connect.extension;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.riparium.access.BrowserPolicy;
+import io.riparium.access.SocketOwner;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

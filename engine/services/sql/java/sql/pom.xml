@@ -132,6 +132,7 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/main/java</root>
                 <root>${repository.root}/engine/services/kafka_connect/java/converters/src/main/java</root>
+                <root>${repository.root}/engine/services/components/java/access/src/main/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>

@@ -1,5 +1,7 @@
 package io.riparium.connect.extension;
 
+import io.riparium.access.BrowserPolicy;
+import io.riparium.access.SocketOwner;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;

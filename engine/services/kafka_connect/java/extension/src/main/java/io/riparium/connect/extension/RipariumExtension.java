@@ -1,5 +1,6 @@
 package io.riparium.connect.extension;
 
+import io.riparium.access.BrowserPolicy;
 import java.util.Map;
 import org.apache.kafka.connect.rest.ConnectRestExtension;
 import org.apache.kafka.connect.rest.ConnectRestExtensionContext;

@@ -1,4 +1,4 @@
-package io.riparium.connect.extension;
+package io.riparium.access;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the OS user of a local TCP socket. Any thread. Source: Linux's Documentation/networking/proc_net_tcp.rst. */
-final class SocketOwner {
+public final class SocketOwner {
     private static final int LOCAL_ADDRESS = 1, REMOTE_ADDRESS = 2, UID = 7, INODE = 9;
     /** The kernel can skip a row if other sockets close while the table is read. */
     private static final int ATTEMPTS = 3;
@@ -24,12 +24,12 @@ final class SocketOwner {
 
     private SocketOwner() {}
 
-    static int ownUid() throws IOException {
+    public static int ownUid() throws IOException {
         return (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
     }
 
     /** Returns the owner of the client's end of a connection, or nothing if that is closed or on another host. */
-    static OptionalInt of(InetSocketAddress client, InetSocketAddress server) throws IOException {
+    public static OptionalInt of(InetSocketAddress client, InetSocketAddress server) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
                 try (Stream<String> rows = Files.exists(table) ? Files.lines(table) : Stream.empty()) {
@@ -43,7 +43,7 @@ final class SocketOwner {
         return OptionalInt.empty();
     }
 
-    static OptionalInt find(Stream<String> rows, InetSocketAddress client, InetSocketAddress server) {
+    public static OptionalInt find(Stream<String> rows, InetSocketAddress client, InetSocketAddress server) {
         String port = String.format(":%04X ", client.getPort());
         return rows.filter(row -> row.contains(port))
                 .map(row -> SPACES.split(row.trim()))
