@@ -16,6 +16,7 @@
 #include "services/metrics/alarms.h"
 #include "support/scripted_connect.h"
 #include "support/scripted_schemas.h"
+#include "support/scripted_sql.h"
 
 #include <functional>
 #include <map>
@@ -82,6 +83,11 @@ public:
     /// Publishes the row of `connect` after a test has changed it.
     void publish_connect();
     ScriptedConnect connect;
+    /// Calls ScriptedSql::add_samples(), and adds the topics.
+    void add_sample_sql();
+    /// Publishes `sql.row` after a test has changed it.
+    void publish_sql();
+    ScriptedSql sql;
 
     /// The response to DescribeTraffic.
     std::vector<api::TopicTraffic> traffic;
@@ -110,6 +116,7 @@ private:
     void run(api::RequestId request_id, const api::Command& command);
     api::ResponseBody run_schema_command(const api::Command& command);
     bool run_connect(api::RequestId request_id, const api::Command& command);
+    bool run_sql(api::RequestId request_id, const api::Command& command);
     bool run_fault(const api::Command& command);
     bool is_removed_broker(const api::NodeRef& node) const;
     void lose(const api::NodeRef& node, api::FaultKind kind, api::NodeState state);
