@@ -7,13 +7,29 @@ namespace components {
 
 std::span<const Component> catalogue() {
     static const std::int64_t connect_bytes = embedded_package(connect_worker).download_bytes();
+    static const std::int64_t sql_bytes = embedded_package(sql_server).download_bytes();
     static const Component all[] = {
         {aws_emulator, "MiniStack", "1.5.33", "MIT (its libraries: MIT, BSD, Apache-2.0, PSF-2.0)",
          "S3, EC2, Lambda functions, Kinesis, SQS, SNS and DynamoDB behind the AWS endpoint", 21'000'000,
          60'000'000, aws_emulator_requirements},
-        {connect_worker, "Apache Kafka Connect", connect_version, connect_licence,
-         "Workers for connectors and MSK Connect", connect_bytes, connect_bytes, "",
-         "kafka_connect/java/extension"},
+        {connect_worker,
+         "Apache Kafka Connect",
+         connect_version,
+         connect_licence,
+         "Workers for connectors and MSK Connect",
+         connect_bytes,
+         connect_bytes,
+         "",
+         {"kafka_connect/java/extension", "components/java/access"}},
+        {sql_server,
+         "Apache Kafka Streams",
+         "4.3.1",
+         "Apache-2.0 (its libraries: Apache-2.0, EPL-2.0, BSD, MIT)",
+         "Streaming SQL, compatible with ksqlDB",
+         sql_bytes,
+         sql_bytes,
+         "",
+         {"sql/java/sql", "kafka_connect/java/converters", "components/java/access"}},
     };
     return all;
 }

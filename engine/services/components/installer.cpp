@@ -197,7 +197,7 @@ private:
 base::Result<> install_java_component(const Component& component, const fs::path& cache,
                                       const ProgressCallback& on_progress, const std::stop_token& stop) {
     const PackageStore store(component, cache);
-    const JavaPackage package = embedded_package(component.name, component.java_module);
+    const JavaPackage package = embedded_package(component.name, component.java_modules);
     if (store.is_built(package)) return {};
     const auto java = find_java(stop);
     if (!java) return java.error();
@@ -217,14 +217,14 @@ fs::path default_cache_folder() {
 
 bool is_installed(const Component& component, const fs::path& cache) {
     if (cache.empty()) return false;
-    if (!component.java_module.empty())
+    if (!component.java_modules.empty())
         return PackageStore(component, cache).is_installed(embedded_package(component.name));
     return ::access(CacheLayout(component, cache).python_file.c_str(), F_OK) == 0;
 }
 
 base::Result<> install(const Component& component, const fs::path& cache, const ProgressCallback& on_progress,
                        const std::stop_token& stop) {
-    if (!component.java_module.empty()) return install_java_component(component, cache, on_progress, stop);
+    if (!component.java_modules.empty()) return install_java_component(component, cache, on_progress, stop);
     if (is_installed(component, cache)) return {};
     return with_install_lock(component, cache, on_progress, stop, [&]() -> base::Result<> {
         if (is_installed(component, cache)) return {};

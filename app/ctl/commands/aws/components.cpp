@@ -75,7 +75,7 @@ Commands components_commands() {
         {section::other, "components install", "COMPONENT", "Download and install a component", Target::no_cluster, components_change,
          {output_option},
          "Prints the size and the licence, then downloads pinned versions and verifies their checksums. aws-emulator needs Python 3.10 or later with pip, "
-         "and uses pip's proxy and mirror settings. connect needs Java 17 or later and Maven, and uses those in ~/.m2/settings.xml. "
+         "and uses pip's proxy and mirror settings. connect and sql need Java 17 or later and Maven, and use those in ~/.m2/settings.xml. "
          "It does not need root. After Ctrl+C or a failure, run it again to resume.\n"
          "  ripariumctl components install aws-emulator"},
         {section::other, "components remove", "COMPONENT", "Delete a component and its downloads", Target::no_cluster, components_change,

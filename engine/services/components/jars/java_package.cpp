@@ -46,12 +46,15 @@ std::string JavaPackage::revision() const {
     return fmt::format("{}-{:08x}", version(), base::crc32c(base::as_bytes(text)));
 }
 
-JavaPackage embedded_package(std::string_view name, std::string_view module) {
+JavaPackage embedded_package(std::string_view name, const std::vector<std::string_view>& modules) {
     JavaPackage package{std::string(name), {}, {}};
-    const std::string lock = fmt::format("/locks/{}.lock", name), main = fmt::format("{}/src/main/", module);
-    for (const EmbeddedFile& file : java_files) {
+    const std::string lock = fmt::format("/locks/{}.lock", name);
+    for (const EmbeddedFile& file : java_files)
         if (file.path.ends_with(lock)) package.lock = file.content;
-        if (file.path.starts_with(main)) package.sources[file.path.substr(main.size())] = file.content;
+    for (const std::string_view folder : modules) {
+        const std::string main = fmt::format("{}/src/main/", folder);
+        for (const EmbeddedFile& file : java_files)
+            if (file.path.starts_with(main)) package.sources[file.path.substr(main.size())] = file.content;
     }
     RIPARIUM_ASSERT(!package.lock.empty(), "a Java package has no lock file");
     return package;

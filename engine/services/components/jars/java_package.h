@@ -32,8 +32,8 @@ struct JavaPackage {
     std::string revision() const;
 };
 
-/// Returns the package with the embedded file locks/`name`.lock, and with the sources of `module`, a folder
-/// below engine/services, if it is not empty. REQUIRES: the lock file exists.
-JavaPackage embedded_package(std::string_view name, std::string_view module = {});
+/// Returns the package with the embedded file locks/`name`.lock, and with the sources of `modules`, which
+/// are folders below engine/services. REQUIRES: the lock file exists.
+JavaPackage embedded_package(std::string_view name, const std::vector<std::string_view>& modules = {});
 
 } // namespace components

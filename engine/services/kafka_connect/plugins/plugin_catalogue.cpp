@@ -112,8 +112,8 @@ const CataloguePlugin catalogue_plugins[] = {
 
 components::JavaPackage CataloguePlugin::package() const {
     const components::Component& worker = *components::find_component(components::connect_worker);
-    return comes_with_worker() ? components::embedded_package(worker.name, worker.java_module)
-                               : components::embedded_package(name, java_module);
+    return comes_with_worker() ? components::embedded_package(worker.name, worker.java_modules)
+                               : components::embedded_package(name, {java_module});
 }
 
 std::span<const CataloguePlugin> plugin_catalogue() {
