@@ -13,15 +13,20 @@ import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.io.ResolvingDecoder;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.data.SchemaAndValue;
 
 /** Avro's binary encoding. As in Confluent's serializers, a payload of type bytes has no length. */
 final class AvroCodec implements Codec {
+    /** Nulls and records take no bytes, so a short payload could otherwise fill the heap. */
+    private static final long FREE_VALUES = 100_000, VALUES_PER_BYTE = 4;
+
     private final Schema schema;
     private final AvroData mapping;
     private final GenericDatumReader<Object> reader;
     private final GenericDatumWriter<Object> writer;
+    private long valuesLeft;
 
     AvroCodec(RegistrySchema source, AvroData mapping) {
         // The registry decides what is valid, and it may hold schemas that an older Avro accepted.
@@ -29,13 +34,26 @@ final class AvroCodec implements Codec {
         source.references().values().forEach(parser::parse);
         schema = parser.parse(source.text());
         this.mapping = mapping;
-        reader = new GenericDatumReader<>(schema, schema, new GenericData().setFastReaderEnabled(false));
+        reader = new GenericDatumReader<>(schema, schema, new GenericData().setFastReaderEnabled(false)) {
+            @Override
+            protected Object read(Object old, Schema expected, ResolvingDecoder in) throws IOException {
+                if (--valuesLeft < 0) {
+                    throw new IOException("The record has too many values for its size.");
+                }
+                return super.read(old, expected, in);
+            }
+        };
         writer = new GenericDatumWriter<>(schema);
     }
 
     @Override
     public String recordName() {
         return schema.getType() == Schema.Type.RECORD ? schema.getFullName() : null;
+    }
+
+    @Override
+    public org.apache.kafka.connect.data.Schema describe(String name) {
+        return mapping.toConnectSchema(schema);
     }
 
     @Override
@@ -52,6 +70,7 @@ final class AvroCodec implements Codec {
 
     @Override
     public SchemaAndValue read(ByteBuffer payload, Integer version) throws IOException {
+        valuesLeft = FREE_VALUES + VALUES_PER_BYTE * payload.remaining();
         Object datum = schema.getType() == Schema.Type.BYTES ? ByteBuffer.wrap(Utils.toArray(payload))
                 : reader.read(null, DecoderFactory.get().binaryDecoder(payload.array(), payload.position(), payload.remaining(), null));
         // AvroData rejects a version that differs from the one in the schema.

@@ -11,6 +11,9 @@ interface Codec {
     /** Returns the name for the record name strategies, or null if the schema has none. */
     String recordName();
 
+    /** Returns the Connect schema of the data. The name, which may be null, selects one of several top-level types. */
+    Schema describe(String name);
+
     /** Writes a value that is not null. Its Connect schema may be null, or differ from the registered one. */
     void write(Schema schema, Object value, ByteArrayOutputStream out) throws IOException;
 

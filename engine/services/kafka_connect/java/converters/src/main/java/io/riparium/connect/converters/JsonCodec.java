@@ -58,6 +58,11 @@ final class JsonCodec implements Codec {
     }
 
     @Override
+    public Schema describe(String name) {
+        return connectSchema(null);
+    }
+
+    @Override
     public void write(Schema schema, Object value, ByteArrayOutputStream out) throws IOException {
         byte[] text = EXACT.writeValueAsBytes(writer.value(schema, value));
         if (validator != null) {

@@ -8,6 +8,8 @@ import org.apache.kafka.connect.data.Schema;
 
 /** Converts records to and from JSON that a registered JSON Schema describes. */
 public final class JsonSchemaConverter extends RegistryConverter {
+    /** The name of a string schema whose values are JSON text. */
+    public static final String JSON_TEXT = JsonSchemaReader.JSON_TEXT;
     private static final String VALIDATE = "json.fail.invalid.schema";
     private static final String DECIMAL_FORMAT = "decimal.format";
     private static final String OPEN_OBJECTS = "object.additional.properties";

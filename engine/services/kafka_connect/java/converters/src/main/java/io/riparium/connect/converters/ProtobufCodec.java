@@ -32,11 +32,14 @@ final class ProtobufCodec implements Codec {
         return at(file.getMessageTypes(), 0).getFullName();
     }
 
-    /** Writes the top-level message that has the schema's name, or else the first. */
+    @Override
+    public Schema describe(String name) {
+        return new ProtobufReader(message(name), null).schema();
+    }
+
     @Override
     public void write(Schema schema, Object value, ByteArrayOutputStream out) throws IOException {
-        Descriptor type = file.getMessageTypes().stream().filter(message -> schema != null && message.getFullName().equals(schema.name()))
-                .findFirst().orElse(at(file.getMessageTypes(), 0));
+        Descriptor type = message(schema == null ? null : schema.name());
         DataOutputStream indexes = new DataOutputStream(out);
         if (type.getIndex() > 0) { // The path [0] is abbreviated to one zero.
             ByteUtils.writeVarint(1, indexes);
@@ -57,6 +60,12 @@ final class ProtobufCodec implements Codec {
         }
         return readers.computeIfAbsent(new ReaderKey(type, version), key -> new ProtobufReader(key.type(), version))
                 .read(DynamicMessage.parseFrom(type, Utils.toArray(payload)));
+    }
+
+    /** Returns the top-level message that has this name, or else the first. */
+    private Descriptor message(String name) {
+        return file.getMessageTypes().stream().filter(message -> message.getFullName().equals(name))
+                .findFirst().orElse(at(file.getMessageTypes(), 0));
     }
 
     private static Descriptor at(List<Descriptor> types, int index) {

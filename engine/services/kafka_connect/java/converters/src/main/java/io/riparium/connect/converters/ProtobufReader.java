@@ -55,6 +55,10 @@ final class ProtobufReader {
         return field.getType() == FieldDescriptor.Type.UINT32 || field.getType() == FieldDescriptor.Type.FIXED32;
     }
 
+    Schema schema() {
+        return root;
+    }
+
     SchemaAndValue read(Message message) {
         return new SchemaAndValue(root, value(root, message));
     }

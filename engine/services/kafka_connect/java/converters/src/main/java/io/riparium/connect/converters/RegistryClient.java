@@ -35,11 +35,15 @@ final class RegistryClient {
         return http.request(subjectPath(subject) + "/versions/latest", null).required("id").asInt();
     }
 
+    JsonNode delete(String subject) {
+        return http.request("DELETE", subjectPath(subject), null);
+    }
+
     RegistrySchema schema(int id) {
         JsonNode schema = http.request("/schemas/ids/" + id + readQuery, null);
         String actualType = schema.path("schemaType").asText("AVRO");
         if (!actualType.equals(type)) {
-            throw new DataException("Schema %d has the type %s, not %s. Use the converter for %2$s.".formatted(id, actualType, type));
+            throw new DataException("Schema %d has the type %s, not %s. Use the converter or format for %2$s.".formatted(id, actualType, type));
         }
         Map<String, String> references = new LinkedHashMap<>();
         addReferences(schema, references, new HashSet<>());

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.cache.Cache;
 import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.connect.components.Versioned;
@@ -20,6 +21,13 @@ import org.apache.kafka.connect.storage.Converter;
  * throws DataException. Source: https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/.
  */
 public abstract class RegistryConverter implements Converter, Versioned {
+    /** A schema in the registry, and the Connect schema of its data. */
+    public record Registered(int id, Schema schema) {}
+
+    private interface Operation<T> {
+        T run() throws IOException;
+    }
+
     private record WriterKey(String topic, Schema schema) {}
 
     private record Writer(int id, Codec codec, long expiryMs) {}
@@ -65,20 +73,20 @@ public abstract class RegistryConverter implements Converter, Versioned {
         if (value == null) {
             return null;
         }
-        try {
+        return attempt("serialize", topic, () -> {
             WriterKey key = new WriterKey(topic, schema);
             Writer writer = writers.get(key);
             if (writer == null || System.currentTimeMillis() >= writer.expiryMs()) {
                 writer = createWriter(topic, schema);
                 writers.put(key, writer);
             }
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            out.write(ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putInt(writer.id()).array());
-            writer.codec().write(schema, value, out);
-            return out.toByteArray();
-        } catch (IOException | RuntimeException | StackOverflowError e) {
-            throw failure("serialize", topic, e);
-        }
+            return frame(writer.id(), writer.codec(), schema, value);
+        });
+    }
+
+    /** Writes a value that is not null with the registered schema that has this ID. */
+    public synchronized byte[] fromConnectData(String topic, int id, Schema schema, Object value) {
+        return attempt("serialize", topic, () -> frame(id, reader(id).codec(), schema, value));
     }
 
     @Override
@@ -86,7 +94,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
         if (bytes == null) {
             return SchemaAndValue.NULL;
         }
-        try {
+        return attempt("deserialize", topic, () -> {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (bytes.length < HEADER_BYTES || buffer.get() != MAGIC) {
                 throw new DataException("Unknown magic byte: the data was not written with a schema registry. Set "
@@ -95,9 +103,44 @@ public abstract class RegistryConverter implements Converter, Versioned {
             Reader reader = reader(buffer.getInt());
             String subject = strategy.subject(topic, isKey, Objects.requireNonNullElse(reader.codec().recordName(), ""));
             return reader.codec().read(buffer, reader.versions().get(subject));
-        } catch (IOException | RuntimeException | StackOverflowError e) {
-            throw failure("deserialize", topic, e);
+        });
+    }
+
+    /** Returns the latest schema of the topic's subject, if it exists. The record name may be null. */
+    public synchronized Optional<Registered> latest(String topic, String recordName) {
+        return attempt("find the schema for", topic, () -> {
+            Integer id = nullIfNotFound(() -> registry.latestId(strategy.subject(topic, isKey, recordName)));
+            return id == null ? Optional.empty() : Optional.of(new Registered(id, reader(id).codec().describe(recordName)));
+        });
+    }
+
+    /** Registers a schema as writing its first record would. */
+    public synchronized Registered register(String topic, Schema schema) {
+        return attempt("register the schema for", topic, () -> new Registered(createWriter(topic, schema).id(), schema));
+    }
+
+    /** Soft-deletes the topic's subject. Returns false if there is none. */
+    public synchronized boolean deleteSubject(String topic) {
+        String subject = strategy.subject(topic, isKey, null);
+        return attempt("delete the schema for", topic, () -> nullIfNotFound(() -> registry.delete(subject)) != null);
+    }
+
+    private static <T> T nullIfNotFound(Operation<T> request) throws IOException {
+        try {
+            return request.run();
+        } catch (RegistryRejection e) {
+            if (e.isNotFound()) {
+                return null;
+            }
+            throw e;
         }
+    }
+
+    private static byte[] frame(int id, Codec codec, Schema schema, Object value) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putInt(id).array());
+        codec.write(schema, value, out);
+        return out.toByteArray();
     }
 
     private Writer createWriter(String topic, Schema schema) throws IOException {
@@ -128,6 +171,14 @@ public abstract class RegistryConverter implements Converter, Versioned {
 
     private String part() {
         return isKey ? "key" : "value";
+    }
+
+    private <T> T attempt(String action, String topic, Operation<T> operation) {
+        try {
+            return operation.run();
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            throw failure(action, topic, e);
+        }
     }
 
     private ConnectException failure(String action, String topic, Throwable cause) {

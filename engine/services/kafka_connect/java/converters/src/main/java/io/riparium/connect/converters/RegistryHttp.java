@@ -11,11 +11,10 @@ import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
 
 /**
- * Sends requests to the first available URL of a schema registry. One thread. A rejected request throws DataException.
+ * Sends requests to the first available URL of a schema registry. One thread. A rejected request throws RegistryRejection.
  * An outage throws RetriableException after the configured retries, so that errors.retry.timeout applies.
  */
 final class RegistryHttp {
@@ -35,12 +34,16 @@ final class RegistryHttp {
 
     /** Sends POST with the body as JSON, or GET if it is null. */
     JsonNode request(String path, Object body) {
+        return request(body == null ? "GET" : "POST", path, body);
+    }
+
+    JsonNode request(String method, String path, Object body) {
         long waitMs = config.getInt(RegistryConfig.RETRY_WAIT);
         for (int retries = config.getInt(RegistryConfig.MAX_RETRIES); ; retries--) {
             RetriableException failure = null;
             for (URI url : urls) {
                 try {
-                    return send(url, path, body);
+                    return send(url, method, path, body);
                 } catch (IOException e) {
                     failure = new RetriableException("The schema registry at " + withoutCredentials(url)
                             + " is unavailable. Check that it runs, and check " + RegistryConfig.URL + " and the TLS settings.", e);
@@ -54,9 +57,10 @@ final class RegistryHttp {
         }
     }
 
-    private JsonNode send(URI url, String path, Object body) throws IOException {
+    private JsonNode send(URI url, String method, String path, Object body) throws IOException {
         HttpURLConnection connection = open(url, path);
         try {
+            connection.setRequestMethod(method);
             if (body != null) {
                 connection.setDoOutput(true);
                 connection.setRequestProperty("Content-Type", "application/vnd.schemaregistry.v1+json");
@@ -64,13 +68,14 @@ final class RegistryHttp {
             }
             int status = connection.getResponseCode();
             if (status == HttpURLConnection.HTTP_OK) {
-                return JSON.readTree(connection.getInputStream().readNBytes(MAX_RESPONSE_BYTES));
+                // Unlike readTree, readValue fails if the connection ended before the body.
+                return JSON.readValue(connection.getInputStream().readNBytes(MAX_RESPONSE_BYTES), JsonNode.class);
             }
-            String error = connection.getRequestMethod() + " " + path + " with HTTP " + status + errorMessage(connection.getErrorStream());
+            String error = method + " " + path + " with HTTP " + status + errorMessage(connection.getErrorStream());
             if (status >= 500 || status == 408 || status == 429) {
                 throw new IOException("The schema registry failed " + error);
             }
-            throw new DataException("The schema registry rejected " + error + "." + nextStep(status));
+            throw new RegistryRejection(status, "The schema registry rejected " + error + "." + nextStep(status));
         } finally {
             connection.disconnect();
         }
