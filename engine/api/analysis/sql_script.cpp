@@ -142,6 +142,10 @@ std::size_t sql_offset_at(std::string_view text, SqlPosition position) {
     return text.size() - rest.size();
 }
 
+SqlPosition sql_position_at(std::string_view text, std::size_t offset) {
+    return sql_position_after({}, text.substr(0, offset));
+}
+
 SqlPosition SqlStatement::position_of(const SqlError& error) const {
     const std::string_view all = text;
     return sql_position_after(start, all.substr(0, sql_offset_at(all, {error.line, error.column})));

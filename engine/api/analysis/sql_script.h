@@ -16,6 +16,7 @@ struct SqlToken {
     bool closed = true;    ///< False for a string, quoted name or /* comment that the input does not end.
 
     std::size_t end() const { return offset + text.size(); }
+    bool is_word() const { return kind == Kind::keyword || kind == Kind::type || kind == Kind::name; }
     /// Compares an unquoted word or a symbol, ignoring case. REQUIRES: `word` is in upper case.
     bool is(std::string_view word) const;
     /// A word in upper case, or the contents of a quoted name or a string.
@@ -35,6 +36,7 @@ struct SqlPosition {
 };
 /// Returns the offset of a position, or of the end of its line or of the text if it lies beyond them.
 std::size_t sql_offset_at(std::string_view text, SqlPosition position);
+SqlPosition sql_position_at(std::string_view text, std::size_t offset);
 
 struct SqlStatement {
     std::string text; ///< From its first to its last token that is not a comment, including the `;`.

@@ -63,6 +63,8 @@ struct ClusterResources {
     std::optional<std::vector<SchemaSpec>> schemas{};
     std::optional<std::vector<ConnectorSpec>> connectors{};
     std::optional<std::vector<SqlScriptSpec>> sql{};
+    /// Sorted topics that SQL streams and tables use. Neither they nor their subjects are pruned.
+    std::vector<std::string> retained_topics{};
 };
 
 /// The contents of a `.riparium` document.

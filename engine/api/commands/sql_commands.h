@@ -88,6 +88,7 @@ struct SqlCatalogResponse {
     std::vector<SqlSource> sources; ///< Sorted by name.
     std::vector<SqlQuery> queries;
     std::vector<SqlFunction> functions;
+    bool rewrites_statements = false; ///< A ksqlDB server returns them in its own wording.
 };
 /// The counts are the sums of all servers since they started the query.
 struct SqlDiagnosticsResponse {

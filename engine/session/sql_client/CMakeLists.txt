@@ -1,1 +1,2 @@
-riparium_library(sql_client LINKS riparium_router riparium_connectors)
+riparium_library(sql_client LINKS riparium_router riparium_http riparium_iam riparium_serde)
+riparium_cold(riparium_sql_client -Og)

@@ -52,16 +52,6 @@ base::Error unexpected_response() {
             "Kafka Connect sent a response that is malformed or too large. Check its URL."};
 }
 
-const base::JsonObject& members_of(const base::Json& json) {
-    static const base::JsonObject empty;
-    return json.is_object() ? json.get_object() : empty;
-}
-
-const base::JsonArray& elements_of(const base::Json& json) {
-    static const base::JsonArray empty;
-    return json.is_array() ? json.get_array() : empty;
-}
-
 base::JsonObject config_json(const api::ConnectProperties& config) {
     base::JsonObject json;
     for (const auto& [key, value] : config) json[key] = value;

@@ -2,15 +2,15 @@
 // The JSON of Kafka Connect's REST API and of Riparium's REST extension. A missing member gives a default,
 // and a document of another shape gives unexpected_response(). Pure; any thread.
 
-#include "base/json_members.h"
+#include "base/json_containers.h"
 #include "session/connectors/clients/connect_client.h"
 
 namespace connectors {
 
+using base::elements_of;
+using base::members_of;
+
 base::Error unexpected_response();
-/// Each returns an empty container for a value of another type.
-const base::JsonObject& members_of(const base::Json& json);
-const base::JsonArray& elements_of(const base::Json& json);
 
 base::JsonObject config_json(const api::ConnectProperties& config);
 /// Returns the configuration as the user wrote it, before the extension translated it.
