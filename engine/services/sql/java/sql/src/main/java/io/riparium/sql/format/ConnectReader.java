@@ -77,9 +77,9 @@ final class ConnectReader {
             return Scalars.fromDecimal(type, decimal);
         } else if (value instanceof byte[] bytes) {
             return scalar(type, schema, ByteBuffer.wrap(bytes));
-        } else if (value instanceof Double && type == Primitive.DOUBLE || value instanceof ByteBuffer && type == Primitive.BYTES) {
-            return value;
         }
-        return Scalars.parse(type, Scalars.displayText(value));
+        boolean fits = value instanceof Double && type == Primitive.DOUBLE
+                || value instanceof ByteBuffer && type == Primitive.BYTES;
+        return fits ? value : Scalars.parse(type, Scalars.displayText(value));
     }
 }

@@ -31,8 +31,12 @@ final class ConnectSchemas {
 
     private ConnectSchemas() {}
 
+    static SqlType sqlType(Schema schema) {
+        return new ConnectSchemas().type(schema);
+    }
+
     static List<Column> columns(Schema schema, FormatSpec spec, boolean key) {
-        SqlType type = new ConnectSchemas().type(schema);
+        SqlType type = sqlType(schema);
         return type instanceof SqlType.Struct struct && spec.wraps(1, key) ? struct.fields()
                 : List.of(new Column(key ? "ROWKEY" : "ROWVAL", type));
     }

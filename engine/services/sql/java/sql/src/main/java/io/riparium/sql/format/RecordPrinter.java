@@ -2,7 +2,6 @@ package io.riparium.sql.format;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.riparium.sql.types.SqlType.Primitive;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.apache.kafka.common.utils.Utils;
@@ -12,8 +11,6 @@ public final class RecordPrinter {
     /** The format is a name such as JSON, KAFKA_STRING or SESSION(KAFKA_INT). Both members are null for null. */
     public record Text(String format, String text) {}
 
-    /** Eight bytes count as a window bound if they are a time between the years 2001 and 2128. */
-    private static final long MIN_WINDOW_MS = 1_000_000_000_000L, MAX_WINDOW_MS = 5 * MIN_WINDOW_MS;
     private static final long REGISTRY_RETRY_MS = 30_000;
 
     private final RegistryProbe probe;
@@ -30,22 +27,15 @@ public final class RecordPrinter {
         if (bytes == null) {
             return new Text(null, null);
         }
-        long start = key ? windowBound(bytes, 1) : 0;
+        long start = key ? Detection.windowBound(bytes, 1) : 0;
         if (start == 0) {
             return printPlain(bytes);
         }
-        long end = windowBound(bytes, 2);
+        long end = Detection.windowBound(bytes, 2);
         boolean session = end >= start;
         Text inner = printPlain(Arrays.copyOf(bytes, bytes.length - (session ? 2 : 1) * Long.BYTES));
         return new Text((session ? "SESSION(%s)" : "TUMBLING(%1$s) or HOPPING(%1$s)").formatted(inner.format()),
                 "[" + inner.text() + "@" + start + "/" + (session ? Long.toString(end) : "-") + "]");
-    }
-
-    /** Returns the time in the last or second last eight bytes, or 0. */
-    static long windowBound(byte[] key, int placeFromEnd) {
-        int offset = key.length - placeFromEnd * Long.BYTES;
-        long time = offset > 0 ? ByteBuffer.wrap(key).getLong(offset) : 0;
-        return time >= MIN_WINDOW_MS && time < MAX_WINDOW_MS ? time : 0;
     }
 
     private Text printPlain(byte[] bytes) {

@@ -9,6 +9,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 final class RegistryProbe {
     record Match(Format format, SchemaAndValue data) {}
 
+    static final List<Format> FORMATS = List.of(Format.AVRO, Format.PROTOBUF, Format.JSON_SR);
     /** Binary data can look like a header, and each unknown ID costs requests. */
     private static final int MAX_UNKNOWN_IDS = 20;
 
@@ -33,7 +34,7 @@ final class RegistryProbe {
             return read(known, bytes);
         }
         if (id > 0 && serdes.hasRegistry() && unknownIds < MAX_UNKNOWN_IDS) {
-            for (Format format : List.of(Format.AVRO, Format.PROTOBUF, Format.JSON_SR)) {
+            for (Format format : FORMATS) {
                 Match match = read(format, bytes);
                 if (match != null) {
                     formatById.put(id, format);
