@@ -1,0 +1,69 @@
+package io.riparium.sql.function;
+
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** A Java regular expression that fails, instead of stalling or ending the thread, when a text makes it backtrack. Any thread. */
+final class BoundedRegex {
+    private static final long BASE_STEPS = 2_000_000;
+    private static final long STEPS_PER_CHARACTER = 50;
+
+    private final Pattern pattern;
+
+    BoundedRegex(String regex) {
+        try {
+            pattern = Pattern.compile(regex);
+        } catch (PatternSyntaxException e) {
+            throw new IllegalArgumentException(e.getDescription() + " in the regular expression.", e);
+        }
+    }
+
+    /** Throws IllegalArgumentException when the action exceeds a limit. */
+    Object match(String text, Function<Matcher, Object> action) {
+        CountingText counting = new CountingText(text);
+        try {
+            Object result = action.apply(pattern.matcher(counting));
+            LambdaBudget.current().charge(counting.steps);
+            return result;
+        } catch (StackOverflowError e) {
+            throw new IllegalArgumentException("The regular expression repeats a group too often. Write [ab]* for (a|b)*.");
+        }
+    }
+
+    /** Counts the characters that the matcher reads, since it offers no other way to stop it. */
+    private static final class CountingText implements CharSequence {
+        private final String text;
+        private final long maxSteps;
+        private long steps;
+
+        CountingText(String text) {
+            this.text = text;
+            maxSteps = BASE_STEPS + STEPS_PER_CHARACTER * text.length();
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (++steps > maxSteps) {
+                throw new IllegalArgumentException("The regular expression backtracks too much. Avoid nested repetition.");
+            }
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.substring(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}

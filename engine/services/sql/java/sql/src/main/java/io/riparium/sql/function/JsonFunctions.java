@@ -1,0 +1,146 @@
+package io.riparium.sql.function;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.riparium.sql.types.Casts;
+import io.riparium.sql.types.SqlType;
+import io.riparium.sql.types.SqlType.ArrayOf;
+import io.riparium.sql.types.SqlType.MapOf;
+import io.riparium.sql.types.SqlType.Primitive;
+import io.riparium.sql.types.SqlType.Struct;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Functions on strings that contain JSON. */
+final class JsonFunctions {
+    /** Loads Jackson on first use. */
+    private static final class Parser {
+        static final StreamReadConstraints LIMITS =
+                StreamReadConstraints.builder().maxNestingDepth(200).maxTokenCount(500_000).build();
+        static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder().streamReadConstraints(LIMITS).build())
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                .build();
+    }
+
+    private JsonFunctions() {}
+
+    static void declare(Declarations functions) {
+        functions.scalar("EXTRACTJSONFIELD(json STRING, path JSONPATH) -> STRING",
+                "Returns the value at a path as a string, or NULL if there is none.",
+                call -> text(call.get(1, JsonPath.class).find(parse(call.get(0)))));
+        functions.scalar("IS_JSON_STRING(text STRING) -> BOOLEAN", "Tests whether the text is valid JSON. NULL gives false.",
+                call -> tryParse(call.get(0)) != null).nullableFrom(0);
+        functions.scalar("JSON_ARRAY_CONTAINS(json STRING, value SCALAR) -> BOOLEAN",
+                "Tests whether a JSON array has the value, which may be NULL. Anything but an array gives false.",
+                JsonFunctions::contains).nullableFrom(0);
+        functions.scalar("JSON_ARRAY_LENGTH(json STRING) -> INT", "Returns the length of a JSON array, or NULL for other JSON.",
+                call -> parse(call.get(0)) instanceof ArrayNode array ? array.size() : null);
+        functions.scalar("JSON_ITEMS(json STRING) -> ARRAY<STRING>", "Returns the elements of a JSON array, each as JSON.",
+                call -> parse(call.get(0)) instanceof ArrayNode array
+                        ? array.valueStream().map(JsonNode::toString).toList() : null);
+        functions.scalar("JSON_KEYS(json STRING) -> ARRAY<STRING>", "Returns the keys of a JSON object, or NULL for other JSON.",
+                call -> parse(call.get(0)) instanceof ObjectNode object
+                        ? object.propertyStream().map(Map.Entry::getKey).toList() : null);
+        functions.scalar("JSON_RECORDS(json STRING) -> MAP<STRING, STRING>", "Returns the fields of a JSON object, each as JSON.",
+                call -> parse(call.get(0)) instanceof ObjectNode object ? records(object) : null);
+        functions.scalar("JSON_CONCAT(json STRING...) -> STRING",
+                "Merges JSON objects; later keys override earlier ones. Any other values are joined into one array.",
+                JsonFunctions::concat);
+        functions.scalar("TO_JSON_STRING(value T) -> STRING", "Writes any value as JSON. NULL gives 'null'.",
+                call -> toJson(call.get(0), call.binding().type(0)).toString()).nullableFrom(0);
+    }
+
+    private static JsonNode parse(Object json) {
+        try {
+            return Parser.MAPPER.readValue((String) json, JsonNode.class);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("The text is not valid JSON: " + e.getMessage().lines().findFirst().orElse(""), e);
+        }
+    }
+
+    private static JsonNode tryParse(Object json) {
+        try {
+            return json == null ? null : parse(json);
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    private static String text(JsonNode node) {
+        if (node.isMissingNode() || node.isNull()) {
+            return null;
+        }
+        return node.isContainerNode() ? node.toString() : node.asText();
+    }
+
+    private static boolean contains(Call call) {
+        JsonNode wanted = toJson(call.get(1), call.binding().type(1));
+        Predicate<JsonNode> matches = element -> element.isNumber() && wanted.isNumber()
+                ? element.decimalValue().compareTo(wanted.decimalValue()) == 0 : element.equals(wanted);
+        return tryParse(call.get(0)) instanceof ArrayNode array && array.valueStream().anyMatch(matches);
+    }
+
+    private static Map<String, String> records(ObjectNode object) {
+        Map<String, String> records = new LinkedHashMap<>();
+        object.forEachEntry((key, value) -> records.put(key, value.toString()));
+        return records;
+    }
+
+    private static String concat(Call call) {
+        Limits.checkSize(Limits.sizeOf(call.from(0)));
+        List<JsonNode> documents = call.from(0).stream().map(JsonFunctions::parse).toList();
+        if (documents.stream().allMatch(JsonNode::isObject)) {
+            ObjectNode merged = Parser.MAPPER.createObjectNode();
+            documents.forEach(document -> merged.setAll((ObjectNode) document));
+            return merged.toString();
+        }
+        ArrayNode joined = Parser.MAPPER.createArrayNode();
+        for (JsonNode document : documents) {
+            if (document instanceof ArrayNode array) {
+                joined.addAll(array);
+            } else {
+                joined.add(document);
+            }
+        }
+        return joined.toString();
+    }
+
+    private static JsonNode toJson(Object value, SqlType type) {
+        if (value == null || value instanceof Number || value instanceof Boolean) {
+            return Parser.MAPPER.valueToTree(value);
+        }
+        if (type instanceof Primitive) {
+            return JsonNodeFactory.instance.textNode(toText(value, type));
+        }
+        if (type instanceof ArrayOf arrayType) {
+            ArrayNode array = Parser.MAPPER.createArrayNode();
+            ((List<?>) value).forEach(element -> array.add(toJson(element, arrayType.element())));
+            return array;
+        }
+        ObjectNode object = Parser.MAPPER.createObjectNode();
+        if (type instanceof MapOf map) {
+            ((Map<?, ?>) value).forEach((key, element) -> object.set(toText(key, map.key()), toJson(element, map.value())));
+        } else {
+            Iterator<?> values = ((List<?>) value).iterator();
+            ((Struct) type).fields().forEach(field -> object.set(field.name(), toJson(values.next(), field.type())));
+        }
+        return object;
+    }
+
+    private static String toText(Object value, SqlType type) {
+        return (String) Casts.converter(type, Primitive.STRING).apply(value);
+    }
+}

@@ -1,0 +1,71 @@
+package io.riparium.sql.function;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+
+/** Bounds on the memory that one row can make a function use. Sizes are estimates of the serialized size, in bytes. */
+final class Limits {
+    static final int MAX_RESULT_SIZE = 8 << 20;
+    static final int MAX_GENERATED_ELEMENTS = 100_000;
+    static final int MAX_STATE_ENTRIES = 1000;
+    /** The states of all aggregates of a group share one changelog record, which holds 1 MiB by default. */
+    static final int MAX_STATE_SIZE = 256 << 10;
+
+    private static final int VALUE_OVERHEAD = 8;
+
+    private Limits() {}
+
+    /** Returns the size, or throws IllegalArgumentException if a result cannot have it. */
+    static long checkSize(long size) {
+        if (size > MAX_RESULT_SIZE) {
+            throw new IllegalArgumentException("The result is larger than " + (MAX_RESULT_SIZE >> 20) + " MiB.");
+        }
+        return size;
+    }
+
+    static void checkElements(double count) {
+        if (count > MAX_GENERATED_ELEMENTS) {
+            throw new IllegalArgumentException("The result has more than " + MAX_GENERATED_ELEMENTS + " elements.");
+        }
+    }
+
+    /** Counts a character as one byte, so that it need not read strings. */
+    static long sizeOf(Object value) {
+        return sizeOf(value, false);
+    }
+
+    /** Returns how many of the first entries fit into an aggregate's state. The first one is kept whatever its size. */
+    static int entriesThatFit(Collection<?> entries, int maxEntries) {
+        int count = 0;
+        long size = 0;
+        for (Object entry : entries) {
+            size += sizeOf(entry, true);
+            if (count == maxEntries || (count > 0 && size > MAX_STATE_SIZE)) {
+                break;
+            }
+            count++;
+        }
+        return count;
+    }
+
+    private static long sizeOf(Object value, boolean utf8) {
+        long size = VALUE_OVERHEAD;
+        if (value instanceof String text) {
+            size += utf8 ? text.getBytes(StandardCharsets.UTF_8).length : text.length();
+        } else if (value instanceof Number) {
+            size += value instanceof BigDecimal decimal ? decimal.precision() : 0;
+        } else if (value instanceof ByteBuffer bytes) {
+            size += bytes.remaining();
+        } else if (value instanceof Collection<?> elements) {
+            for (Object element : elements) {
+                size += sizeOf(element, utf8);
+            }
+        } else if (value instanceof Map<?, ?> map) {
+            size += sizeOf(map.keySet(), utf8) + sizeOf(map.values(), utf8);
+        }
+        return size;
+    }
+}
