@@ -81,7 +81,8 @@ final class DefinitionParser {
         }
         Position last = tokens.peek(-1).position();
         String topic = SqlFormatter.string(name.value().toLowerCase(Locale.ROOT));
-        return new SqlException(tokens.position(), "A stream or table needs a topic. Add WITH, with KAFKA_TOPIC and VALUE_FORMAT.",
+        return new SqlException(tokens.position(),
+                "A stream or table needs a topic. Add WITH, with KAFKA_TOPIC and VALUE_FORMAT.",
                 last.replacedBy(last.text() + " WITH (KAFKA_TOPIC = " + topic + ", VALUE_FORMAT = 'JSON')"));
     }
 

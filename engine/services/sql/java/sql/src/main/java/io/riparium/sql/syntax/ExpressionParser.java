@@ -134,7 +134,8 @@ final class ExpressionParser {
                 Name field = tokens.anyName("a field name");
                 value = new FieldAccess(tokens.since(start), value, field);
             } else if (tokens.at(".")) {
-                throw new SqlException(tokens.position(), "Use -> to read a field of a struct.", tokens.position().replacedBy("->"));
+                throw new SqlException(tokens.position(),
+                        "Use -> to read a field of a struct.", tokens.position().replacedBy("->"));
             } else {
                 return value;
             }
@@ -148,7 +149,7 @@ final class ExpressionParser {
     private Expression nested(Supplier<Expression> parser) {
         if (++nesting > MAX_NESTING) {
             throw new SqlException(tokens.position(),
-                    "The expression is nested more than " + MAX_NESTING + " levels deep. Compute a part of it in another stream.");
+                    "The expression is nested more than " + MAX_NESTING + " levels deep. Split it over two queries.");
         }
         Expression expression = parser.get();
         nesting--;

@@ -115,7 +115,8 @@ final class PrimaryParser {
         } while (tokens.at("WHEN"));
         operands.add(tokens.accept("ELSE") ? expression.get() : new Literal(tokens.position(), Primitive.NULL, null));
         tokens.expect("END");
-        return new Operation(tokens.since(start), searched ? Operator.SEARCHED_CASE : Operator.SIMPLE_CASE, List.copyOf(operands));
+        return new Operation(tokens.since(start),
+                searched ? Operator.SEARCHED_CASE : Operator.SIMPLE_CASE, List.copyOf(operands));
     }
 
     private Expression map(Position start) {

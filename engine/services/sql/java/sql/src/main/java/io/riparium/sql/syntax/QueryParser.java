@@ -160,7 +160,8 @@ final class QueryParser {
             Position late = windows.within().position();
             throw new SqlException(late, "WITHIN must come before ON.", on.through(late).replacedBy(late.text() + " " + onText));
         }
-        return new Query.Join(tokens.since(start), type, relation, within, equality.operands().get(0), equality.operands().get(1));
+        return new Query.Join(tokens.since(start), type, relation, within,
+                equality.operands().get(0), equality.operands().get(1));
     }
 
     private void rejectOrderBy() {
@@ -171,7 +172,8 @@ final class QueryParser {
         while (!tokens.atEnd() && nextClause() == null) {
             tokens.next();
         }
-        throw new SqlException(start, "ORDER BY is not supported. Sort the result in the client, or use TOPK for the largest values.",
+        throw new SqlException(start,
+                "ORDER BY is not supported. Sort the result in the client, or use TOPK for the largest values.",
                 tokens.since(start).removed());
     }
 
@@ -179,7 +181,8 @@ final class QueryParser {
         Set<Clause> seen = new HashSet<>();
         for (ParsedClause parsed : clauses) {
             if (!seen.add(parsed.clause()) && parsed.clause() != Clause.JOIN) {
-                throw new SqlException(parsed.position(), parsed.clause() + " appears twice. Combine the clauses, or remove one.");
+                throw new SqlException(parsed.position(),
+                        parsed.clause() + " appears twice. Combine the clauses, or remove one.");
             }
         }
         for (int i = 1; i < clauses.size(); i++) {

@@ -43,10 +43,12 @@ final class SyntaxErrors {
         Token token = tokens.peek();
         Token following = tokens.peek(1);
         if (token.kind() == Kind.STRING) {
-            return new SqlException(token.position(), "Expected " + expected + ", but found a string. Quote names with back-ticks.",
+            return new SqlException(token.position(),
+                    "Expected " + expected + ", but found a string. Quote names with back-ticks.",
                     token.position().replacedBy(SqlFormatter.name(token.value())));
         }
-        if (token.kind() == Kind.WORD && (AFTER_NAME.contains(following.keyword()) || TypeParser.NAMES.contains(following.keyword()))) {
+        if (token.kind() == Kind.WORD
+                && (AFTER_NAME.contains(following.keyword()) || TypeParser.NAMES.contains(following.keyword()))) {
             return new SqlException(token.position(),
                     "Expected " + expected + ", but " + token.value() + " is a reserved word. As a name, it needs back-ticks.",
                     token.position().replacedBy(SqlFormatter.name(token.value())));
@@ -92,28 +94,32 @@ final class SyntaxErrors {
         if (tried.contains(")") && atClause) {
             return previous.replacedBy(previous.text() + ")");
         }
-        boolean atEntry = tokens.peek().isName() && (tokens.peek(1).is("=") || TypeParser.NAMES.contains(tokens.peek(1).keyword()));
+        boolean atEntry = tokens.peek().isName()
+                && (tokens.peek(1).is("=") || TypeParser.NAMES.contains(tokens.peek(1).keyword()));
         return tried.contains(",") && tried.contains(")") && atEntry ? previous.replacedBy(previous.text() + ",") : null;
     }
 
     private static String unsupported(String keyword) {
         return switch (keyword) {
             case "CONNECTOR", "CONNECTORS", "SINK" ->
-                "Connectors are not managed with SQL. Use the Connectors page, ripariumctl connector, or Kafka Connect's REST API.";
-            case "UNION" -> "UNION is not supported. Create a stream from one query, and add the other with INSERT INTO ... SELECT.";
+                "Connectors are not managed with SQL. Use the Connectors page or ripariumctl connector.";
+            case "UNION" ->
+                "UNION is not supported. Create a stream from one query, and add the other with INSERT INTO ... SELECT.";
             case "INTERSECT", "EXCEPT" -> keyword + " is not supported. Use a join.";
             case "UPDATE" -> "UPDATE is not supported. To replace a table's row, INSERT a row with the same primary key.";
             case "DELETE", "TRUNCATE" ->
                 keyword + " is not supported. To delete a table's row, produce a record with its key and a null value.";
             case "DISTINCT" -> "DISTINCT is not supported. Use GROUP BY with COUNT(*), or the function COLLECT_SET.";
-            case "VIEW", "MATERIALIZED" -> "Views are not supported. Use CREATE TABLE name AS SELECT, or CREATE STREAM name AS SELECT.";
+            case "VIEW", "MATERIALIZED" ->
+                "Views are not supported. Use CREATE TABLE name AS SELECT, or CREATE STREAM name AS SELECT.";
             case "OVER" -> "OVER is not supported. Use WINDOW with GROUP BY.";
             case "CROSS", "NATURAL", "USING" -> keyword + " is not supported. Write JOIN ... ON a.column = b.column.";
             case "ILIKE" -> "ILIKE is not supported. Write LCASE(value) LIKE 'pattern'.";
             case "OFFSET" -> "OFFSET is not supported. Filter on ROWOFFSET or ROWTIME in WHERE.";
             case "RUN" -> "The server does not read files. Run the script with ripariumctl sql -f FILE.";
             case "::" -> ":: is not an operator. Write CAST(value AS type).";
-            case "\u2018", "\u2019", "\u201C", "\u201D" -> "This is a typographic quote. Enclose strings in plain single quotes (').";
+            case "\u2018", "\u2019", "\u201C", "\u201D" ->
+                "This is a typographic quote. Enclose strings in plain single quotes (').";
             default -> null;
         };
     }

@@ -44,7 +44,7 @@ final class Tokens {
                     + text.substring(2, text.length() - 1) + " = 'value'; first.");
             case UNTERMINATED -> throw new SqlException(position, text.startsWith("/*")
                     ? "The comment is not closed. End it with */."
-                    : "The quote " + text.charAt(0) + " is not closed. Close it, and write it twice where it is part of the text.");
+                    : "The quote " + text.charAt(0) + " is not closed. Close it. Inside the text, write it twice.");
             default -> text;
         };
     }

@@ -89,7 +89,8 @@ final class WindowParser {
             throw new SqlException(start, "A session has an inactivity gap, not a size. Remove SIZE.", start.removed());
         }
         if (!named && type != Query.WindowType.SESSION) {
-            warnings.add(start + ": The keyword SIZE is missing, which ksqlDB requires. Write SIZE " + tokens.since(start).text() + ".");
+            warnings.add(start + ": The keyword SIZE is missing, which ksqlDB requires. Write SIZE "
+                    + tokens.since(start).text() + ".");
         }
         return size;
     }
@@ -99,7 +100,8 @@ final class WindowParser {
             throw missingComma();
         }
         if (!tokens.accept(",", "ADVANCE", "BY")) {
-            throw new SqlException(tokens.position(), "A hopping window needs ADVANCE BY after its size. Add it, or use TUMBLING.");
+            throw new SqlException(tokens.position(),
+                    "A hopping window needs ADVANCE BY after its size. Add it, or use TUMBLING.");
         }
         Position start = tokens.position();
         Duration advance = duration(tokens, 1);
