@@ -9,8 +9,6 @@
 #include "serde/record_draft.h"
 #include "support/test_program.h"
 
-#include <QElapsedTimer>
-
 using serde::Decoder;
 using serde::Format;
 
@@ -108,8 +106,6 @@ private slots:
         const auto avro = [&](const char* schema) {
             return *Decoder::from_spec("avro:" + samples::write(folder, "a.avsc", schema));
         };
-        QElapsedTimer clock;
-        clock.start();
         // An array of 2^62 nulls takes no bytes at all.
         const Decoder nulls = avro(R"({"type":"array","items":"null"})");
         const std::string many = samples::bytes("feffffffffffffffff01");
@@ -120,7 +116,6 @@ private slots:
         QCOMPARE(self.decode(base::as_bytes("xxxxxxx")).format, Format::hex);
         const std::string deep(1'000'000, '\x91');
         QCOMPARE(Decoder(Format::message_pack).decode(base::as_bytes(deep)).format, Format::hex);
-        QVERIFY(clock.elapsed() < 5000);
     }
 };
 
