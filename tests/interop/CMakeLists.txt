@@ -12,7 +12,7 @@ set(apache_tests configs connect dump external_cluster java java_groups java_sha
 # These compare what a client measured with what the cluster reports, so nothing else may use the CPU.
 set(serial_tests monitoring status_accuracy)
 # These take minutes, so they are left out of the default run (decision 0057).
-set(heavy_tests abuse busy_machine configs java_groups java_shares msk_export order status_accuracy)
+set(heavy_tests abuse busy_machine configs java_groups java_shares msk_export msk_replicator order status_accuracy)
 
 file(GLOB interop_tests CONFIGURE_DEPENDS "*_test.py")
 foreach(file ${interop_tests})

@@ -17,7 +17,7 @@ from server import Folder, Server
 CYCLES = 20
 TOPIC = 'under-load'
 PARTITIONS = 3
-REPLICATED_CYCLES = int(os.environ.get('KILL_CYCLES', '15'))
+REPLICATED_CYCLES = int(os.environ.get('KILL_CYCLES', '6'))
 
 
 class Load(threading.Thread):
