@@ -1,45 +1,13 @@
 #pragma once
-// Shows or edits the text of a schema, with highlighting for JSON and Protobuf and with line numbers. UI
-// thread.
+// Shows or edits the text of a schema, with highlighting for JSON and Protobuf. UI thread.
 
-#include <QEvent>
-#include <QKeyEvent>
-#include <QPlainTextEdit>
-#include <QString>
-#include <QTextBlock>
-#include <QTextCursor>
-#include <QWidget>
-#include <functional>
+#include "ui/core/widgets/code_edit.h"
 
 namespace ui {
 
-class SchemaCodeEdit : public QPlainTextEdit {
+class SchemaCodeEdit : public CodeEdit {
 public:
-    /// `diff` shows the result of diffSchemas(), without line numbers.
-    enum class Mode { view, edit, diff };
     SchemaCodeEdit(Mode mode, const QString& accessibleName, QWidget* parent);
-
-    /// Keeps the scroll position and the selection if the text is unchanged.
-    void setCode(const QString& text);
-    /// Unlike toPlainText(), it keeps no-break spaces.
-    QString code() const;
-    /// Marks a position as given in serde::SchemaError. Line 0 removes the mark.
-    void markError(int line, int byteColumn);
-    void goToError();
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
-    void keyPressEvent(QKeyEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
-private:
-    void placeGutter();
-    void forVisibleLines(const std::function<void(const QTextBlock&, const QRectF&)>& visit) const;
-
-    Mode mode_;
-    QWidget* gutter_;
-    QTextCursor error_;
 };
 
 } // namespace ui
