@@ -22,6 +22,8 @@ std::vector<Scene> externalScenes();
 std::vector<Scene> schemaScenes();
 /// The part of scenes() that shows Kafka Connect.
 std::vector<Scene> connectorScenes();
+/// The part of scenes() that shows streaming SQL.
+std::vector<Scene> sqlScenes();
 
 /// Processes events and responses until the window is up to date.
 void settle(WindowFixture& fixture);

@@ -17,6 +17,7 @@
 #include "ui/features/schemas/schema_panes.h"
 #include "ui/features/search/search_panes.h"
 #include "ui/features/security/security_panes.h"
+#include "ui/features/sql/sql_page.h"
 #include "ui/features/timeline/timeline_panes.h"
 #include "ui/features/topics/topic_panes.h"
 #include "ui/features/transactions/transaction_panes.h"
@@ -35,6 +36,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addSearchPanes(registry);
     addSchemaPanes(registry);
     addConnectorPanes(registry);
+    addSqlPanes(registry);
     addGroupPanes(registry);
     addLoadGeneratorPanes(registry);
     addTransactionPanes(registry);

@@ -10,6 +10,7 @@
 #include "ui/features/connectors/connector_editor.h"
 #include "ui/features/connectors/dead_letter_tab.h"
 #include "ui/features/connectors/plugin_install_dialog.h"
+#include "ui/features/page_fixture.h"
 #include "ui/features/tables.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 
@@ -23,28 +24,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct ConnectorsFixture : support::WindowFixture {
+struct ConnectorsFixture : rig::PageFixture {
     explicit ConnectorsFixture(bool samples = true, const api::Context* context = nullptr)
-        : cluster(context ? openExternal(*context) : openRunning()),
-          script(context ? contexts.session().cluster : session()) {
-        if (context) contexts.session().connect();
+        : PageFixture(context) {
         if (samples) script.add_sample_connectors();
         go({});
     }
-    void settle() {
-        support::settle(*this);
-        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    }
     void go(const QStringList& path) {
         cluster.go(u"connectors"_s, path);
-        settle();
-    }
-    /// `name` is the button's object name or text.
-    void click(const char* name) {
-        QAbstractButton* button = find<QAbstractButton>(name);
-        if (!button) button = rig::button(window(), QString::fromUtf8(name));
-        QVERIFY2(button && button->isVisible() && button->isEnabled(), name);
-        button->click();
         settle();
     }
     void chooseLastInMenu(const char* button) {
@@ -60,29 +47,9 @@ struct ConnectorsFixture : support::WindowFixture {
         QTest::keyClick(find<QLineEdit>(field), Qt::Key_Return);
         settle();
     }
-    void showTab(const char* tabs, int index) {
-        find<QTabWidget>(tabs)->setCurrentIndex(index);
-        settle();
-    }
-    bool isShown(const char* name) { return find<QWidget>(name) && find<QWidget>(name)->isVisible(); }
-    bool says(const char* text) {
-        return std::ranges::any_of(window().findChildren<QLabel*>(), [&](const QLabel* it) {
-            return it->isVisible() && it->text().contains(QString::fromUtf8(text));
-        });
-    }
     QString column(const char* table, int index) {
         return rig::columnText(find<ui::TableCard>(table)->table(), index);
     }
-    template <class Command>
-    Command last() const {
-        Command found;
-        for (const api::Command& it : script.commands())
-            if (it.is<Command>()) found = *it.get_if<Command>();
-        return found;
-    }
-
-    ui::ClusterContext& cluster;
-    support::ScriptedSession& script;
 };
 
 } // namespace

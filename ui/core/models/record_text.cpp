@@ -157,6 +157,11 @@ QByteArray csvField(const QString& text) {
     return field;
 }
 
+QByteArray spreadsheetField(const QString& text) {
+    const bool isFormula = !text.isEmpty() && QStringView(u"=+-@").contains(text[0]) && text.toDouble() == 0;
+    return csvField(isFormula ? u'\'' + text : text);
+}
+
 api::ProduceRecord toProduceRecord(const api::Record& record, const std::string& topic) {
     const auto copy = [](const std::optional<base::Buffer>& part) -> std::optional<std::vector<base::Byte>> {
         if (!part) return std::nullopt;

@@ -37,6 +37,8 @@ QByteArray recordCsvHeader();
 QByteArray recordAsCsvLine(const api::Record& record, const DecodedJson& decoded = {});
 /// Formats a CSV field, quoting it if necessary.
 QByteArray csvField(const QString& text);
+/// Like csvField(), but adds an apostrophe to text that a spreadsheet would evaluate as a formula.
+QByteArray spreadsheetField(const QString& text);
 
 /// A copy of the record that can be produced again, to any partition.
 api::ProduceRecord toProduceRecord(const api::Record& record, const std::string& topic);

@@ -119,6 +119,7 @@ QTableView::item, QTreeView::item { padding: 3px 6px; border: none; }
 QAbstractItemView QLineEdit { min-height: 0; padding: 0 4px; border-radius: 3px; }
 QTableView::item:hover, QTreeView::item:hover, QListView::item:hover { background: $raised; }
 QTableView::item:selected, QTreeView::item:selected, QListView::item:selected { background: $accentTint; color: $text; }
+QListView[popup="true"] { border: 1px solid $textFaint; }
 QListView[ground="none"] { background: transparent; }
 QListView[ground="none"]::item { padding: 4px 8px; border-radius: 6px; }
 QHeaderView { background: $surface; border: none; }

@@ -249,11 +249,8 @@ QByteArray DataTable::csv() const {
             const QModelIndex cell = model()->index(row, column);
             QString text = (row < 0 ? model()->headerData(column, Qt::Horizontal) : cell.data()).toString();
             if (text.isEmpty()) text = cell.data(Qt::AccessibleTextRole).toString(); // For painted cells.
-            // Prevent formula injection: clients choose their names, and a spreadsheet would evaluate this
-            // one.
-            if (!text.isEmpty() && u"=+-@"_s.contains(text[0]) && text.toDouble() == 0) text.prepend(u'\'');
             if (!isColumnHidden(column))
-                cells << csvField(text.remove(grouping).replace(format::thinSpace, u' '));
+                cells << spreadsheetField(text.remove(grouping).replace(format::thinSpace, u' '));
         }
         all += cells.join(',') + "\r\n";
     }

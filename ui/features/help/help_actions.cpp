@@ -62,6 +62,7 @@ constexpr PaneTopic pane_topics[] = {
     {"connectors", "connectors-page.md#install-a-plugin", "ui::PluginsTab"},
     {"connectors", "connectors-page.md#scale-the-workers", "ui::WorkersTab"},
     {"connectors", "connect.md"},
+    {"sql", "sql.md#use-the-sql-page"},
     {"quotas", "quotas.md"},
     {"configuration", "configuration.md"},
     {"msk", "export.md#export-to-amazon-msk", "export"},

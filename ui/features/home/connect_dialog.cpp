@@ -63,13 +63,32 @@ QString titleOf(api::ClientLanguage language) {
     return {};
 }
 
-/// Prefers the registry's URL on a host of `bootstrap`, which a client in a container can also reach.
+/// Prefers a URL on a host of `bootstrap`, which a client in a container can also reach.
+std::string urlBeside(const QString& bootstrap, std::string url, const std::vector<std::string>& others) {
+    for (const std::string& other : others)
+        if (bootstrap.startsWith(QUrl(qt(other)).host() + u':')) url = other;
+    return url;
+}
+
 api::RegistryAccess registryBeside(const QString& bootstrap, const api::ClusterRow& cluster,
                                    const api::ClientAccess& access = {}) {
     api::RegistryAccess registry = api::registry_access(cluster, access);
-    for (const std::string& url : cluster.schema_registry.other_urls)
-        if (bootstrap.startsWith(QUrl(qt(url)).host() + u':')) registry.url = url;
+    registry.url = urlBeside(bootstrap, registry.url, cluster.schema_registry.other_urls);
     return registry;
+}
+
+/// The field's parent widget also holds the caption.
+CopyField* addServiceUrl(QBoxLayout* row, const QString& title, const QString& what, QWidget* dialog) {
+    auto* box = new QWidget(dialog);
+    auto* caption = new QLabel(title, box);
+    style::styleLabel(caption, style::Text::caption, style::Tone::muted);
+    auto* field = new CopyField(what, CopyField::Lines::one, box);
+    auto* column = new QVBoxLayout(box);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(caption);
+    column->addWidget(field);
+    row->addWidget(box);
+    return field;
 }
 
 QWidget* makeTab(const QString& note, CopyField* code, QWidget* parent) {
@@ -101,9 +120,9 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     style::styleLabel(caption, style::Text::caption, style::Tone::muted);
     servers_ = new CopyField(tr("bootstrap servers"), CopyField::Lines::one, this);
     servers_->setObjectName(u"bootstrap"_s);
-    registryCaption_ = new QLabel(u"Schema Registry"_s, this);
-    style::styleLabel(registryCaption_, style::Text::caption, style::Tone::muted);
-    registryUrl_ = new CopyField(u"schema.registry.url"_s, CopyField::Lines::one, this);
+    auto* services = new QHBoxLayout;
+    registryUrl_ = addServiceUrl(services, u"Schema Registry"_s, u"schema.registry.url"_s, this);
+    sqlUrl_ = addServiceUrl(services, u"SQL (ksqlDB REST API)"_s, u"SQL URL"_s, this);
     const bool network = cluster.bridge().cluster().security.plan.reach == api::ListenerReach::network;
     fromOutside_ = new QCheckBox(
         network ? tr("The client runs on another machine") : tr("The client runs in a container"), this);
@@ -122,8 +141,7 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     column->addWidget(caption);
     column->addWidget(servers_);
     column->addWidget(makeDefaultPortLabel(cluster, this));
-    column->addWidget(registryCaption_);
-    column->addWidget(registryUrl_);
+    column->addLayout(services);
     column->addWidget(fromOutside_);
     column->addWidget(buildIdentity(as));
     column->addSpacing(8);
@@ -331,8 +349,8 @@ void ConnectDialog::refresh() {
                                             "under Security, Listeners."));
     servers_->setText(bootstrap());
     registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));
-    for (QWidget* widget : QWidgetList{registryCaption_, registryUrl_})
-        widget->setVisible(!registryUrl_->text().isEmpty());
+    sqlUrl_->setText(qt(urlBeside(bootstrap(), bridge.cluster().sql.url, bridge.cluster().sql.other_urls)));
+    for (CopyField* url : {registryUrl_, sqlUrl_}) url->parentWidget()->setVisible(!url->text().isEmpty());
     saveButton_->setVisible(!examples);
     testButton_->setVisible(listener() != api::ListenerKind::iam); // Only the client has the AWS credentials.
     showSnippets();

@@ -61,8 +61,8 @@ private:
     QLabel* descriptionLabel_ = nullptr;
     QButtonGroup* listeners_ = nullptr;
     CopyField* servers_ = nullptr;
-    QLabel* registryCaption_ = nullptr;
     CopyField* registryUrl_ = nullptr;
+    CopyField* sqlUrl_ = nullptr;
     QCheckBox* fromOutside_ = nullptr;
     QWidget* login_ = nullptr;
     QLineEdit* user_ = nullptr;

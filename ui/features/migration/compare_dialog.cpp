@@ -91,7 +91,8 @@ QLayout* CompareDialog::makeFilterRow() {
                           {static_cast<int>(api::ResourceType::acl), tr("ACLs")},
                           {static_cast<int>(api::ResourceType::quota), tr("Quotas")},
                           {static_cast<int>(api::ResourceType::schema), tr("Schemas")},
-                          {static_cast<int>(api::ResourceType::connector), tr("Connectors")}},
+                          {static_cast<int>(api::ResourceType::connector), tr("Connectors")},
+                          {static_cast<int>(api::ResourceType::sql), u"SQL"_s}},
                          allResourceTypes, this);
     row->addStretch();
     row->addWidget(filter_ = makeFilterLine(tr("Filter differences"), tr("Filter differences"), this), 1);

@@ -77,6 +77,8 @@ QString resourceTypeName(api::ResourceType type) {
         return ResourceText::tr("Schema");
     case api::ResourceType::connector:
         return ResourceText::tr("Connector");
+    case api::ResourceType::sql:
+        return u"SQL"_s;
     case api::ResourceType::quota:
         break;
     }
@@ -93,6 +95,7 @@ QString resourceCountsText(const api::ClusterResources& resources) {
     if (resources.schemas) parts << ResourceText::tr("%n schema(s)", nullptr, count(resources.schemas));
     if (resources.connectors)
         parts << ResourceText::tr("%n connector(s)", nullptr, count(resources.connectors));
+    if (resources.sql) parts << ResourceText::tr("SQL statements");
     return parts.join(u", "_s);
 }
 
@@ -192,6 +195,8 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
             missing << ResourceText::tr("schemas");
         if (!side->resources.connectors && (left.resources.connectors || right.resources.connectors))
             missing << ResourceText::tr("connectors");
+        if (!side->resources.sql && (left.resources.sql || right.resources.sql))
+            missing << ResourceText::tr("SQL statements");
         if (!missing.isEmpty())
             notes << (side->isDocument
                           ? ResourceText::tr("Not compared, because %1 does not declare them: %2.")
@@ -210,6 +215,7 @@ api::ClusterResources comparedResources(const ComparedSide& left, const Compared
     if (!right.resources.quotas) both.quotas.reset();
     if (!right.resources.schemas) both.schemas.reset();
     if (!right.resources.connectors) both.connectors.reset();
+    if (!right.resources.sql) both.sql.reset();
     return both;
 }
 

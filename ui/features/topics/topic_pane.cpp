@@ -42,8 +42,9 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
     head->addWidget(name_);
     head->addSpacing(6);
     head->addWidget(summaryLabel_, 1, Qt::AlignBottom);
-    for (const auto& [text, page] :
-         {std::pair(tr("Metrics"), u"dashboards"_s), {tr("Log segments"), u"xray"_s}}) {
+    for (const auto& [text, page] : {std::pair(tr("Query with SQL"), u"sql"_s),
+                                     {tr("Metrics"), u"dashboards"_s},
+                                     {tr("Log segments"), u"xray"_s}}) {
         if (page == "xray"_L1 && cluster_.isExternal()) continue;
         auto* link = new QPushButton(text, this);
         style::setKind(link, "link"_L1);

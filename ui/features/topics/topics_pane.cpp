@@ -251,6 +251,7 @@ void TopicsPane::showMenu(const QPoint& at) {
                                        [this, name] { ProduceDraft::of(cluster_).proposeTopic(name); });
     produce->setEnabled(produceDisabledReason(cluster_).isEmpty());
     produce->setToolTip(produceDisabledReason(cluster_));
+    menu->addAction(tr("Query with SQL"), this, [this, name] { cluster_.go(u"sql"_s, {u"topic"_s, name}); });
     menu->addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
     menu->addSeparator();
     QAction* purge = menu->addAction(tr("Delete records…"), this, [this, row = *topic] {

@@ -35,6 +35,7 @@ void LayoutDraft::usePreset(const QString& name) {
     made->address_range = layout_.address_range;
     made->listeners = layout_.listeners;
     made->schema_registry = layout_.schema_registry;
+    made->sql_servers = layout_.sql_servers;
     made->connect_workers = layout_.connect_workers;
     layout_ = std::move(*made);
     for (api::AzLayout& az : layout_.azs)
@@ -149,10 +150,11 @@ int LayoutDraft::azOf(int id) const {
 
 void LayoutDraft::undo() {
     if (undoHistory_.empty()) return;
-    // Undo does not affect the name, the listeners, the schema registry or Kafka Connect.
+    // Undo does not affect the name, the listeners, the schema registry, Kafka Connect or SQL.
     undoHistory_.back().layout.name = layout_.name;
     undoHistory_.back().layout.listeners = layout_.listeners;
     undoHistory_.back().layout.schema_registry = layout_.schema_registry;
+    undoHistory_.back().layout.sql_servers = layout_.sql_servers;
     undoHistory_.back().layout.connect_workers = layout_.connect_workers;
     layout_ = std::move(undoHistory_.back().layout);
     undoHistory_.pop_back();

@@ -34,6 +34,7 @@ public:
     void setSchemaRegistry(bool enabled) { layout_.schema_registry = enabled; }
     /// Not recorded in the undo history.
     void setKafkaConnect(bool enabled) { layout_.connect_workers = enabled ? 1 : 0; }
+    void setSql(bool enabled) { layout_.sql_servers = enabled ? 1 : 0; }
 
     /// Adds a broker with the lowest free id and returns the id, or 0 if there are already 30 brokers.
     int addBroker(int az);

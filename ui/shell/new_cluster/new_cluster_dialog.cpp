@@ -212,12 +212,18 @@ QWidget* NewClusterDialog::buildOptions() {
     workers->setToolTip(tr(
         "Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page."));
     connect(workers, &QCheckBox::toggled, &draft_, &LayoutDraft::setKafkaConnect);
+    auto* sql = new QCheckBox(tr("Enable SQL"), options);
+    sql->setObjectName(u"streamingSql"_s);
+    sql->setToolTip(
+        tr("Runs a SQL server on port 8088. It needs Java 17 or later, and a download from the SQL page."));
+    connect(sql, &QCheckBox::toggled, &draft_, &LayoutDraft::setSql);
     auto* row = new QHBoxLayout(options);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(24);
     row->addWidget(requireTlsCheckBox_);
     row->addWidget(registry);
     row->addWidget(workers);
+    row->addWidget(sql);
     row->addStretch(1);
     return options;
 }

@@ -1,6 +1,7 @@
 #include "ui/shell/palette/command_palette.h"
 
 #include "api/commands/schema_commands.h"
+#include "api/commands/sql_commands.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/empty_state.h"
@@ -137,11 +138,30 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
             showLoadedEntries();
         });
     if (hasConnect(cluster)) loadConnectors(cluster, window);
+    if (cluster.bridge().cluster().sql.state == api::SqlRow::State::running) loadSqlCatalog(cluster);
     if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
     const auto any = std::ranges::find_if(topics, [](const auto& topic) { return !topic.second.internal; });
     if (any != topics.end()) loadConfigKeys(cluster, {api::ConfigResource::topic, any->first.name}, window);
+}
+
+void CommandPalette::loadSqlCatalog(ClusterContext& cluster) {
+    const auto add = [this, &cluster](const QString& type, const std::string& name, const QString& kind) {
+        const QStringList path{type, QString::fromStdString(name)};
+        entries_.push_back({.title = path[1],
+                            .kind = kind,
+                            .run = [&cluster, path] { cluster.go(u"sql"_s, path); },
+                            .icon = u"sql"_s});
+    };
+    cluster.bridge().submit(api::DescribeSqlCatalog{}, this, [this, add](const api::ResponseBody& response) {
+        const auto* catalog = response.get_if<api::SqlCatalogResponse>();
+        if (!catalog) return;
+        for (const api::SqlSource& it : catalog->sources)
+            add(u"source"_s, it.name, it.table ? tr("SQL table") : tr("SQL stream"));
+        for (const api::SqlQuery& it : catalog->queries) add(u"query"_s, it.id, tr("SQL query"));
+        showLoadedEntries();
+    });
 }
 
 void CommandPalette::loadConnectors(ClusterContext& cluster, QWidget* window) {

@@ -1,0 +1,191 @@
+// The SQL page, and SQL in other parts of the window.
+
+#include "support/test_program.h"
+#include "ui/core/widgets/copy_field.h"
+#include "ui/features/page_fixture.h"
+#include "ui/features/sql/sql_editor.h"
+#include "ui/features/sql/sql_history.h"
+#include "ui/features/tables.h"
+#include "ui/shell/new_cluster/new_cluster_dialog.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct SqlFixture : rig::PageFixture {
+    explicit SqlFixture(bool samples = true, const api::Context* context = nullptr) : PageFixture(context) {
+        if (samples) script.add_sample_sql();
+        go({});
+    }
+    void go(const QStringList& path) {
+        cluster.go(u"sql"_s, path);
+        settle();
+    }
+    ui::SqlEditor* editor() { return find<ui::SqlEditor>("sqlEditor"); }
+    void runAll(const QString& text) {
+        editor()->setCode(text);
+        QTest::keyClick(editor(), Qt::Key_Return, Qt::ControlModifier | Qt::ShiftModifier);
+        settle();
+    }
+    /// Returns whether the button's menu has this action and it is enabled.
+    bool choose(const char* button, const QString& text) {
+        click(button);
+        QWidget* menu = QApplication::activePopupWidget();
+        if (!menu) return false;
+        menu->close();
+        for (QAction* action : menu->actions()) {
+            if (action->text() != text || !action->isEnabled()) continue;
+            action->trigger();
+            settle();
+            return true;
+        }
+        return false;
+    }
+    std::string executed() const {
+        std::string all;
+        for (const api::Command& it : script.commands())
+            if (const auto* command = it.get_if<api::ExecuteSql>()) all += command->statement;
+        return all;
+    }
+    QString column(int index) { return rig::columnText(*find<ui::DataTable>("sqlResult"), index); }
+};
+
+} // namespace
+
+class SqlPageTest : public QObject {
+    Q_OBJECT
+private slots:
+    void querying_a_topic_installs_with_consent_and_proposes_a_stream() {
+        SqlFixture f(false);
+        f.script.publish_sql();
+        f.script.add_topic("visits", 1, 5);
+        f.cluster.go(u"topic"_s, {u"visits"_s});
+        f.settle();
+        f.click("Query with SQL");
+        QVERIFY(f.says("SQL is not installed") && f.says("113"));
+        QCOMPARE(f.script.count<api::InstallSql>(), 0);
+        f.script.fail_next("Java was not found");
+        f.click("Download and install");
+        QVERIFY(f.says("Java was not found") && f.script.count<api::EnableSql>() == 0);
+        f.click("Download and install");
+        f.cluster.navigator().back();
+        f.cluster.navigator().forward();
+        f.settle();
+        QCOMPARE(f.editor()->code().count(u"CREATE STREAM visits"), 1);
+        QCOMPARE(f.executed(), "");
+        f.click("sqlRun");
+        QVERIFY(f.executed().ends_with("'JSON');SELECT * FROM visits EMIT CHANGES;"));
+    }
+    void a_failed_server_shows_its_log_and_can_be_retried() {
+        SqlFixture f;
+        f.script.sql.row = {.state = api::SqlRow::State::failed, .problem = "Out of memory", .servers = 2};
+        f.script.publish_sql();
+        f.settle();
+        QVERIFY(f.says("Out of memory") && f.find<QPlainTextEdit>("sqlLog")->toPlainText().contains(u"INFO"));
+        f.click("Try again");
+        QCOMPARE(f.last<api::EnableSql>().servers, 2);
+        f.cluster.run(u"cluster.connect"_s);
+        QVERIFY(std::ranges::any_of(
+            support::dialogOver(f.window())->findChildren<ui::CopyField*>(),
+            [](const ui::CopyField* it) { return it->isVisible() && it->text().endsWith(u":8088"); }));
+    }
+    void an_error_stops_the_script_and_its_correction_replaces_only_that_statement() {
+        SqlFixture f;
+        f.script.sql.results["DEFINE a='😀';"] = {.warnings = {"Unused"}, .variables = {{"a", "1"}}};
+        f.script.sql.results["SELECT 'é' FORM s;"].error = {"Expected FROM", 1, 12, "SELECT 'é' FROM s"};
+        f.runAll(u"\nDEFINE a='😀'; SELECT 'é' FORM s; SHOW TABLES;"_s);
+        QVERIFY(f.executed().ends_with("FORM s;") && f.last<api::ExecuteSql>().variables.contains("a"));
+        QVERIFY(f.says("Line 2, column 26: Expected FROM"));
+        QCOMPARE(f.editor()->extraSelections().value(0).cursor.selectedText(), u"F"_s);
+        QVERIFY(f.find<QPlainTextEdit>("sqlMessages")->toPlainText().contains(u"Warning: Unused"));
+        QTextCursor(f.editor()->document()).insertText(u"-- moved"_s);
+        f.click("Apply correction");
+        QCOMPARE(f.editor()->code(), u"-- moved\nDEFINE a='😀'; SELECT 'é' FROM s; SHOW TABLES;"_s);
+        QTest::keyClick(f.editor(), Qt::Key_Return, Qt::ControlModifier);
+        QCOMPARE(f.last<api::ExecuteSql>().statement, "SELECT 'é' FROM s;");
+    }
+    void a_push_query_survives_an_insert_and_a_pause_loses_no_rows() {
+        SqlFixture f;
+        f.script.sql.rows = {{{R"("eu")", "0", "1.5"}}};
+        f.runAll(u"SELECT * FROM revenue EMIT CHANGES; INSERT INTO orders VALUES ('a', 1);"_s);
+        QVERIFY(f.executed().ends_with("1);"));
+        f.click("sqlPause");
+        f.script.sql.rows = {{{R"("us")", "0", "null"}, true}};
+        QTRY_COMPARE_WITH_TIMEOUT(f.last<api::FetchSqlRows>().max_rows, 0, 30'000);
+        QCOMPARE(f.column(1), u"eu"_s);
+        f.click("sqlPause");
+        QTRY_COMPARE_WITH_TIMEOUT(f.column(0), u"1|Tombstone · 2"_s, 30'000);
+        f.find<ui::DataTable>("sqlResult")->selectRow(0);
+        f.find<ui::DataTable>("sqlResult")->copy();
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"eu\t0\t1.5"_s);
+        f.click("sqlStop");
+        QVERIFY(f.script.sql.cursors.empty());
+        f.find<QPushButton>("sqlRunAll")->click();
+        f.click("sqlStop"); // The response with the cursor has not arrived yet.
+        QVERIFY(f.script.sql.cursors.empty() && f.executed().ends_with("CHANGES;"));
+    }
+    void a_query_that_started_at_the_end_can_run_from_the_beginning() {
+        SqlFixture f;
+        f.script.sql.diagnostics = {.offset_reset = "latest", .inputs = {{"orders", 0, 9, 9, 2, 9}}};
+        f.find<QComboBox>("sqlStart")->setCurrentIndex(1);
+        f.runAll(u"SELECT * FROM orders EMIT CHANGES;"_s);
+        QCOMPARE(f.last<api::ExecuteSql>().properties.at("auto.offset.reset"), "latest");
+        QVERIFY(f.says("Earlier records: 7."));
+        f.find<QTabWidget>("sqlOutputTabs")->currentWidget()->findChild<QPushButton*>(u"sqlRerun"_s)->click();
+        f.settle();
+        QCOMPARE(f.last<api::ExecuteSql>().properties.at("auto.offset.reset"), "earliest");
+        QCOMPARE(f.find<QComboBox>("sqlStart")->currentIndex(), 0);
+        QCOMPARE(f.script.sql.cursors.size(), 1u);
+    }
+    void the_tree_diagnoses_pauses_and_drops_with_dependents() {
+        SqlFixture f;
+        f.go({u"query"_s, u"CTAS_REVENUE_2"_s});
+        QVERIFY(f.says("Late row: 42") && f.says("&lt;html&gt; is not JSON"));
+        QVERIFY(f.choose("sqlActions", u"Pause"_s));
+        f.go({u"source"_s, u"ENRICHED"_s});
+        QVERIFY(f.choose("sqlActions", u"Drop…"_s) && f.says("DROP TABLE REVENUE"));
+        QCOMPARE(f.executed(), "PAUSE CTAS_REVENUE_2;");
+        f.click("Drop with dependents");
+        QVERIFY(f.executed().ends_with("2;DROP TABLE REVENUE;DROP STREAM ENRICHED;"));
+    }
+    void completion_history_and_draft_help_typing_but_store_no_password() {
+        SqlFixture f;
+        rig::bringToFront(f.window(), f.editor());
+        QTest::keyClicks(f.editor(), u"DESCRIBE enr"_s);
+        QVERIFY(QApplication::activePopupWidget());
+        QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Tab);
+        f.runAll(f.editor()->code() + u";SET 'ssl.key.password'='x';"_s);
+        QVERIFY(f.choose("sqlHistory", u"DESCRIBE ENRICHED;"_s));
+        QCOMPARE(ui::SqlHistory(f.cluster.key()).statements().size(), 1);
+        f.relaunch();
+        f.openRunning().go(u"sql"_s);
+        QCOMPARE(f.editor()->code(), u"DESCRIBE ENRICHED;\n\nDESCRIBE ENRICHED;"_s);
+    }
+    void production_confirms_a_drop_and_read_only_refuses_it() {
+        api::Context context = support::sample_context("payments");
+        context.production = true;
+        for (const bool readOnly : {false, true}) {
+            context.read_only = readOnly;
+            SqlFixture f(true, &context);
+            f.go({u"source"_s, u"ORDERS"_s});
+            QVERIFY(!readOnly || !f.choose("sqlActions", u"Drop…"_s));
+            f.runAll(u"SHOW STREAMS;"_s);
+            f.runAll(u"DROP STREAM orders;"_s);
+            QCOMPARE(f.executed(), "SHOW STREAMS;");
+            QVERIFY(readOnly ? f.says("Line 1") : f.isShown("typedName"));
+        }
+    }
+    void a_new_cluster_keeps_sql_when_the_preset_changes() {
+        ui::NewClusterDialog dialog(14);
+        for (const QString& name : {u"preset.dev"_s, u"streamingSql"_s, u"undo"_s, u"preset.dev"_s})
+            dialog.findChild<QAbstractButton*>(name)->click();
+        QCOMPARE(dialog.clusterLayout().sql_servers, 1);
+    }
+};
+
+RIPARIUM_TEST(SqlPageTest)
+#include "sql_page_test.moc"

@@ -1,0 +1,50 @@
+#pragma once
+// The text editor of the SQL page, with highlighting and completion. UI thread.
+
+#include "api/analysis/sql_completion.h"
+#include "api/analysis/sql_script.h"
+#include "ui/core/widgets/code_edit.h"
+
+class QCompleter;
+class QStandardItemModel;
+
+namespace ui {
+
+class SqlEditor : public CodeEdit {
+    Q_OBJECT
+public:
+    using Completer = std::function<api::SqlCompletion(std::string_view script, std::size_t cursor)>;
+    SqlEditor(Completer complete, QWidget* parent);
+
+    /// Returns the selected statements, or else the one at or before the cursor.
+    std::vector<api::SqlStatement> currentStatements() const;
+    /// Adds a paragraph at the end. It is selected if it has several statements, so that Run runs them all.
+    void appendStatements(const QString& text);
+    /// Marks the error and returns its position, unless the statement is no longer in the editor.
+    std::optional<api::SqlPosition> showError(const api::SqlStatement& statement, const api::SqlError& error);
+    /// Appends `text` instead if the statement is no longer in the editor. Undo reverts it.
+    void replaceStatement(const api::SqlStatement& statement, const QString& text);
+
+signals:
+    /// Ctrl+Enter was pressed, with Shift for `all`.
+    void runRequested(bool all);
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
+
+private:
+    std::size_t byteOffset(int position) const;
+    QTextCursor selectBytes(std::size_t from, std::size_t to) const;
+    std::optional<std::size_t> offsetOf(const api::SqlStatement& statement) const;
+    void insertStatements(QTextCursor at, const QString& text);
+    void showCompletions(bool requested);
+    void insertCompletion(const QModelIndex& candidate);
+
+    Completer complete_;
+    QStandardItemModel* candidates_;
+    QCompleter* popup_;
+    QTextCursor completedWord_;
+};
+
+} // namespace ui

@@ -1,0 +1,60 @@
+#include "ui/features/sql/sql_history.h"
+
+#include "api/analysis/sql_script.h"
+#include "ui/core/style/format.h"
+
+#include <QRegularExpression>
+#include <QSettings>
+#include <QUrl>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool sqlHasCredential(const QString& statement) {
+    static const QRegularExpression assignment(
+        uR"((password|secret|token|jaas\.config|user\.info|[._]access[._]key|keystore\.key)['"`]?\s*=|://[^/\s:]+:[^/\s]+@)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return statement.contains(assignment);
+}
+
+} // namespace
+
+SqlHistory::SqlHistory(const QString& clusterKey) {
+    const QString group = u"sql/"_s + QString::fromLatin1(QUrl::toPercentEncoding(clusterKey));
+    historyKey_ = group + u"/history"_s;
+    draftKey_ = group + u"/draft"_s;
+}
+
+QStringList SqlHistory::statements() const {
+    return QSettings().value(historyKey_).toStringList();
+}
+
+void SqlHistory::add(const QString& statement) {
+    constexpr int max_statements = 50, max_statement_length = 20'000;
+    if (statement.size() > max_statement_length || sqlHasCredential(statement)) return;
+    QStringList recent = statements();
+    recent.removeAll(statement);
+    recent.prepend(statement);
+    QSettings().setValue(historyKey_, recent.mid(0, max_statements));
+}
+
+void SqlHistory::clear() {
+    QSettings().remove(historyKey_);
+}
+
+QString SqlHistory::draft() const {
+    return QSettings().value(draftKey_).toString();
+}
+
+void SqlHistory::setDraft(const QString& text) {
+    std::string script = text.toStdString();
+    const auto all = api::split_sql(script);
+    for (auto it = all.rbegin(); it != all.rend(); ++it)
+        if (sqlHasCredential(qt(it->text))) script.erase(it->offset, it->text.size());
+    QSettings().setValue(draftKey_, qt(script));
+}
+
+} // namespace ui

@@ -1,0 +1,23 @@
+#pragma once
+// Stores a cluster's SQL draft and recent statements in the application's settings. Statements that seem to
+// contain a credential are left out. UI thread.
+
+#include <QStringList>
+
+namespace ui {
+
+class SqlHistory {
+public:
+    explicit SqlHistory(const QString& clusterKey);
+    /// The newest statement is first.
+    QStringList statements() const;
+    void add(const QString& statement);
+    void clear();
+    QString draft() const;
+    void setDraft(const QString& text);
+
+private:
+    QString historyKey_, draftKey_;
+};
+
+} // namespace ui

@@ -1,0 +1,164 @@
+#include "ui/features/sql/sql_output.h"
+
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/elided_label.h"
+#include "ui/features/connectors/tab_parts.h"
+#include "ui/features/sql/sql_chart.h"
+
+#include <QMenu>
+#include <QScrollBar>
+#include <QTime>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+SqlOutput::SqlOutput(ClusterContext& cluster, SqlRunner& runner, QWidget* parent)
+    : Card(parent), cluster_(cluster), runner_(runner), model_(new SqlResultModel(this)) {
+    body()->setContentsMargins(14, 6, 14, 8);
+    body()->addWidget(tabs_ = makeTabs("sqlOutputTabs", this), 1);
+    body()->addLayout(buildFooter());
+    tabs_->addTab(resultTab_ = new QStackedWidget(this), tr("Result"));
+    resultTab_->addWidget(placeholder_ = new SqlDiagnosticsView(this));
+    resultTab_->addWidget(table_ = new SqlResultTable(*model_, this));
+    tabs_->addTab(new SqlChart(*model_, this), tr("Chart"));
+    tabs_->addTab(diagnostics_ = new SqlDiagnosticsView(this), tr("Diagnostics"));
+    tabs_->addTab(messages_ = new LogTextView(tr("Messages"), this), tr("Messages"));
+    messages_->setObjectName(u"sqlMessages"_s);
+    messages_->setMaximumBlockCount(2000);
+    placeholderPoller_ = pollDiagnostics(placeholder_, pushQueryId_);
+    diagnosticsPoller_ = pollDiagnostics(diagnostics_, diagnosedId_);
+    placeholder_->showNote(tr("No result yet"),
+                           tr("Run a statement, choose an example from the Script menu, or query a topic."));
+    connect(&runner, &SqlRunner::executed, this, &SqlOutput::showResult);
+    connect(&runner, &SqlRunner::stateChanged, this, &SqlOutput::refresh);
+    connect(&runner.rows(), &SqlCursor::finished, this, &SqlOutput::onFinished);
+    connect(&runner.rows(), &SqlCursor::rowsArrived, this,
+            [this](const std::vector<api::SqlResultRow>& rows) {
+                table_->append(rows);
+                refresh();
+            });
+    diagnose({});
+    refresh();
+}
+
+QLayout* SqlOutput::buildFooter() {
+    status_ = new ElidedLabel(this);
+    style::styleLabel(status_, style::Text::body, style::Tone::muted);
+    pause_ = makeButton({}, "sqlPause", this, [this] {
+        runner_.rows().setPaused(!runner_.rows().isPaused());
+        refresh();
+    });
+    export_ = makeButton(tr("Export"), "sqlExport", this, [this] {
+        auto* menu = new QMenu(export_);
+        menu->addAction(u"CSV…"_s, this, [this] { saveAs(this, u"result.csv"_s, model_->csv(), true); });
+        menu->addAction(u"JSON Lines…"_s, this,
+                        [this] { saveAs(this, u"result.jsonl"_s, model_->jsonLines(), true); });
+        popUp(menu, export_->mapToGlobal(export_->rect().bottomLeft()));
+    });
+    QHBoxLayout* row = lineOf({status_}, {pause_, export_});
+    row->setStretch(0, 1);
+    return row;
+}
+
+Poller* SqlOutput::pollDiagnostics(SqlDiagnosticsView* view, const QString& id) {
+    auto* poller = new Poller(cluster_, *view, [&id]() -> std::optional<api::Command> {
+        if (id.isEmpty()) return std::nullopt;
+        return api::DiagnoseSqlQuery{id.toStdString()};
+    });
+    connect(poller, &Poller::responseReceived, this, [this, view, &id](const api::ResponseBody& response) {
+        if (const auto* query = response.get_if<api::SqlDiagnosticsResponse>())
+            view->showQuery(id, *query, id == pushQueryId_);
+    });
+    connect(poller, &Poller::failed, this, [this, view, poller] {
+        view->showNote(view == placeholder_ ? tr("Waiting for rows") : tr("Diagnostics are unavailable"),
+                       poller->failure());
+    });
+    connect(view, &SqlDiagnosticsView::rerunRequested, this, [this] {
+        runner_.setStartsAtEarliest(true);
+        runner_.run({statement_});
+    });
+    return poller;
+}
+
+void SqlOutput::diagnose(const QString& queryId) {
+    diagnosedId_ = queryId;
+    diagnostics_->showNote(tr("Why is there no output?"),
+                           queryId.isEmpty()
+                               ? tr("Run a query with EMIT CHANGES, or select a query in the tree.")
+                               : tr("Loading…"));
+    diagnosticsPoller_->restart();
+}
+
+void SqlOutput::showDiagnostics(const QString& queryId) {
+    diagnose(queryId);
+    tabs_->setCurrentWidget(diagnostics_);
+}
+
+void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
+    QStringList lines{QTime::currentTime().toString() + u"  "_s + qt(statement.text).simplified().left(200),
+                      qt(result.error ? result.error->message : result.message)};
+    for (const std::string& warning : result.warnings) lines << tr("Warning: %1").arg(qt(warning));
+    lines.removeAll(QString());
+    messages_->appendPlainText(lines.join(u'\n') + u'\n');
+    messages_->moveCursor(QTextCursor::End);
+    if (result.error) return;
+    if (result.cursor || !result.columns.empty())
+        startResult(statement, result);
+    else if (!runner_.rows().isOpen())
+        tabs_->setCurrentWidget(messages_);
+    if (qt(statement.text).startsWith("EXPLAIN"_L1, Qt::CaseInsensitive)) tabs_->setCurrentWidget(messages_);
+    if (!result.cursor && !result.query_id.empty()) diagnose(qt(result.query_id));
+}
+
+void SqlOutput::startResult(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
+    statement_ = statement;
+    endMessage_ = result.message.empty() ? QString() : tr("See Messages for details");
+    table_->start(result.columns);
+    table_->append(result.rows);
+    tabs_->setCurrentWidget(resultTab_);
+    placeholder_->showNote(result.cursor ? tr("Waiting for rows") : tr("No rows"), {});
+    if (api::sql_statement_kind(statement.text) != api::SqlStatementKind::push_query) return;
+    pushQueryId_ = qt(result.query_id);
+    diagnose(pushQueryId_);
+    placeholderPoller_->restart();
+}
+
+void SqlOutput::onFinished(const QString& message, bool failed) {
+    endMessage_ = failed ? tr("Failed") : message;
+    if (failed) messages_->appendPlainText(message + u'\n');
+    if (diagnosedId_ == pushQueryId_) diagnose({});
+    pushQueryId_.clear();
+    placeholderPoller_->restart();
+    placeholder_->showNote(tr("No rows"), {});
+    refresh();
+}
+
+void SqlOutput::refresh() {
+    const SqlCursor& rows = runner_.rows();
+    const int shown = model_->rowCount();
+    QStringList parts;
+    if (rows.isPaused())
+        parts << tr("Paused");
+    else if (runner_.isBusy())
+        parts << tr("Running…");
+    else
+        parts << (rows.isOpen() ? tr("Live") : endMessage_);
+    if (shown < model_->received())
+        parts << tr("The last %1 of %2 rows").arg(format::number(shown), format::number(model_->received()));
+    else if (!model_->columns().empty())
+        parts << tr("Rows: %1").arg(format::number(shown));
+    parts.removeAll(QString());
+    status_->setText(parts.join(u" · "_s));
+    status_->setToolTip(qt(statement_.text));
+    resultTab_->setCurrentIndex(shown > 0 ? 1 : 0);
+    pause_->setText(rows.isPaused() ? tr("Resume") : tr("Pause"));
+    pause_->setVisible(rows.isOpen());
+    enableUnless(export_, shown > 0 ? QString() : tr("No rows"));
+}
+
+} // namespace ui

@@ -1,0 +1,181 @@
+#include "ui/features/sql/sql_page.h"
+
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/copy_field.h"
+#include "ui/core/widgets/empty_state.h"
+#include "ui/features/sql/sql_servers_view.h"
+#include "ui/features/sql/sql_workspace.h"
+
+#include <algorithm>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using SqlState = api::SqlRow::State;
+
+QString sqlSidebarCount(const ClusterContext& cluster) {
+    const api::SqlRow& row = cluster.bridge().cluster().sql;
+    if (!cluster.isRunning()) return {};
+    if (!row.failing_queries.empty()) return u"⚠ %1"_s.arg(row.failing_queries.size());
+    return row.state == SqlState::failed || row.state == SqlState::not_installed ? u"⚠"_s : QString();
+}
+
+} // namespace
+
+void addSqlPanes(PaneRegistry& registry) {
+    registry.add(PaneInfo{.id = u"sql"_s,
+                          .title = u"SQL"_s,
+                          .order = 34,
+                          .icon = u"sql"_s,
+                          .create = makePage<SqlPage>,
+                          .count = sqlSidebarCount,
+                          .section = PaneSection::pipelines,
+                          .keywords = u"ksqlDB, KSQL, Kafka Streams, SELECT, query"_s,
+                          .data = {}});
+    ActionInfo query{.id = u"sql.topic"_s,
+                     .title = SqlPage::tr("Query a topic with SQL…"),
+                     .keywords = u"CREATE STREAM"_s};
+    query.disabledReason = [](const ClusterContext* cluster) {
+        return noResourceReason(*cluster, ResourceType::topic);
+    };
+    query.run = [](ClusterContext* cluster, QWidget* window) {
+        withSelectedResource(*cluster, window, ResourceType::topic, SqlPage::tr("Query with SQL"),
+                             [cluster](const QString& name) {
+                                 cluster->go(u"sql"_s, {u"topic"_s, name});
+                             });
+    };
+    registry.add(std::move(query));
+    registry.add(pageAction(u"sql.enable"_s, SqlPage::tr("Enable or disable SQL"), {},
+                            {u"sql"_s, {}, u"enableSql"_s}));
+    registry.add(
+        pageAction(u"sql.servers"_s, SqlPage::tr("Show SQL servers"), {}, {u"sql"_s, {u"servers"_s}, {}}));
+}
+
+SqlPage::SqlPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
+    tabs_ = new QTabBar(this);
+    tabs_->addTab(tr("Editor"));
+    tabs_->addTab(tr("Servers"));
+    enabled_ = new QCheckBox(tr("Enable SQL"), this);
+    enabled_->setObjectName(u"enableSql"_s);
+    connect(enabled_, &QCheckBox::clicked, this, [this](bool on) {
+        enabled_->setChecked(!on); // It follows the cluster's state.
+        submitOrShowError(cluster_, api::EnableSql{on ? 1 : 0}, banner_);
+    });
+    url_ = new CopyField(tr("REST API URL"), CopyField::Lines::one, this);
+    url_->setMinimumWidth(QFontMetrics(style::font(style::Text::mono)).horizontalAdvance(u'0') * 32);
+    QVBoxLayout* column = beginPage(this, u"SQL"_s, {tabs_}, {enabled_, url_});
+    column->addWidget(banner_ = new Banner(this));
+    column->addWidget(progress_ = new QProgressBar(this));
+    progress_->setTextVisible(false);
+    progress_->setAccessibleName(tr("Installation progress"));
+    column->addWidget(state_ = new EmptyState(this), 1);
+    column->addWidget(workspace_ = new SqlWorkspace(cluster, this), 1);
+    column->addWidget(servers_ = new SqlServersView(cluster, *banner_, this), 2);
+    connect(state_, &EmptyState::triggered, this, [this] {
+        if (const auto step = nextStep_) step();
+    });
+    connect(tabs_, &QTabBar::currentChanged, this, &SqlPage::refresh);
+    connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SqlPage::refresh);
+    refresh();
+}
+
+void SqlPage::open(const QStringList& path) {
+    if (path.isEmpty()) return;
+    tabs_->setCurrentIndex(path.front() == "servers"_L1 ? 1 : 0);
+    workspace_->open(path);
+    // Back, Forward and a restored session must not write the topic's statements again.
+    QTimer::singleShot(0, this, [this, opened = Location{cluster_.key(), u"sql"_s, path}] {
+        if (cluster_.navigator().current() == opened)
+            cluster_.navigator().replace({opened.cluster, opened.page, {}});
+    });
+}
+
+bool SqlPage::find() {
+    if (workspace_->isVisible()) workspace_->focusFilter();
+    return workspace_->isVisible();
+}
+
+void SqlPage::refresh() {
+    const SqlState state = cluster_.isRunning() ? row().state : SqlState::off;
+    const bool running = state == SqlState::running;
+    const bool hasServers = row().managed && (running || state == SqlState::starting);
+    const bool showsServers =
+        hasServers ? tabs_->currentIndex() == 1 : row().managed && state == SqlState::failed;
+    if (qt(row().url) != url_->text()) url_->setText(qt(row().url));
+    url_->setVisible(running);
+    tabs_->setVisible(hasServers);
+    enabled_->setChecked(row().servers > 0 || !row().managed);
+    enableUnless(enabled_,
+                 row().managed ? readOnlyReason(cluster_) : tr("This connection uses its own ksqlDB server."),
+                 tr("Streams, tables and queries are kept while SQL is off"));
+    progress_->setVisible(row().state == SqlState::installing);
+    progress_->setValue(qRound(row().install_fraction * 100));
+    if (!running) explainState();
+    state_->setVisible(!running);
+    servers_->setVisible(showsServers);
+    workspace_->setVisible(running && !showsServers);
+    setFocusProxy(workspace_->isHidden() ? nullptr : workspace_);
+}
+
+void SqlPage::offer(const QString& title, const QString& message, const QString& action,
+                    std::function<void()> run) {
+    state_->set(u"sql"_s, title, message.left(600), action);
+    nextStep_ = std::move(run);
+}
+
+void SqlPage::explainState() {
+    const auto editConnection = [this] { cluster_.run(u"context.edit"_s); };
+    if (row().state == SqlState::installing)
+        return offer(tr("Installing SQL…"), qt(row().install_step), tr("Cancel"), [this] {
+            installCancelled_ = true;
+            cluster_.bridge().submit(api::CancelSqlInstall{});
+        });
+    if (!cluster_.isRunning())
+        return offer(tr("SQL is unavailable"), notRunningReason(cluster_),
+                     cluster_.isActive() || cluster_.isExternal() ? QString() : tr("Start cluster"),
+                     [this] { cluster_.run(u"cluster.start"_s); });
+    if (row().state == SqlState::starting) return offer(tr("Waiting for the SQL server…"), qt(row().problem));
+    if (!row().managed)
+        return offer(tr("SQL is unavailable"), qt(row().problem), tr("Edit connection…"), editConnection);
+    if (cluster_.isReadOnly())
+        return offer(tr("SQL is off"),
+                     tr("A SQL server writes to the cluster, and this connection is read-only. You can name "
+                        "an existing ksqlDB server instead."),
+                     tr("Edit connection…"), editConnection);
+    if (row().state == SqlState::failed)
+        return offer(tr("SQL is unavailable"), qt(row().problem), tr("Try again"), [this] { enable(); });
+    QString about = tr("Filter, join and aggregate topics with SQL that is compatible with ksqlDB.");
+    if (cluster_.isExternal())
+        about +=
+            u' ' + tr("The server runs on this computer, and creates its internal topics in the cluster.");
+    if (row().download_bytes == 0 && row().state == SqlState::off)
+        return offer(tr("SQL is off"), about, tr("Enable SQL"), [this] { enable(); });
+    about += u"\n\n"_s + tr("Riparium downloads Kafka Streams and other open-source libraries (%1) into your "
+                            "cache folder and verifies their checksums. It needs Java 17 or later.")
+                             .arg(format::bytes(row().download_bytes));
+    offer(tr("SQL is not installed"), about, tr("Download and install"), [this] { install(); });
+}
+
+void SqlPage::enable() {
+    submitOrShowError(cluster_, api::EnableSql{std::max(1, row().servers)}, banner_);
+}
+
+void SqlPage::install() {
+    installCancelled_ = false;
+    banner_->hide();
+    cluster_.bridge().submit(api::InstallSql{}, this, [this](const api::ResponseBody& response) {
+        if (installCancelled_) return;
+        const auto* failed = response.get_if<api::Failed>();
+        failed ? banner_->showMessage(Banner::Kind::bad, failureMessage(*failed)) : enable();
+    });
+}
+
+} // namespace ui

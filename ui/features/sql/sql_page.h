@@ -1,0 +1,52 @@
+#pragma once
+// The SQL page. Its paths are {"source", name}, {"query", ID}, {"servers"}, and {"topic", name}, which writes
+// a query for that topic. UI thread.
+
+#include "ui/core/panes/page.h"
+#include "ui/core/panes/pane_registry.h"
+
+#include <QCheckBox>
+#include <QProgressBar>
+#include <QTabBar>
+
+namespace ui {
+
+class Banner;
+class CopyField;
+class EmptyState;
+class SqlWorkspace;
+
+void addSqlPanes(PaneRegistry& registry);
+
+class SqlPage : public Page {
+    Q_OBJECT
+public:
+    SqlPage(ClusterContext& cluster, QWidget* parent);
+    void open(const QStringList& path) override;
+    QStringList crumbs(const QStringList&) const override { return {}; }
+    bool find() override;
+
+private:
+    const api::SqlRow& row() const { return cluster_.bridge().cluster().sql; }
+    void refresh();
+    /// Says why statements cannot run, and offers the next step.
+    void explainState();
+    void offer(const QString& title, const QString& message, const QString& action = {},
+               std::function<void()> run = {});
+    void enable();
+    void install();
+
+    ClusterContext& cluster_;
+    std::function<void()> nextStep_;
+    bool installCancelled_ = false;
+    QTabBar* tabs_;
+    QCheckBox* enabled_;
+    CopyField* url_;
+    Banner* banner_;
+    EmptyState* state_;
+    QProgressBar* progress_;
+    SqlWorkspace* workspace_;
+    QWidget* servers_;
+};
+
+} // namespace ui

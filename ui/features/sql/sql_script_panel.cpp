@@ -1,0 +1,182 @@
+#include "ui/features/sql/sql_script_panel.h"
+
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/drafts.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/features/migration/dialog_parts.h"
+#include "ui/features/sql/sql_statements.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QMenu>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+SqlScriptPanel::SqlScriptPanel(ClusterContext& cluster, SqlRunner& runner,
+                               const api::SqlCatalogResponse& catalog, QWidget* parent)
+    : QWidget(parent), cluster_(cluster), runner_(runner), history_(cluster.key()) {
+    const auto complete = [this, &catalog](std::string_view script, std::size_t offset) {
+        std::vector<std::string> topics;
+        for (const auto& [key, row] : cluster_.bridge().topics()) topics.push_back(key.name);
+        return api::complete_sql(script, offset, catalog, topics);
+    };
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addLayout(buildToolbar());
+    column->addWidget(editor_ = new SqlEditor(complete, this), 1);
+    column->addWidget(banner_ = makePlainBanner(this));
+    editor_->setCode(history_.draft());
+    editor_->moveCursor(QTextCursor::End);
+    draftTimer_.setSingleShot(true);
+    connect(&draftTimer_, &QTimer::timeout, this, [this] { history_.setDraft(editor_->code()); });
+    connect(editor_, &SqlEditor::textChanged, &draftTimer_, [this] { draftTimer_.start(1000); });
+    connect(editor_, &SqlEditor::runRequested, this, [this](bool all) { (all ? runAll_ : run_)->click(); });
+    connect(&runner, &SqlRunner::executed, this, &SqlScriptPanel::showOutcome);
+    connect(&runner, &SqlRunner::stateChanged, this, &SqlScriptPanel::refresh);
+    connect(&runner.rows(), &SqlCursor::finished, this, [this](const QString& message, bool failed) {
+        if (failed) banner_->showMessage(Banner::Kind::bad, message.left(600));
+    });
+    refresh();
+    Drafts::of(cluster).registerEditor(
+        this, u"sql"_s, [this] { return editor_->code(); },
+        [this](const QString& text) { editor_->setCode(text); });
+}
+
+SqlScriptPanel::~SqlScriptPanel() {
+    if (draftTimer_.isActive()) history_.setDraft(editor_->code());
+}
+
+QLayout* SqlScriptPanel::buildToolbar() {
+    run_ = makeButton(tr("Run"), "sqlRun", this, [this] { confirmAndRun(editor_->currentStatements()); });
+    style::setKind(run_, "primary"_L1);
+    runAll_ = makeButton(tr("Run all"), "sqlRunAll", this,
+                         [this] { confirmAndRun(api::split_sql(editor_->code().toStdString())); });
+    stop_ = makeButton(tr("Stop"), "sqlStop", this, [this] {
+        editor_->setFocus();
+        runner_.stop();
+    });
+    stop_->setShortcut(Qt::CTRL | Qt::Key_Period);
+    start_ = new Choice(tr("Start position"),
+                        {{tr("From the beginning"), true}, {tr("New records only"), false}}, this);
+    start_->setObjectName(u"sqlStart"_s);
+    start_->setToolTip(tr("Where new queries start to read a stream (auto.offset.reset)"));
+    connect(start_, &Choice::changed, this,
+            [this] { runner_.setStartsAtEarliest(start_->currentData().toBool()); });
+    const auto menuButton = [this](const QString& text, const char* name,
+                                   void (SqlScriptPanel::*fill)(QMenu*)) {
+        QPushButton* button = makeButton(text, name, this, {});
+        connect(button, &QPushButton::clicked, this, [this, button, fill] {
+            auto* menu = new QMenu(button);
+            (this->*fill)(menu);
+            popUp(menu, button->mapToGlobal(button->rect().bottomLeft()));
+        });
+        return button;
+    };
+    QPushButton* recent = menuButton(tr("History"), "sqlHistory", &SqlScriptPanel::fillHistoryMenu);
+    recent->setShortcut(Qt::CTRL | Qt::Key_H);
+    recent->setToolTip(u"Ctrl+H"_s);
+    return lineOf({run_, runAll_, stop_, start_},
+                  {recent, menuButton(tr("Script"), "sqlScript", &SqlScriptPanel::fillScriptMenu)});
+}
+
+void SqlScriptPanel::refresh() {
+    const QString busy = runner_.isBusy() ? tr("A statement is running.") : QString();
+    enableUnless(run_, busy, tr("Run the selection, or the statement at the cursor (Ctrl+Enter)"));
+    enableUnless(runAll_, busy, u"Ctrl+Shift+Enter"_s);
+    enableUnless(stop_,
+                 runner_.isBusy() || runner_.rows().isOpen() ? QString() : tr("No statement is running."),
+                 u"Ctrl+."_s);
+    start_->choose(runner_.startsAtEarliest());
+}
+
+void SqlScriptPanel::confirmAndRun(const std::vector<api::SqlStatement>& statements) {
+    editor_->setFocus();
+    QStringList deletions;
+    for (const api::SqlStatement& it : statements) {
+        if (cluster_.isReadOnly() && api::sql_may_write(it.text))
+            return showOutcome(it, {.error = api::SqlError{readOnlyReason(cluster_).toStdString()}});
+        const api::SqlStatementKind kind = api::sql_statement_kind(it.text);
+        if (kind == api::SqlStatementKind::drop || kind == api::SqlStatementKind::terminate)
+            deletions << qt(it.text);
+    }
+    if (deletions.isEmpty()) return run(statements);
+    confirmDeletionInProduction(
+        cluster_, this,
+        {cluster_.name(), tr("Run DROP or TERMINATE?"), deletions.join(u'\n').left(600), tr("Run")},
+        [this, statements] { run(statements); });
+}
+
+void SqlScriptPanel::run(const std::vector<api::SqlStatement>& statements) {
+    warnings_.clear();
+    banner_->hide();
+    editor_->markError(0, 0);
+    runner_.run(statements);
+}
+
+void SqlScriptPanel::showOutcome(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
+    history_.add(qt(statement.text));
+    warnings_ += toStringList(result.warnings);
+    if (!result.warnings.empty())
+        banner_->showMessage(Banner::Kind::warning, warnings_.mid(0, 3).join(u'\n').left(600));
+    if (!result.error) return;
+    QString message = qt(result.error->message).left(600);
+    if (const auto at = editor_->showError(statement, *result.error))
+        message = tr("Line %1, column %2: %3").arg(at->line).arg(at->column).arg(message);
+    const QString corrected = qt(result.error->corrected_statement);
+    banner_->showMessage(Banner::Kind::bad, message, corrected.isEmpty() ? QString() : tr("Apply correction"),
+                         [this, statement, corrected] { editor_->replaceStatement(statement, corrected); });
+}
+
+void SqlScriptPanel::fillHistoryMenu(QMenu* menu) {
+    const QStringList recent = history_.statements();
+    for (const QString& statement : recent) {
+        QString title = fontMetrics().elidedText(statement.simplified(), Qt::ElideRight, 560);
+        menu->addAction(title.replace(u'&', u"&&"_s), this,
+                        [this, statement] { editor_->appendStatements(statement); });
+    }
+    menu->addSeparator();
+    menu->addAction(tr("Clear history"), this, [this] { history_.clear(); })->setEnabled(!recent.isEmpty());
+}
+
+void SqlScriptPanel::fillScriptMenu(QMenu* menu) {
+    const QStringList filters{u"SQL (*.sql *.ksql)"_s, tr("All files (*)")};
+    menu->addAction(tr("Open…"), this, [this, filters] {
+        promptOpenPath(this, tr("Open a SQL file"), filters, [this](const QString& path) { openFile(path); });
+    });
+    menu->addAction(tr("Save as…"), this, [this, filters] {
+        promptSavePath(
+            this, tr("Save the SQL file"), file_, filters, [this](const QString& path, const QString&) {
+                file_ = path;
+                if (const QString why = saveFile(path, editor_->code().toUtf8()); !why.isEmpty())
+                    banner_->showMessage(Banner::Kind::bad, tr("Could not write %1: %2").arg(path, why));
+            });
+    });
+    menu->addAction(tr("Query a topic with SQL…"), this, [this] { cluster_.run(u"sql.topic"_s); });
+    menu->addSeparator();
+    for (const SqlExample& example : sqlExamples())
+        menu->addAction(tr("Example: %1").arg(example.title), this,
+                        [this, example] { editor_->appendStatements(example.script); });
+}
+
+void SqlScriptPanel::openFile(const QString& path) {
+    constexpr qint64 max_script_bytes = 1 << 20;
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || file.size() > max_script_bytes)
+        return banner_->showMessage(
+            Banner::Kind::bad,
+            tr("Choose a file of at most 1 MiB. Run larger ones with ripariumctl sql -f."));
+    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
+        return banner_->showMessage(Banner::Kind::bad,
+                                    tr("Could not read %1: %2").arg(path, file.errorString()));
+    file_ = path;
+    editor_->selectAll(); // Unlike setCode(), this lets Undo bring the draft back.
+    editor_->insertPlainText(QString::fromUtf8(file.read(max_script_bytes)));
+    editor_->moveCursor(QTextCursor::Start);
+}
+
+} // namespace ui

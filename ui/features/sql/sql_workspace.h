@@ -1,0 +1,41 @@
+#pragma once
+// The SQL page while a server is running: it connects the catalog, the editor and the output. UI thread.
+
+#include "ui/core/panes/latest_request.h"
+#include "ui/core/panes/poller.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QSplitter>
+
+namespace ui {
+
+class SqlCatalogTree;
+class SqlOutput;
+class SqlScriptPanel;
+
+class SqlWorkspace : public QSplitter {
+    Q_OBJECT
+public:
+    SqlWorkspace(ClusterContext& cluster, QWidget* parent);
+    /// Takes the paths of SqlPage. A topic waits until a server has responded.
+    void open(const QStringList& path);
+    void focusFilter();
+
+private:
+    QWidget* buildCatalog();
+    void onCatalog(const api::ResponseBody& response);
+    void queryTopic(const QString& topic);
+
+    ClusterContext& cluster_;
+    QString pendingTopic_;
+    LatestRequest inference_;
+    Poller* poller_;
+    QLineEdit* filter_ = nullptr;
+    QLabel* catalogFailure_ = nullptr;
+    SqlCatalogTree* tree_ = nullptr;
+    SqlScriptPanel* script_;
+    SqlOutput* output_;
+};
+
+} // namespace ui
