@@ -20,11 +20,12 @@ namespace {
 /// The first line of input describes the program. A second line requests the cleanup. The end of input
 /// without it means that the parent died: the program then gets SIGTERM, and its output (descriptor 3) is
 /// discarded so that it does not get SIGPIPE. Descendants that left the group are found by `marker` in their
-/// environment.
+/// environment. Its argument is the temporary folder, or empty.
 constexpr const char* watchdog_script = R"sh(
 trap '' HUP INT TERM TSTP TTIN TTOU
 read program tenths marker || kill -KILL 0
 if ! read cleanup; then
+    abandoned=$1
     cat <&3 &
     kill -TERM $program
     while [ $((tenths -= 1)) -ge 0 ] && [ -e /proc/$program/exe ]; do sleep 0.1; done
@@ -33,6 +34,7 @@ for file in $(grep -lsxzF "$marker" /proc/[0-9]*/environ); do
     file=${file#/proc/}
     kill -KILL ${file%/environ}
 done
+[ -z "$abandoned" ] || rm -rf -- "$abandoned"
 kill -KILL 0
 )sh";
 
@@ -142,7 +144,7 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
 
     // The watchdog starts first, so that the program is never without one.
     CommandLine watchdog;
-    watchdog.arguments = {"/bin/sh", "-c", watchdog_script, "watchdog"};
+    watchdog.arguments = {"/bin/sh", "-c", watchdog_script, "watchdog", options.temporary_folder};
     const char* const path = std::getenv("PATH");
     watchdog.environment["PATH"] = fmt::format("/usr/bin:/bin:{}", path ? path : "/usr/local/bin");
     watchdog.folder = "/";

@@ -21,6 +21,7 @@ public:
         bool merge_output = false; ///< Standard error goes to standard output.
         /// If this process dies, the time between SIGTERM and SIGKILL.
         base::Duration stop_timeout{};
+        std::filesystem::path temporary_folder{}; ///< If this process dies, it is deleted after the program.
     };
 
     ProcessGroup() = default;

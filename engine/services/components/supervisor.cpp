@@ -64,7 +64,9 @@ struct Supervisor::State {
     std::string run_once(const std::stop_token& stop) {
         ProcessGroup group;
         const base::Duration orphan_timeout = program.kill_with_parent ? 0s : program.stop_timeout;
-        const auto started = group.start(program.command, {{}, true, orphan_timeout});
+        const std::string input = program.prepare_start ? program.prepare_start() : "";
+        const auto started =
+            group.start(program.command, {input, true, orphan_timeout, program.temporary_folder});
         if (!started) return started.error().detail;
         last_line.clear();
         publish(ProcessState::starting, group.pid());
@@ -130,6 +132,7 @@ struct Supervisor::State {
             rest.remove_prefix(line.size() + (rest.substr(line.size()).starts_with('\n') ? 1 : 0));
             if (base::trimmed(line).empty()) continue;
             last_line = base::as_utf8(line);
+            if (program.filter_line) program.filter_line(last_line);
             added.push_back(last_line);
         }
         partial_line.erase(0, partial_line.size() - rest.size());

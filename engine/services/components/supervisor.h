@@ -25,6 +25,12 @@ struct SupervisedProgram {
     std::function<bool()> has_failed{};
     /// If set, it turns an event such as "exited with code 1" into ProcessStatus::last_error. Same thread.
     std::function<std::string(std::string_view event)> explain_exit{};
+    /// If set, it is called before each start, and returns the program's standard input. Same thread.
+    std::function<std::string()> prepare_start{};
+    /// If set, it sees each line of output first, and may change it. Same thread.
+    std::function<void(std::string& line)> filter_line{};
+    /// A folder that is deleted if this process dies while the program runs.
+    std::filesystem::path temporary_folder{};
 };
 
 enum class ProcessState { starting, running, backing_off, stopped };

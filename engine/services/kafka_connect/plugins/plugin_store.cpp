@@ -187,39 +187,12 @@ base::Result<> PluginStore::remove(const std::string& name, const std::stop_toke
     });
 }
 
-base::Result<> PluginStore::recompile(const JavaPackage& package, const JavaRuntime& java,
-                                      const std::stop_token& stop) const {
-    if (packages_.is_built(package)) return {};
-    const auto built = components::with_install_lock(component_, cache_, {}, stop, [&]() -> base::Result<> {
-        if (!packages_.is_installed(package)) return {}; // It was removed during the wait for the lock.
-        return PackageBuilder(packages_, java, {}, stop)
-            .build(package, {.may_download = false, .provided = packages_.folder(worker_)});
-    });
-    if (built || built.error().code != kafka::ErrorCode::resource_not_found) return built;
-    return install_error(
-        fmt::format("{} Run 'ripariumctl plugin install {}'.", built.error().detail, package.name));
-}
-
 base::Result<Installation> PluginStore::open(const std::stop_token& stop) const {
-    const base::Error missing(
-        kafka::ErrorCode::resource_not_found,
-        "The component connect is not installed. Run 'ripariumctl components install connect'.");
-    if (!components::is_installed(component_, cache_)) return missing;
-    const auto java = components::find_java(stop);
-    if (!java) return java.error();
-    if (const auto compiled = recompile(worker_, *java, stop); !compiled) return compiled.error();
-    const auto holds = std::make_shared<std::vector<std::shared_ptr<void>>>();
-    if (!holds->emplace_back(packages_.hold(packages_.folder(worker_)))) return missing;
-
-    Installation installation;
-    installation.java = java->executable;
-    installation.java_version = java->version;
-    installation.class_path = components::folder_entries(packages_.folder(worker_));
+    const auto worker = components::open_java_component(component_, cache_, stop);
+    if (!worker) return worker.error();
+    const auto holds = std::make_shared<std::vector<std::shared_ptr<void>>>(1, worker->use_lock);
+    Installation installation{*worker, {}, {}};
     installation.use_lock = holds;
-    // Named like a revision of the worker, so that it is deleted together with the worker's version.
-    installation.scratch = packages_.folder(worker_.name, worker_.version() + "-scratch");
-    std::error_code ignored;
-    fs::create_directories(installation.scratch, ignored);
     const auto add_plugin = [&](const fs::path& folder, bool is_own) {
         if (!holds->emplace_back(packages_.hold(folder))) return;
         installation.plugin_folders.push_back(folder);
@@ -230,7 +203,9 @@ base::Result<Installation> PluginStore::open(const std::stop_token& stop) const 
         if (plugin.comes_with_worker() || !packages_.is_installed(package)) continue;
         const bool is_own = !plugin.java_module.empty();
         if (is_own)
-            if (const auto compiled = recompile(package, *java, stop); !compiled) return compiled.error();
+            if (const auto compiled = components::recompile(component_, cache_, package, worker->java, stop);
+                !compiled)
+                return compiled.error();
         add_plugin(packages_.folder(package), is_own);
     }
     for (const auto& [name, stored] : user_plugins())

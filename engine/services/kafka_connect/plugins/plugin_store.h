@@ -31,8 +31,6 @@ private:
     base::Result<> add_user_plugin(const PluginSource& source,
                                    const components::ProgressCallback& on_progress,
                                    const components::JavaRuntime& java, const std::stop_token& stop) const;
-    base::Result<> recompile(const components::JavaPackage& package, const components::JavaRuntime& java,
-                             const std::stop_token& stop) const;
     /// Maps the name of each plugin that the user added to its newest version.
     std::map<std::string, components::StoredPackage> user_plugins() const;
 

@@ -1,8 +1,7 @@
 #include "services/kafka_connect/workers/worker_config.h"
 
 #include "api/analysis/connector_secrets.h"
-#include "base/properties.h"
-#include "base/text.h"
+#include "services/components/jars/java_server.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -41,12 +40,7 @@ const char* security_protocol_of(const KafkaAccess& access) {
 
 api::ConnectProperties kafka_client_properties(const KafkaAccess& access,
                                                const std::filesystem::path& folder) {
-    // The brokers of an isolated AZ drop packets, which clients notice only by these timeouts.
-    api::ConnectProperties client{{"security.protocol", security_protocol_of(access)},
-                                  {"request.timeout.ms", "10000"},
-                                  {"socket.connection.setup.timeout.ms", "3000"},
-                                  {"metadata.max.age.ms", "5000"},
-                                  {"enable.metrics.push", "false"}};
+    api::ConnectProperties client = local_client_properties(access);
     if (!access.trusted_pem.empty())
         client.insert(
             {{"ssl.truststore.type", "PEM"}, {"ssl.truststore.location", folder / truststore_file}});
@@ -92,18 +86,13 @@ api::ConnectProperties default_worker_properties(const std::string& group) {
     return defaults;
 }
 
-bool is_plain_worker_name(std::string_view name) {
-    return !name.empty() && name.size() <= 200 &&
-           base::lower_case(name).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-") == name.npos;
-}
-
 } // namespace
 
 base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vector<std::string>& azs) {
     const auto invalid = [](std::string message) {
         return base::Error(kafka::ErrorCode::invalid_request, std::move(message));
     };
-    if (!is_plain_worker_name(spec.name))
+    if (!components::is_plain_name(spec.name))
         return invalid("The name of a worker group must be 1 to 200 letters, digits, '.', '_' or '-'.");
     if (spec.workers < 0 || spec.workers > max_group_workers)
         return invalid(fmt::format("A worker group has at most {} workers.", max_group_workers));
@@ -111,29 +100,30 @@ base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vecto
     for (const std::string& az : spec.azs)
         if (std::ranges::count(azs, az) == 0) return invalid(fmt::format("The cluster has no AZ {}.", az));
     for (const auto& [key, value] : spec.properties)
-        if (!is_plain_worker_name(key)) return invalid(fmt::format("{:?} is not a worker setting.", key));
+        if (!components::is_plain_name(key))
+            return invalid(fmt::format("{:?} is not a worker setting.", key));
     return {};
 }
 
 api::ConnectProperties inherited_environment(const api::ConnectProperties& user) {
-    // Each malloc arena of a JVM's many threads would keep its freed memory.
-    api::ConnectProperties inherited{{"LANG", "C.UTF-8"}, {"MALLOC_ARENA_MAX", "2"}};
-    for (const char* name : {"PATH", "HOME", "TZ", "KAFKA_HEAP_OPTS", "KAFKA_OPTS"})
-        if (const auto found = user.find(name); found != user.end()) inherited.insert(*found);
-    return inherited;
+    return components::server_environment(user, "KAFKA_");
+}
+
+api::ConnectProperties local_client_properties(const KafkaAccess& access) {
+    // The brokers of an isolated AZ drop packets, which clients notice only by these timeouts.
+    return {{"security.protocol", security_protocol_of(access)},
+            {"request.timeout.ms", "10000"},
+            {"socket.connection.setup.timeout.ms", "3000"},
+            {"metadata.max.age.ms", "5000"},
+            {"enable.metrics.push", "false"}};
 }
 
 api::WorkerGroupSpec default_group(const api::ConnectProperties& user) {
-    constexpr std::string_view setting_prefix = "RIPARIUM_CONNECT_";
     api::WorkerGroupSpec spec;
-    for (const auto& [name, value] : user) {
+    spec.properties = components::settings_from_environment(user, "RIPARIUM_CONNECT_");
+    for (const auto& [name, value] : user)
         if (name.starts_with("AWS_") || name.starts_with(secret_variable_prefix))
             spec.environment[name] = value;
-        if (!name.starts_with(setting_prefix) || !is_plain_worker_name(name)) continue;
-        std::string key = base::lower_case(name.substr(setting_prefix.size()));
-        std::ranges::replace(key, '_', '.');
-        spec.properties[key] = value;
-    }
     return spec;
 }
 
@@ -155,10 +145,7 @@ api::ConnectProperties worker_properties(const WorkerConfig& config, const net::
 
 std::map<std::string, std::string> worker_files(const WorkerConfig& config, const net::Endpoint& endpoint,
                                                 const std::filesystem::path& folder) {
-    std::string text;
-    for (const auto& [key, value] : worker_properties(config, endpoint, folder))
-        text += key + '=' + base::property_value(value) + '\n';
-    return {{"worker.properties", text},
+    return {{"worker.properties", components::properties_text(worker_properties(config, endpoint, folder))},
             {"log4j2.properties", log4j_properties},
             {truststore_file, config.access.trusted_pem},
             {keystore_file, config.access.identity_pem}};
@@ -166,18 +153,12 @@ std::map<std::string, std::string> worker_files(const WorkerConfig& config, cons
 
 components::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
                                        const std::string& sharing_option) {
-    components::CommandLine command{{config.java, fmt::format("-Xmx{}g", 2 * config.mcus), "-Xms32m",
-                                     "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                                     "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", sharing_option,
-                                     "-Djava.awt.headless=true", "-Djava.io.tmpdir=" + folder.string(),
-                                     "-Dlog4j2.configurationFile=" + (folder / "log4j2.properties").string(),
-                                     "-Dlog4j2.isThreadContextMapInheritable=true"},
-                                    config.environment,
-                                    {}};
-    for (const char* variable : {"KAFKA_HEAP_OPTS", "KAFKA_OPTS"})
-        if (const auto found = config.environment.find(variable); found != config.environment.end())
-            for (const std::string& option : base::split(found->second, ' '))
-                if (!option.empty()) command.arguments.push_back(option);
+    components::CommandLine command = components::server_jvm(
+        config.java,
+        {fmt::format("-Xmx{}g", 2 * config.mcus), sharing_option, "-Djava.io.tmpdir=" + folder.string(),
+         "-Dlog4j2.configurationFile=" + (folder / "log4j2.properties").string(),
+         "-Dlog4j2.isThreadContextMapInheritable=true"},
+        config.environment, "KAFKA_");
     command.arguments.insert(command.arguments.end(),
                              {"-cp", config.class_path, "io.riparium.connect.extension.RipariumWorker",
                               folder / "worker.properties"});

@@ -38,6 +38,8 @@ base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vecto
 
 /// Selects the variables of the user's environment that every worker gets.
 api::ConnectProperties inherited_environment(const api::ConnectProperties& user);
+/// The protocol and the timeouts of a Java client of a local cluster, without its credentials.
+api::ConnectProperties local_client_properties(const KafkaAccess& access);
 /// Returns the default group with the settings, secrets and AWS variables of the user's environment.
 api::WorkerGroupSpec default_group(const api::ConnectProperties& user);
 

@@ -54,8 +54,8 @@ base::Result<WorkerConfig> WorkerLauncher::configure(const api::WorkerGroupSpec&
                         access,
                         spec.properties,
                         spec.environment,
-                        installation_->java,
-                        class_path_text(*installation_),
+                        installation_->java.executable,
+                        installation_->class_path_text(),
                         {}};
     auto plugins =
         spec.plugin_folders.empty() ? installation_->plugin_folders : installation_->own_plugin_folders;

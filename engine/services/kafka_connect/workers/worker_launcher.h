@@ -1,7 +1,8 @@
 #pragma once
 // Starts workers from the current installation, and keeps track of their addresses. Thread: `connect`.
 
-#include "services/kafka_connect/workers/class_archive.h"
+#include "services/components/jars/class_archive.h"
+#include "services/kafka_connect/plugins/installation.h"
 #include "services/kafka_connect/workers/worker_placement.h"
 #include "services/kafka_connect/workers/worker_process.h"
 
@@ -36,7 +37,7 @@ private:
     base::Result<Installation> installation_;
     std::optional<std::string> revision_;
     base::Instant next_attempt_{};
-    std::optional<ClassArchive> archive_;
+    std::optional<components::ClassArchive> archive_;
     std::set<net::Endpoint> endpoints_;
 };
 

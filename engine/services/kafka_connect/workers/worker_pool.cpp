@@ -1,8 +1,7 @@
 #include "services/kafka_connect/workers/worker_pool.h"
 
+#include "services/components/reconciler_thread.h"
 #include "services/kafka_connect/workers/worker_group.h"
-
-#include <condition_variable>
 
 namespace kafka_connect {
 namespace {
@@ -56,43 +55,36 @@ struct WorkerPool::State {
     std::map<std::string, WorkerGroup> groups{};
 
     std::mutex mutex{};
-    std::condition_variable_any changed{};
     PoolPlan latest_plan{};
     std::uint64_t latest_version = 0;
     PoolStatus status{};
-    /// Interrupts the current pass, which may be compiling the worker or waiting for another installation.
-    std::stop_source pass{};
 
-    std::jthread thread{}; ///< Last, so that it is joined first.
+    /// Last, so that it is joined first.
+    components::ReconcilerThread thread{"connect", std::bind_front(&State::run_pass, this)};
 
-    void run(const std::stop_token& stop) {
-        pthread_setname_np(pthread_self(), "connect");
+    bool run_pass(const std::stop_token& stop) {
         std::unique_lock lock(mutex);
-        while (!stop.stop_requested()) {
-            const PoolPlan plan = latest_plan;
-            const std::uint64_t version = latest_version;
-            pass = {};
-            lock.unlock();
-            PoolStatus next = reconcile(plan);
-            next.version = version;
-            bool settled = true;
-            for (const api::WorkerGroupStatus& group : next.groups)
-                for (const api::WorkerStatus& worker : group.workers) settled &= !is_in_transition(worker);
-            lock.lock();
-            if (pass.stop_requested()) continue;
-            status = std::move(next);
-            on_status();
-            changed.wait_for(lock, stop, std::chrono::milliseconds(settled ? 2000 : 100),
-                             [&] { return latest_version != version; });
-        }
+        const PoolPlan plan = latest_plan;
+        const std::uint64_t version = latest_version;
+        lock.unlock();
+        PoolStatus next = reconcile(plan, stop);
+        next.version = version;
+        bool settled = true;
+        for (const api::WorkerGroupStatus& group : next.groups)
+            for (const api::WorkerStatus& worker : group.workers) settled &= !is_in_transition(worker);
+        lock.lock();
+        if (stop.stop_requested()) return false;
+        status = std::move(next);
+        on_status();
+        return settled;
     }
 
-    PoolStatus reconcile(const PoolPlan& plan) {
+    PoolStatus reconcile(const PoolPlan& plan, const std::stop_token& stop) {
         PoolStatus next;
         for (const auto& [name, group] : plan.groups) groups.try_emplace(name, launcher);
         for (auto& [name, group] : groups) {
             if (const auto planned = plan.groups.find(name); planned != plan.groups.end())
-                reconcile_planned(group, planned->second, plan.zones, next);
+                reconcile_planned(group, planned->second, plan.zones, next, stop);
             else if (auto workers = group.reconcile({}, nullptr, plan.zones); !workers.empty())
                 next.groups.push_back({name, {}, std::move(workers), {}});
         }
@@ -102,10 +94,9 @@ struct WorkerPool::State {
     }
 
     void reconcile_planned(WorkerGroup& group, const GroupPlan& plan, const std::vector<WorkerZone>& zones,
-                           PoolStatus& next) {
+                           PoolStatus& next, const std::stop_token& stop) {
         const api::WorkerGroupSpec& spec = plan.spec;
-        const auto config =
-            plan.access ? launcher.configure(spec, *plan.access, pass.get_token()) : plan.access.error();
+        const auto config = plan.access ? launcher.configure(spec, *plan.access, stop) : plan.access.error();
         next.groups.push_back({spec.name, spec.connector_arn,
                                group.reconcile(spec, config ? &*config : nullptr, zones),
                                config ? "" : config.error().detail});
@@ -116,17 +107,14 @@ struct WorkerPool::State {
 
 WorkerPool::WorkerPool(std::filesystem::path cache, std::filesystem::path folder, WorkerLog& log,
                        std::function<void()> on_status)
-    : state_(new State{{std::move(cache), std::move(folder), log}, std::move(on_status)}) {
-    state_->thread = std::jthread([state = state_.get()](const std::stop_token& stop) { state->run(stop); });
-}
+    : state_(new State{{std::move(cache), std::move(folder), log}, std::move(on_status)}) {}
 
 WorkerPool::~WorkerPool() = default;
 
 std::uint64_t WorkerPool::update(PoolPlan plan) {
     const std::lock_guard lock(state_->mutex);
-    if (plan.groups.empty() && !state_->latest_plan.groups.empty()) state_->pass.request_stop();
+    state_->thread.wake(plan.groups.empty() && !state_->latest_plan.groups.empty());
     state_->latest_plan = std::move(plan);
-    state_->changed.notify_all();
     return ++state_->latest_version;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// Decides how Kafka Connect workers reach a local cluster, and whether they may run at all. Thread: control.
-// Source: decision 0090.
+// Decides how Kafka Connect workers and SQL servers reach a local cluster, and whether workers may run.
+// Thread: control. Source: decision 0090.
 
 #include "base/json_members.h"
 #include "services/kafka_connect/workers/worker_config.h"

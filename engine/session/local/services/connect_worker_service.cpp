@@ -23,7 +23,8 @@ ConnectWorkerService::ConnectWorkerService(ClusterContext& cluster, const Cluste
                                            const SchemaRegistryService& registry,
                                            const DeclaredConnectorService& declared)
     : cluster_(cluster), approvals_(approvals), account_(account), registry_(registry), declared_(declared),
-      rest_(cluster.control, [this] { return running_default_workers(); }) {}
+      rest_(cluster, {"Kafka Connect", kafka_connect::rest_port, kafka_connect::fallback_rest_port},
+            [this] { return running_default_workers(); }) {}
 
 void ConnectWorkerService::register_commands(router::CommandRouter& router) {
     const auto respond = [this](api::RequestId request_id, const base::Result<>& result) {
@@ -187,8 +188,7 @@ void ConnectWorkerService::after_plan(std::function<void()> done) {
 void ConnectWorkerService::update_row() {
     api::ConnectRow row = status_.summary(wants_default_group());
     if (wants_default_group())
-        rest_.listen(fmt::format("127.{}.0.1", std::max(cluster_.addresses.plan.range, 0)),
-                     cluster_.row.default_port.listening, row);
+        rest_.listen(row.url, row.other_urls, row.problem);
     else
         rest_.close();
     if (row.problem.empty() && row.state == api::ConnectRow::State::running)

@@ -3,7 +3,7 @@
 // does everything that blocks. Thread: control. Source: decision 0090.
 
 #include "services/kafka_connect/workers/worker_pool.h"
-#include "session/local/connect/rest_endpoint.h"
+#include "session/local/connect/rest_relay.h"
 #include "session/local/connect/worker_access.h"
 #include "session/local/services/declared_connector_service.h"
 #include "session/local/services/schema_registry_service.h"
@@ -53,7 +53,7 @@ private:
     bool approved_ = false;
     std::map<std::string, api::WorkerGroupSpec> named_groups_;
     WorkerAccess access_{cluster_};
-    ConnectRestEndpoint rest_;
+    RestRelay rest_;
     kafka_connect::PoolStatus status_;
     kafka_connect::WorkerLog log_;
     std::optional<kafka_connect::WorkerPool> pool_;

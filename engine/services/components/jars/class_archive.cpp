@@ -1,4 +1,4 @@
-#include "services/kafka_connect/workers/class_archive.h"
+#include "services/components/jars/class_archive.h"
 
 #include "base/hash.h"
 #include "base/niceness.h"
@@ -10,41 +10,35 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-namespace kafka_connect {
+namespace components {
 namespace {
 
 constexpr const char* class_list_file = "classes.lst";
 
 } // namespace
 
-std::string class_path_text(const Installation& installation) {
-    std::string text;
-    for (const auto& jar : installation.class_path) text += (text.empty() ? "" : ":") + jar.string();
-    return text;
-}
-
-ClassArchive::ClassArchive(Installation installation) : installation_(std::move(installation)) {
+ClassArchive::ClassArchive(JavaInstallation installation) : installation_(std::move(installation)) {
     // A JVM ignores the archive of another JVM, and that of jars with other modification times.
     std::vector<std::filesystem::path> files = installation_.class_path;
-    files.push_back(installation_.java);
+    files.push_back(installation_.java.executable);
     std::string key;
     for (std::error_code ignored; const auto& file : files)
         key += file.string() + std::to_string(last_write_time(file, ignored).time_since_epoch().count());
     archive_ =
         installation_.scratch /
-        fmt::format("worker-{:08x}.jsa", static_cast<std::uint32_t>(base::murmur2(base::as_bytes(key))));
+        fmt::format("server-{:08x}.jsa", static_cast<std::uint32_t>(base::murmur2(base::as_bytes(key))));
 }
 
-std::string ClassArchive::jvm_option(const std::filesystem::path& worker_folder) const {
+std::string ClassArchive::jvm_option(const std::filesystem::path& server_folder) const {
     if (::access(archive_.c_str(), R_OK) == 0) return "-XX:SharedArchiveFile=" + archive_;
-    return "-XX:DumpLoadedClassList=" + (worker_folder / class_list_file).string();
+    return "-XX:DumpLoadedClassList=" + (server_folder / class_list_file).string();
 }
 
-void ClassArchive::build_from(const std::filesystem::path& worker_folder) {
+void ClassArchive::build_from(const std::filesystem::path& server_folder) {
     if (builder_.joinable() || base::SystemClock().now() < earliest_build_) return;
     std::string classes;
-    std::getline(std::ifstream(worker_folder / class_list_file), classes, '\0');
-    classes.resize(classes.rfind('\n') + 1); // The worker may be writing the last line.
+    std::getline(std::ifstream(server_folder / class_list_file), classes, '\0');
+    classes.resize(classes.rfind('\n') + 1); // The server may be writing the last line.
     if (classes.empty()) return;
     builder_ = std::jthread([this, classes](const std::stop_token& stop) {
         base::set_niceness(5);
@@ -57,14 +51,13 @@ void ClassArchive::build_from(const std::filesystem::path& worker_folder) {
 }
 
 void ClassArchive::dump(const std::string& classes, const std::stop_token& stop) const {
-    const std::string partial = installation_.scratch / "worker.partial";
-    const components::CommandLine command{{installation_.java, "-Xshare:dump", "-Xmx1g", "-XX:+UseSerialGC",
-                                           "-XX:SharedClassListFile=/dev/stdin",
-                                           "-XX:SharedArchiveFile=" + partial, "-cp",
-                                           class_path_text(installation_)},
-                                          {{"LANG", "C.UTF-8"}},
-                                          installation_.scratch};
-    const auto result = components::run_process(command, classes, std::chrono::minutes(10), 0, stop);
+    const std::string partial = installation_.scratch / "server.partial";
+    const CommandLine command{{installation_.java.executable, "-Xshare:dump", "-Xmx1g", "-XX:+UseSerialGC",
+                               "-XX:SharedClassListFile=/dev/stdin", "-XX:SharedArchiveFile=" + partial,
+                               "-cp", installation_.class_path_text()},
+                              {{"LANG", "C.UTF-8"}},
+                              installation_.scratch};
+    const auto result = run_process(command, classes, std::chrono::minutes(10), 0, stop);
     const int file = ::open(partial.c_str(), O_RDONLY | O_CLOEXEC);
     if (file < 0) return;
     std::error_code error;
@@ -79,4 +72,4 @@ void ClassArchive::dump(const std::string& classes, const std::stop_token& stop)
     ::unlink(partial.c_str());
 }
 
-} // namespace kafka_connect
+} // namespace components
