@@ -69,6 +69,8 @@ std::string ClusterRunner::ready_line() const {
     if (!row_.schema_registry.url.empty()) line["schema_registry"] = row_.schema_registry.url;
     if (row_.connect.state == api::ConnectRow::State::running) line["connect"] = row_.connect.url;
     if (!row_.connect.problem.empty()) line["connect_problem"] = row_.connect.problem;
+    if (row_.sql.state == api::SqlRow::State::running) line["sql"] = row_.sql.url;
+    if (!row_.sql.problem.empty()) line["sql_problem"] = row_.sql.problem;
     if (!row_.findings.empty()) {
         boost::json::array& found = line["found"].emplace_array();
         for (const api::Finding& finding : row_.findings) found.emplace_back(local::finding_message(finding));

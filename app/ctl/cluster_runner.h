@@ -30,10 +30,11 @@ public:
     const api::ClusterRow& cluster() const { return row_; }
     /// Whether the cluster has stopped since start(). The state is also `stopped` before the start begins.
     bool has_stopped() const { return !pending_start_ && row_.state == api::ClusterState::stopped; }
-    /// Whether the cluster runs, and Kafka Connect is off, answers or has failed.
+    /// Whether the cluster runs, and Kafka Connect and SQL are off, answer or have failed.
     bool is_ready() const {
         return row_.state == api::ClusterState::running &&
-               row_.connect.state != api::ConnectRow::State::starting;
+               row_.connect.state != api::ConnectRow::State::starting &&
+               row_.sql.state != api::SqlRow::State::starting;
     }
     /// One JSON object with the cluster's addresses and brokers.
     std::string ready_line() const;

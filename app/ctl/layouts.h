@@ -21,6 +21,9 @@ inline constexpr Option schema_registry_option{"--schema-registry", "",
 inline constexpr Option connect_option{"--connect", "",
                                        "Run a Kafka Connect worker, with its REST API on port 8083; install "
                                        "it first with `plugin install connect`"};
+inline constexpr Option sql_option{"--sql", "",
+                                   "Run a streaming SQL server, with its REST API on port 8088; install it "
+                                   "first with `components install sql`"};
 inline constexpr Option threads_option{
     "--threads", "N", "Number of event loop threads for the nodes (default: based on the number of cores)"};
 

@@ -178,6 +178,10 @@ std::string problem_text(const json::object& problem) {
     if (kind == "connectors_failing")
         return fmt::format("Failing connectors: {}. Run 'ripariumctl connector list' to find them.\n",
                            text(problem, "connectors"));
+    if (kind == "sql_failed") return "Streaming SQL is unavailable. The brokers are not affected.\n";
+    if (kind == "sql_queries_failing")
+        return fmt::format("Failing SQL queries: {}. Find them with: ripariumctl sql -e 'SHOW QUERIES'\n",
+                           text(problem, "queries"));
     if (kind == "key_disabled")
         return fmt::format("Key {} is disabled: nodes with files encrypted by it cannot restart.\n",
                            text(problem, "key"));
@@ -308,6 +312,15 @@ std::string external_status_text(const json::object& status, const json::object&
     return out + data_age_text(external);
 }
 
+std::string service_text(const json::object& row, const std::string& key, std::string_view name) {
+    if (!row.contains(key)) return {};
+    std::string out =
+        fmt::format("  {}  {}  {}\n", name, base::text_at(row, key), base::text_at(row, key + "_state"));
+    for (const std::string& url : base::texts_at(row, key + "_other_urls"))
+        out += fmt::format("  {}  {}\n", name, url);
+    return out;
+}
+
 } // namespace
 
 std::string status_text(const json::object& status) {
@@ -332,11 +345,9 @@ std::string status_text(const json::object& status) {
             out += fmt::format("  schema registry  {}\n", text(row, "schema_registry"));
         for (const std::string& url : base::texts_at(row, "schema_registry_other_urls"))
             out += fmt::format("  schema registry  {}\n", url);
-        if (row.contains("connect"))
-            out += fmt::format("  Kafka Connect  {}  {}\n", text(row, "connect"), text(row, "connect_state"));
-        for (const std::string& url : base::texts_at(row, "connect_other_urls"))
-            out += fmt::format("  Kafka Connect  {}\n", url);
-        for (const char* problem : {"default_port_problem", "schema_registry_problem", "connect_problem"})
+        out += service_text(row, "connect", "Kafka Connect") + service_text(row, "sql", "streaming SQL");
+        for (const char* problem :
+             {"default_port_problem", "schema_registry_problem", "connect_problem", "sql_problem"})
             if (row.contains(problem)) out += fmt::format("  {}\n", text(row, problem));
         for (const json::object* rule : list(row, "network_rules"))
             out += fmt::format("  firewall allows {}\n", text(*rule, "rule"));

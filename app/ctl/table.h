@@ -14,6 +14,7 @@ inline constexpr std::string_view contexts = "Contexts: saved connections to ext
 inline constexpr std::string_view kafka = "Topics, records, groups and configs (any Kafka cluster)";
 inline constexpr std::string_view schemas = "Schemas (any schema registry)";
 inline constexpr std::string_view connect = "Kafka Connect";
+inline constexpr std::string_view sql = "Streaming SQL";
 inline constexpr std::string_view nodes = "Nodes and fault injection (local cluster)";
 inline constexpr std::string_view security = "Certificates and encryption at rest (local cluster)";
 inline constexpr std::string_view monitoring = "Metrics, alarms, logs and request capture (local cluster)";
@@ -73,6 +74,7 @@ Commands quota_commands();
 Commands run_commands();
 Commands schema_commands();
 Commands connect_worker_commands();
+Commands sql_server_commands();
 Commands serve_commands();
 Commands topic_commands();
 Commands transaction_commands();

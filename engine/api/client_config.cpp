@@ -31,16 +31,6 @@ std::string quoted_list(std::string_view bootstrap) {
     return text;
 }
 
-/// Quotes a value for sasl.jaas.config.
-std::string jaas_quoted(std::string_view text) {
-    std::string value = "\"";
-    for (const char c : text) {
-        if (c == '"' || c == '\\') value += '\\';
-        value += c;
-    }
-    return value + '"';
-}
-
 // ---- configuration for each language
 
 std::string protocol_of(const ClientAccess& access) {
@@ -64,8 +54,8 @@ std::string java_client_config(const ClientAccess& access) {
         settings.emplace_back(
             "sasl.jaas.config",
             fmt::format("org.apache.kafka.common.security.{} required username={} password={};",
-                        plain ? "plain.PlainLoginModule" : "scram.ScramLoginModule", jaas_quoted(access.user),
-                        jaas_quoted(access.password)));
+                        plain ? "plain.PlainLoginModule" : "scram.ScramLoginModule",
+                        base::jaas_quoted(access.user), base::jaas_quoted(access.password)));
     }
     std::string text =
         "# kafka-topics.sh --bootstrap-server HOST:PORT --command-config client.properties --list\n";

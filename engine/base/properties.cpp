@@ -169,4 +169,13 @@ std::string property_value(std::string_view text) {
     return out;
 }
 
+std::string jaas_quoted(std::string_view text) {
+    std::string value = "\"";
+    for (const char c : text) {
+        if (c == '"' || c == '\\') value += '\\';
+        value += c;
+    }
+    return value + '"';
+}
+
 } // namespace base

@@ -26,4 +26,7 @@ bool has_any_property(std::string_view text, std::initializer_list<std::string_v
 /// Escapes a value for java.util.Properties.load(), which reads ISO 8859-1 with Unicode escapes.
 std::string property_value(std::string_view text);
 
+/// Quotes a value for sasl.jaas.config.
+std::string jaas_quoted(std::string_view text);
+
 } // namespace base

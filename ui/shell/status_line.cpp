@@ -141,6 +141,8 @@ void StatusLine::update() {
     if (!usageText_.isEmpty()) parts << usageText_;
     if (const std::int64_t memory = cluster_ ? cluster_->bridge().cluster().connect.memory_bytes : 0)
         parts << u"Connect "_s + format::bytes(memory);
+    if (const std::int64_t memory = cluster_ ? cluster_->bridge().cluster().sql.memory_bytes : 0)
+        parts << u"SQL "_s + format::bytes(memory);
     if (cluster_)
         if (const QString used = ComponentMonitor::of(cluster_->account()).usageText(); !used.isEmpty())
             parts << used;

@@ -11,6 +11,7 @@
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/registry_settings.h"
+#include "session/contexts/sql_settings.h"
 #include "session/schemas/registry_client.h"
 
 #include <boost/json.hpp>
@@ -153,6 +154,20 @@ base::Result<> test_schema_registry(const api::Context& context) {
     return listed ? base::Result<>() : listed.error();
 }
 
+base::Result<> test_ksqldb(const api::Context& context) {
+    const auto settings = contexts::sql_settings(context);
+    if (!settings) return settings.error();
+    if (!settings->ksqldb) return {};
+    http::ClientRequest request = settings->ksqldb->prototype;
+    request.url = settings->ksqldb->urls.front() + "/info";
+    const auto response = http::fetch(request);
+    if (!response) return response.error();
+    if (response->status == 200) return {};
+    return base::Error(kafka::ErrorCode::invalid_config,
+                       fmt::format("The server responded with HTTP {}. Check ksql.url and its credentials.",
+                                   response->status));
+}
+
 base::Result<> test_kafka_connect(const api::Context& context) {
     const auto client = contexts::connect_client(context);
     if (!client) return client.error();
@@ -186,6 +201,8 @@ int context_test(const Invocation& call) {
         return report_failure("Schema registry: " + printable(usable.error().detail));
     if (const auto usable = failed_step ? base::Result<>() : test_kafka_connect(*context); !usable)
         return report_failure("Kafka Connect: " + printable(usable.error().detail));
+    if (const auto usable = failed_step ? base::Result<>() : test_ksqldb(*context); !usable)
+        return report_failure("Streaming SQL: " + printable(usable.error().detail));
     return failed_step
                ? report_failure(fmt::format("The connection test failed at the step {}.", failed_step))
                : report_done("The connection works.");

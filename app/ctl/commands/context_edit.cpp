@@ -14,6 +14,7 @@
 #include "session/contexts/context_store.h"
 #include "session/contexts/properties_file.h"
 #include "session/contexts/registry_settings.h"
+#include "session/contexts/sql_settings.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -102,17 +103,16 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
             return context_edit_error(fmt::format("The value of {} on standard input is empty.", key));
         set_property(context, key, std::move(value));
     }
-    if (const auto user = call.value("--schema-registry-username")) {
-        const std::string password = read_secret("Schema registry password: ");
+    for (const auto& [option, service, key] :
+         {std::tuple("--schema-registry-username", "Schema registry", "schema.registry.basic.auth.user.info"),
+          {"--connect-username", "Kafka Connect", "connect.basic.auth.user.info"},
+          {"--ksql-username", "ksqlDB", "ksql.basic.auth.user.info"}}) {
+        const auto user = call.value(option);
+        if (!user) continue;
+        const std::string password = read_secret(fmt::format("{} password: ", service));
         if (password.empty())
-            return context_edit_error("The schema registry's password on standard input is empty.");
-        set_property(context, "schema.registry.basic.auth.user.info", *user + ':' + password);
-    }
-    if (const auto user = call.value("--connect-username")) {
-        const std::string password = read_secret("Kafka Connect password: ");
-        if (password.empty())
-            return context_edit_error("Kafka Connect's password on standard input is empty.");
-        set_property(context, "connect.basic.auth.user.info", *user + ':' + password);
+            return context_edit_error(fmt::format("The password for {} on standard input is empty.", option));
+        set_property(context, key, *user + ':' + password);
     }
     return {};
 }
@@ -141,6 +141,8 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
         if (const auto valid = contexts::registry_client(*complete); !valid)
             return report_failure(valid.error().detail);
         if (const auto valid = contexts::connect_client(*complete); !valid)
+            return report_failure(valid.error().detail);
+        if (const auto valid = contexts::sql_settings(*complete); !valid)
             return report_failure(valid.error().detail);
         if (const std::string warning = contexts::iam_host_warning(*complete); !warning.empty())
             std::cerr << "Warning: " << warning << '\n';
@@ -226,15 +228,20 @@ Commands context_edit_commands() {
     const Option glue_region{"--glue-region", "REGION", "Region of the Glue registry (default: the cluster's or the profile's)"};
     const Option glue_endpoint{"--glue-endpoint", "URL", "Use this endpoint instead of AWS's public one"};
     const Option connect{"--connect-url", "URL", "Use this Kafka Connect cluster; separate its workers with commas"};
-    const Option connect_user{"--connect-username", "NAME", "User name for Kafka Connect; asks for the password, or reads it last"};
+    const Option connect_user{"--connect-username", "NAME", "User name for Kafka Connect; asks for the password, or reads it after the registry's"};
     const Option connect_ca{"--connect-ca", "FILE", "Trust these CA certificates for Kafka Connect"};
     const Option msk_connect{"--msk-connect", "REGION", "Show this cluster's connectors in MSK Connect"};
     const Option msk_connect_endpoint{"--msk-connect-endpoint", "URL", "Use this endpoint instead of AWS's public one"};
+    const Option ksql{"--ksql-url", "URL", "Use this ksqlDB server for streaming SQL; separate several with commas"};
+    const Option ksql_user{"--ksql-username", "NAME", "User name or API key for ksqlDB; asks for the password, or reads it last"};
+    const Option ksql_ca{"--ksql-ca", "FILE", "Trust these CA certificates for ksqlDB"};
+    const Option sql_servers{"--sql-servers", "N", "Run N SQL servers on this machine while the window or `sql` uses the context"};
+    const Option sql_id{"--sql-service-id", "ID", "Service ID of those servers (default: riparium_${USER}_)"};
     return {
         {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster", Target::no_cluster, context_add,
          {servers, command_config_option, command_property_option, username, password, secret, socks_proxy_option, prometheus, read_write, production,
           registry, registry_user, registry_ca, glue, glue_region, glue_endpoint,
-          connect, connect_user, connect_ca, msk_connect, msk_connect_endpoint,
+          connect, connect_user, connect_ca, msk_connect, msk_connect_endpoint, ksql, ksql_user, ksql_ca, sql_servers, sql_id,
           {"--msk-cluster", "CLUSTER", "Take the settings from the Amazon MSK cluster with this name or ARN"}, aws_profile_option, aws_region_option,
           {"--listener", "iam|scram|tls|plaintext|public-iam|public-scram|public-tls", "The MSK listener (default: the first that `context discover` shows)"}},
          "The context is read-only unless you pass --read-write. Its secrets go into the desktop keyring, or else into a file that only you can read.\n"
@@ -244,10 +251,10 @@ Commands context_edit_commands() {
         {section::contexts, "context set", "CONTEXT", "Change a context", Target::no_cluster, context_set,
          {servers, command_config_option, command_property_option, {"--delete-property", "PROPERTY", "Delete a client property", true},
           username, password, secret, socks_proxy_option, prometheus, registry, registry_user, registry_ca, glue, glue_region, glue_endpoint,
-          connect, connect_user, connect_ca, msk_connect, msk_connect_endpoint,
+          connect, connect_user, connect_ca, msk_connect, msk_connect_endpoint, ksql, ksql_user, ksql_ca, sql_servers, sql_id,
           read_write, {"--read-only", "", "Refuse changes to the cluster"}, production, {"--no-production", "", "Remove the production mark"},
           {"--accept-cluster-id", "", "Accept the different cluster that the last connection has reported"}},
-         "--command-config replaces all client properties. An empty --socks-proxy, --prometheus-port, --schema-registry-url, --glue-registry, --connect-url or --msk-connect removes that setting.\n  ripariumctl context set staging --read-write"},
+         "--command-config replaces all client properties. An empty --socks-proxy, --prometheus-port, --schema-registry-url, --glue-registry, --connect-url, --msk-connect, --ksql-url or --sql-servers removes that setting.\n  ripariumctl context set staging --read-write"},
         {section::contexts, "context remove", "CONTEXT...", "Remove contexts and their stored secrets", Target::no_cluster, context_remove, {yes_option},
          "  ripariumctl context rm staging"},
     };

@@ -22,6 +22,9 @@ base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
     if (const api::ClusterRow& row = runner.cluster();
         row.layout.connect_workers > 0 && row.connect.state != api::ConnectRow::State::running)
         return base::Error(kafka::ErrorCode::operation_not_attempted, row.connect.problem);
+    if (const api::ClusterRow& row = runner.cluster();
+        row.layout.sql_servers > 0 && row.sql.state != api::SqlRow::State::running)
+        return base::Error(kafka::ErrorCode::operation_not_attempted, row.sql.problem);
     if (const auto applied = runner.execute(api::ApplyResources{plan.resources, false, std::nullopt});
         !applied)
         return applied;

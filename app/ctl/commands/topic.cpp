@@ -1,6 +1,7 @@
 // ripariumctl topic ...
 
 #include "api/analysis/destructive_configs.h"
+#include "api/analysis/sql_topics.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
@@ -160,7 +161,9 @@ int topic_list(const Invocation& call) {
     if (!response) return cluster.exit_code();
     auto& topics = response->topics;
     if (!call.has("--internal"))
-        std::erase_if(topics, [](const api::TopicMetadata& topic) { return topic.internal; });
+        std::erase_if(topics, [](const api::TopicMetadata& topic) {
+            return topic.internal || api::is_sql_internal_topic(topic.name);
+        });
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
     if (call.wants_json()) {
         json::array all;

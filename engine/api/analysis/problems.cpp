@@ -260,6 +260,14 @@ void add_connect_problems(const ConnectRow& connect, std::vector<Problem>& probl
                             .total = static_cast<std::int32_t>(connect.failing_connectors.size())});
 }
 
+void add_sql_problems(const SqlRow& sql, std::vector<Problem>& problems) {
+    if (sql.state == SqlRow::State::failed || sql.state == SqlRow::State::not_installed)
+        problems.push_back({.kind = ProblemKind::sql_failed});
+    if (!sql.failing_queries.empty())
+        problems.push_back({.kind = ProblemKind::sql_queries_failing,
+                            .total = static_cast<std::int32_t>(sql.failing_queries.size())});
+}
+
 } // namespace
 
 std::vector<Problem> problems_of(const RowStore& rows) {
@@ -280,6 +288,7 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     add_matching_partitions(rows, ProblemKind::hanging_transaction, hangs, problems);
     add_restart_and_key_problems(rows.cluster, problems);
     add_connect_problems(rows.cluster.connect, problems);
+    add_sql_problems(rows.cluster.sql, problems);
     // Only a notice: the cluster is slow, but its health is not affected.
     if (const std::int32_t percent = rows.cluster.overload_percent; percent > 0)
         problems.push_back(

@@ -11,12 +11,6 @@ namespace {
 using RegistryPtr = std::shared_ptr<schemas::RegistryClient>;
 constexpr std::string_view registry_prefix = "schema.registry.";
 
-/// Java's serializers accept their credentials with and without the prefix.
-std::string registry_credential(const api::Context& context, const std::string& key) {
-    const std::string value = sdk::setting(context.properties, std::string(registry_prefix) + key);
-    return value.empty() ? sdk::setting(context.properties, key) : value;
-}
-
 base::Result<RegistryPtr> confluent_registry(api::Context context) {
     const std::string prefix(registry_prefix);
     for (const char* key : {"bearer.auth.token", "basic.auth.user.info"})
@@ -34,6 +28,11 @@ base::Result<RegistryPtr> glue_registry(const api::Context& context) {
 }
 
 } // namespace
+
+std::string registry_credential(const api::Context& context, const std::string& key) {
+    const std::string value = sdk::setting(context.properties, std::string(registry_prefix) + key);
+    return value.empty() ? sdk::setting(context.properties, key) : value;
+}
 
 api::SchemaRegistryRow describe_registry(const api::Context& context) {
     api::SchemaRegistryRow row;

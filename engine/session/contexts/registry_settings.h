@@ -14,4 +14,8 @@ api::SchemaRegistryRow describe_registry(const api::Context& context);
 /// names no registry. REQUIRES: `context` includes its secrets.
 base::Result<std::shared_ptr<schemas::RegistryClient>> registry_client(const api::Context& context);
 
+/// Returns "basic.auth.user.info" or "bearer.auth.token". Java's serializers accept these keys with and
+/// without the prefix "schema.registry.". Pure.
+std::string registry_credential(const api::Context& context, const std::string& key);
+
 } // namespace contexts

@@ -2,6 +2,7 @@
 #include "api/commands/schema_commands.h"
 
 #include "api/analysis/restart_readiness.h"
+#include "api/analysis/sql_topics.h"
 
 #include <algorithm>
 #include <utility>
@@ -627,7 +628,8 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     topic.row.name = report.name;
     topic.row.id = report.id;
     topic_names_[report.id] = report.name;
-    topic.row.internal = report.name.starts_with("__") || report.name == api::schemas_topic;
+    topic.row.internal = report.name.starts_with("__") || report.name == api::schemas_topic ||
+                         api::is_sql_internal_topic(report.name);
     topic.row.partitions = static_cast<std::int32_t>(report.partitions.size());
     topic.row.replication_factor =
         report.partitions.empty() ? 0 : static_cast<std::int32_t>(report.partitions[0].replicas.size());

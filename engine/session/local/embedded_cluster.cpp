@@ -13,6 +13,7 @@
 #include "session/local/services/static_config_service.h"
 #include "session/local/services/topology_service.h"
 #include "session/local/services/workload_service.h"
+#include "session/local/sql/local_sql_service.h"
 #include "session/router/capabilities.h"
 
 #include <future>
@@ -27,11 +28,27 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,    &account,          &security,     &local_admin,
-                            &local_schemas, &local_connectors, &document,     &declared_connectors,
-                            &monitoring,    &faults,           &topology,     &restarts,
-                            &static_config, &workload,         &default_port, &registry,
-                            &plugins,       &workers,          &history,      &ipc};
+        cluster.services = {&encryption,
+                            &account,
+                            &security,
+                            &local_admin,
+                            &local_schemas,
+                            &local_connectors,
+                            &document,
+                            &declared_connectors,
+                            &monitoring,
+                            &faults,
+                            &topology,
+                            &restarts,
+                            &static_config,
+                            &workload,
+                            &default_port,
+                            &registry,
+                            &plugins,
+                            &workers,
+                            &local_sql,
+                            &history,
+                            &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -67,6 +84,7 @@ struct EmbeddedCluster::Services {
     DefaultPortService default_port{cluster};
     SchemaRegistryService registry{cluster, security, local_admin, schema_client};
     ConnectWorkerService workers{cluster, approvals, account, registry, declared_connectors};
+    LocalSqlService local_sql{cluster, registry};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 
     bool shutting_down = false;

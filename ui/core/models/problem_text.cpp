@@ -243,15 +243,28 @@ void describeCorruptLog(const api::Problem& problem, ProblemText& out) {
     out.links.push_back(showPartitionsLink(problem));
 }
 
+QString firstFailingNames(const std::vector<std::string>& all) {
+    QStringList names;
+    for (const std::string& name : all) names << qt(name);
+    if (names.size() > 5) names = names.first(5) << u"…"_s;
+    return names.join(u", "_s);
+}
+
 ProblemText connectProblemText(const api::Problem& problem, const api::ConnectRow& connect) {
     const ProblemLink link{Problems::tr("Show connectors"), Remedy::connectors, {}};
     if (problem.kind == ProblemKind::connect_failed)
         return {Problems::tr("Kafka Connect is unavailable"), qt(connect.problem), {link}};
-    QStringList names;
-    for (const std::string& name : connect.failing_connectors) names << qt(name);
-    if (names.size() > 5) names = names.first(5) << u"…"_s;
     return {Problems::tr("%n failing connector(s)", nullptr, static_cast<int>(problem.total)),
-            names.join(u", "_s),
+            firstFailingNames(connect.failing_connectors),
+            {link}};
+}
+
+ProblemText sqlProblemText(const api::Problem& problem, const api::SqlRow& sql) {
+    const ProblemLink link{Problems::tr("Open the SQL page"), Remedy::sql, {}};
+    if (problem.kind == ProblemKind::sql_failed)
+        return {Problems::tr("Streaming SQL is unavailable"), qt(sql.problem), {link}};
+    return {Problems::tr("Failing SQL queries: %1").arg(problem.total),
+            firstFailingNames(sql.failing_queries),
             {link}};
 }
 
@@ -334,6 +347,9 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::connect_failed:
     case ProblemKind::connectors_failing:
         return connectProblemText(problem, rows.cluster.connect);
+    case ProblemKind::sql_failed:
+    case ProblemKind::sql_queries_failing:
+        return sqlProblemText(problem, rows.cluster.sql);
     case ProblemKind::machine_overloaded:
         out.title = Problems::tr("The machine is overloaded");
         out.detail =

@@ -23,6 +23,7 @@ enum class Remedy {
     certificates,
     transactions,
     connectors,
+    sql,
 };
 struct ProblemLink {
     QString text;

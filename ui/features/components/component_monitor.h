@@ -12,7 +12,7 @@ namespace ui {
 
 inline constexpr QLatin1StringView awsEmulatorComponent("aws-emulator");
 /// Its processes belong to clusters, so the account has no log of them.
-inline constexpr QLatin1StringView connectComponent("connect");
+inline constexpr QLatin1StringView connectComponent("connect"), sqlComponent("sql");
 
 /// An element of riparium:ListComponents.
 struct ComponentStatus {

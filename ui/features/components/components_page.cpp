@@ -120,6 +120,8 @@ void ComponentsPage::showSelected() {
     enableUnless(remove_, missing);
     enableUnless(showLog_, installed && it->name == connectComponent
                                ? tr("The logs of the workers are on the Connectors page.")
+                           : installed && it->name == sqlComponent
+                               ? tr("The logs of the servers are on the SQL page.")
                                : missing);
     summary_->setText(it ? it->summary : QString());
     problem_->setText(it ? componentProblem(*it) : QString());

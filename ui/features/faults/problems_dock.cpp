@@ -101,6 +101,9 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::certificates:
         cluster.go(u"security"_s, {u"certificates"_s});
         return;
+    case Remedy::sql:
+        cluster.navigator().open({cluster.key(), u"sql"_s, {}});
+        return;
     case Remedy::connectors:
         cluster.navigator().open({cluster.key(), u"connectors"_s, {u"connectors"_s}});
         return;

@@ -121,7 +121,8 @@ void LogsPage::listSources() {
     for (const auto& [key, row] : cluster_.bridge().controllers())
         nodes.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
     for (const ComponentStatus& it : ComponentMonitor::of(cluster_.account()).components())
-        if (it.state == ComponentStatus::State::installed && it.name != connectComponent)
+        if (it.state == ComponentStatus::State::installed && it.name != connectComponent &&
+            it.name != sqlComponent)
             nodes.emplaceBack(it.name, QString(component_source_prefix + it.name));
     node_->setItems(nodes);
 }

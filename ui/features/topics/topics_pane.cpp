@@ -1,6 +1,7 @@
 #include "ui/features/topics/topics_pane.h"
 #include "api/commands/schema_commands.h"
 
+#include "api/analysis/sql_topics.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
@@ -36,7 +37,7 @@ namespace {
 
 /// The topic of the schema registry can be deleted after a warning.
 bool isProtectedTopic(const api::TopicRow& topic) {
-    return topic.internal && topic.name != api::schemas_topic;
+    return topic.internal && topic.name != api::schemas_topic && !api::is_sql_internal_topic(topic.name);
 }
 
 } // namespace

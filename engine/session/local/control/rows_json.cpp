@@ -30,6 +30,18 @@ void add_connect_json(json::object& object, const api::ConnectRow& row) {
     object["failing_connectors"] = json::array(row.failing_connectors.begin(), row.failing_connectors.end());
 }
 
+void add_sql_json(json::object& object, const api::SqlRow& row) {
+    static constexpr const char* state_names[] = {"off",      "not-installed", "installing",
+                                                  "starting", "running",       "failed"};
+    if (row.state == api::SqlRow::State::off) return;
+    if (!row.url.empty()) object["sql"] = row.url;
+    object["sql_state"] = base::name_of_enum(state_names, row.state);
+    object["sql_other_urls"] = json::array(row.other_urls.begin(), row.other_urls.end());
+    if (!row.problem.empty()) object["sql_problem"] = row.problem;
+    object["sql_servers"] = row.servers;
+    object["failing_queries"] = json::array(row.failing_queries.begin(), row.failing_queries.end());
+}
+
 const char* json_name(api::ClusterState state) {
     static constexpr const char* words[] = {"stopped", "starting", "running", "stopping", "failed"};
     return base::name_of_enum(words, state);
@@ -140,6 +152,8 @@ const char* json_name(api::ProblemKind kind) {
                                             "certificate_expires",
                                             "connect_failed",
                                             "connectors_failing",
+                                            "sql_failed",
+                                            "sql_queries_failing",
                                             "machine_overloaded"};
     return base::name_of_enum(words, kind);
 }
@@ -172,6 +186,7 @@ json::object row_json(const api::ClusterRow& row) {
             json::array(registry.other_urls.begin(), registry.other_urls.end());
     if (!registry.problem.empty()) object["schema_registry_problem"] = registry.problem;
     add_connect_json(object, row.connect);
+    add_sql_json(object, row.sql);
     add_listeners_json(object, row.security);
     if (const auto& names = row.watch.alarms; !names.empty())
         object["alarms"] = json::array(names.begin(), names.end());
@@ -314,6 +329,7 @@ json::object problem_json(const api::Problem& problem) {
     if (!problem.to_az.empty()) object["to_az"] = problem.to_az;
     if (problem.kind == api::ProblemKind::key_disabled) object["key"] = problem.total;
     if (problem.kind == api::ProblemKind::connectors_failing) object["connectors"] = problem.total;
+    if (problem.kind == api::ProblemKind::sql_queries_failing) object["queries"] = problem.total;
     if (problem.kind == api::ProblemKind::machine_overloaded) object["delayed_percent"] = problem.total;
     if (problem.partitions.count == 0) return object;
     object["partitions"] = problem.partitions.count;

@@ -4,6 +4,7 @@
 #include "io/net/network_rules.h"
 #include "kafka/metadata/configs/configs.h"
 #include "services/kafka_connect/workers/worker_config.h"
+#include "services/sql/server_config.h"
 
 #include <fmt/format.h>
 
@@ -111,7 +112,8 @@ void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) 
 DocumentField::Words layout_keys() {
     return {"name",          "preset",          "azs",
             "listeners",     "network_rules",   "addresses",
-            "broker_config", "schema_registry", "connect_workers"};
+            "broker_config", "schema_registry", "connect_workers",
+            "sql_servers"};
 }
 
 std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root) {
@@ -136,6 +138,8 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
     if (const auto field = root["connect_workers"])
         layout.connect_workers =
             static_cast<std::int32_t>(field.integer(0, kafka_connect::max_group_workers));
+    if (const auto field = root["sql_servers"])
+        layout.sql_servers = static_cast<std::int32_t>(field.integer(0, sql::max_servers));
     if (const auto field = root["addresses"]) read_range(field, layout);
     if (const auto problems = api::problems_of(layout); !problems.empty())
         root.at_path(problems[0].path).fail(problems[0].message);
@@ -164,6 +168,7 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
     if (layout.schema_registry) root.add("schema_registry", Kind::boolean, "true");
     if (layout.connect_workers > 0)
         root.add("connect_workers", Kind::number, std::to_string(layout.connect_workers));
+    if (layout.sql_servers > 0) root.add("sql_servers", Kind::number, std::to_string(layout.sql_servers));
     if (layout.address_range > 0) root.add("addresses", Kind::string, range_text(layout.address_range));
     DocumentNode& config = root.add("broker_config", Kind::map);
     for (const auto& [key, value] : layout.broker_config) config.add(key, Kind::string, value);
