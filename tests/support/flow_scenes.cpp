@@ -47,6 +47,23 @@ void connectorFlowScene(WindowFixture& f) {
 
 } // namespace
 
+ui::ClusterContext& showSqlFlow(WindowFixture& f) {
+    ui::ClusterContext& cluster = f.openRunning();
+    f.session().replicate();
+    f.session().add_sample_sql();
+    api::SqlQuery &join = f.session().sql.catalog.queries.at(0), &sum = f.session().sql.catalog.queries.at(1);
+    sum.state = "ERROR";
+    sum.error = "The schema registry is unavailable. The query restarts in 15 s.";
+    f.session().feed().put(api::GroupRow{join.group, "Stable", 1, {{"orders", 0, 39'988}}});
+    f.session().feed().put(api::GroupRow{sum.group, "Empty", 0, {{"enriched", 0, 31'796}}});
+    addFlowTraffic(f, join.group + "-StreamThread-1-consumer", "orders", false, 680);
+    addFlowTraffic(f, join.group + "-StreamThread-1-consumer", "customers", false, 2);
+    addFlowTraffic(f, join.group + "-StreamThread-1-producer", "enriched", true, 655);
+    showFlow(f, cluster);
+    f.window().findChild<ui::FlowView*>()->select(u"query/CTAS_REVENUE_2"_s);
+    return cluster;
+}
+
 ui::ClusterContext& showSampleFlow(WindowFixture& f) {
     scriptPipelines(*f.account);
     ui::ClusterContext& cluster = f.openRunning();
@@ -95,6 +112,7 @@ std::vector<Scene> flowScenes() {
              f.window().findChild<ui::FlowView*>()->select(u"topic/orders"_s);
          }},
         {"flow-connector", connectorFlowScene},
+        {"flow-sql", [](WindowFixture& f) { showSqlFlow(f); }},
         {"flow-large", [](WindowFixture& f) { showLargeFlow(f); }},
         {"flow-empty", [](WindowFixture& f) { showFlow(f, f.openRunning()); }},
         {"flow-external",

@@ -9,6 +9,8 @@ std::vector<Scene> flowScenes();
 
 /// Shows a shop: "checkout" writes "orders", which groups and a Lambda function read. "tracker" is denied.
 ui::ClusterContext& showSampleFlow(WindowFixture& fixture);
+/// Shows two SQL queries, of which the second has failed.
+ui::ClusterContext& showSqlFlow(WindowFixture& fixture);
 /// Shows 200 nodes: ten business domains, some of which share a consumer.
 ui::ClusterContext& showLargeFlow(WindowFixture& fixture);
 

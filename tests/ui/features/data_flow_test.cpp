@@ -124,6 +124,35 @@ private slots:
                  topics.last(1));
         QVERIFY(!ui::replicatorStage(description, 0, u"arn:other"_s, topics));
     }
+    void a_sql_query_has_its_clients_and_the_lag_of_its_hidden_topics() {
+        const std::string one = "_confluent-ksql-a-bquery_Q_1", ten = one + '0',
+                          internal = one + "-repartition";
+        auto inputs = flowInputs({flowRead(one + "-1f-StreamThread-1-consumer", "in", 2),
+                                  flowRead(one + "-2e-StreamThread-1-consumer", "in", 3),
+                                  flowWrite(one + "-1f-StreamThread-1-producer", "out", 4),
+                                  flowWrite(one + "-1f-StreamThread-1-producer", internal),
+                                  flowRead(ten + "-StreamThread-1-consumer", "in", 9)});
+        inputs.topics.push_back({internal});
+        inputs.groups[one].topics = {{"in", {7}}, {internal, {30}}};
+        inputs.stages = {
+            ui::sqlQueryStage({.id = "Q_1", .state = "RUNNING", .group = one}, inputs.groups[one]),
+            ui::sqlQueryStage({.id = "Q_10", .group = ten, .sink_topics = {"out"}}, {})};
+        QCOMPARE(flowEdges(inputs), u"Q_10>out, Q_1>out 4, in>Q_1 5, in>Q_10 9"_s);
+        QCOMPARE(inputs.stages.front().node.status, u"RUNNING · lag 37"_s);
+    }
+    void ended_queries_and_a_sql_servers_own_clients_are_left_out() {
+        const std::string server = "_confluent-ksql-default_", ended = server + "query_Q_1";
+        auto inputs = flowInputs({flowWrite(server + "producer", "in"), flowRead(ended + "-consumer", "in")});
+        inputs.traffic->back().groups = {ended};
+        inputs.groups[ended].topics["in"].lag = 5;
+        inputs.groups["_confluent-ksql-other"] = {.topics = {{"in", {}}}, .members = 1};
+        QCOMPARE(flowEdges(inputs), u"in>_confluent-ksql-other"_s);
+    }
+    void rising_lag_is_a_problem_unless_the_query_is_paused() {
+        const ui::FlowGroup group{.isLagRising = true};
+        QCOMPARE(ui::sqlQueryStage({.state = "RUNNING"}, group).node.health, ui::FlowHealth::warning);
+        QCOMPARE(ui::sqlQueryStage({.state = "PAUSED"}, group).node.health, ui::FlowHealth::ok);
+    }
     void a_flood_of_clients_hides_neither_problems_nor_other_topics() {
         auto inputs = flowInputs({flowWrite("steady", "out"), flowWrite("unlucky", "in")});
         inputs.traffic->back().errors = 1;
@@ -199,6 +228,17 @@ private slots:
         QVERIFY(detail && detail->isVisible());
         QTest::keyClick(&view, Qt::Key_Escape);
         QVERIFY(!detail->isVisible());
+    }
+    void a_failed_query_shows_its_error_and_opens_on_the_sql_page() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = support::showSqlFlow(f);
+        auto* view = f.window().findChild<ui::FlowView*>();
+        QTRY_VERIFY_WITH_TIMEOUT(view->graph().find(u"query/CTAS_REVENUE_2"_s), 30'000);
+        view->select(u"query/CTAS_REVENUE_2"_s);
+        QCOMPARE(view->selected()->health, ui::FlowHealth::failed);
+        QVERIFY(view->accessibleDescription().contains(u"schema registry is unavailable"_s));
+        QTest::keyClick(view, Qt::Key_Return);
+        QCOMPARE(cluster.navigator().current().path, (QStringList{u"query"_s, u"CTAS_REVENUE_2"_s}));
     }
     void an_external_cluster_says_what_it_cannot_show() {
         support::WindowFixture f;

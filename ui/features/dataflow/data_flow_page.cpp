@@ -115,6 +115,7 @@ QPushButton* DataFlowPage::buildAddButton() {
     add(DataFlow::tr("Producer…"), u"application.produce"_s);
     add(DataFlow::tr("Consumer group…"), u"application.consume"_s);
     add(DataFlow::tr("Connector…"), u"connector.create"_s);
+    button->menu()->addAction(DataFlow::tr("SQL query"), this, [this] { cluster_.go(u"sql"_s); });
     if (cluster_.isExternal()) return button;
     add(DataFlow::tr("Lambda event source mapping…"), u"pipeline.mapping"_s);
     add(DataFlow::tr("Firehose stream…"), u"pipeline.stream"_s);

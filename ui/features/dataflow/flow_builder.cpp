@@ -12,6 +12,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::string_view session_software = "riparium";
+/// Starts the names of a SQL server's internal topics, consumer groups and clients.
+constexpr std::string_view sql_server_prefix = "_confluent-ksql-";
 
 QString topicNodeId(const QString& name) {
     return u"topic/"_s + name;
@@ -36,15 +38,12 @@ FlowNode clientNode(const api::TopicTraffic& traffic) {
 }
 
 FlowNode groupNode(const QString& id, const FlowGroup& group) {
-    std::optional<qint64> lag;
-    for (const auto& [name, topic] : group.topics)
-        if (topic.lag) lag = lag.value_or(0) + *topic.lag;
     return {.id = u"group/"_s + id,
             .kind = FlowKind::group,
             .caption = group.isShareGroup ? DataFlow::tr("Share group") : DataFlow::tr("Consumer group"),
             .name = id,
-            .status = joinFacts({lagFact(lag), group.isLagRising
-                                                   ? DataFlow::tr("rising")
+            .status = joinFacts({lagFact(group.lag()),
+                                 group.isLagRising ? DataFlow::tr("rising")
                                                    : DataFlow::tr("%n member(s)", nullptr, group.members)}),
             .health = group.isLagRising ? FlowHealth::warning : FlowHealth::ok,
             .page = u"group"_s,
@@ -84,7 +83,8 @@ private:
     }
 
     void addTopic(const api::TopicRow& topic) {
-        if (topic.internal || topic.name.starts_with("__")) return;
+        if (topic.internal || topic.name.starts_with("__") || topic.name.starts_with(sql_server_prefix))
+            return;
         const auto schema = inputs_.schemas.find(topic.name + "-value");
         QString fact = topic.cleanup_policy.starts_with("compact") ? u"compact"_s : QString();
         // Without producers in the graph, only the topic can show the incoming rate.
@@ -116,9 +116,16 @@ private:
             if (!group.isEmpty()) groupNodes_[group] = id;
         for (const QString& client : stage.clientIds)
             if (!client.isEmpty()) stagesByClient_[client] = id;
+        if (!stage.applicationId.isEmpty()) stagesByApplication_[stage.applicationId] = id;
+    }
+
+    /// A group with members stays, because it may be a query of a server that the session does not know.
+    bool isEndedQuery(const std::string& id, const FlowGroup& group) const {
+        return id.starts_with(sql_server_prefix) && group.members == 0 && !groupNodes_.contains(qt(id));
     }
 
     void addGroup(const std::string& id, const FlowGroup& group) {
+        if (isEndedQuery(id, group)) return;
         for (const auto& [name, topic] : group.topics) {
             if (!hasTopic(qt(name))) continue;
             QString& node = groupNodes_[qt(id)];
@@ -134,6 +141,9 @@ private:
 
     /// Returns the stage that the client belongs to, or an empty string.
     QString stageOf(const QString& client) const {
+        for (qsizetype end = client.lastIndexOf(u'-'); end > 0; end = client.lastIndexOf(u'-', end - 1))
+            if (const QString stage = stagesByApplication_.value(client.left(end)); !stage.isEmpty())
+                return stage;
         bool isTask = false;
         client.section(u'-', -1).toUInt(&isTask);
         const QString ofTask = isTask ? stagesByClient_.value(client.section(u'-', 0, -2)) : QString();
@@ -158,7 +168,8 @@ private:
         if (traffic.produced) return {};
         for (std::vector<std::string> groups : {groupsByClient_[traffic.client_id], traffic.groups}) {
             std::erase_if(groups, [&](const std::string& id) {
-                return !inputs_.groups.contains(id) || !inputs_.groups.at(id).topics.contains(traffic.topic);
+                return !inputs_.groups.contains(id) || !groupNodes_.contains(qt(id)) ||
+                       !inputs_.groups.at(id).topics.contains(traffic.topic);
             });
             if (!groups.empty()) return groups;
         }
@@ -182,6 +193,7 @@ private:
                 inputs_.groups.at(id).topics.at(traffic.topic).commitRate;
         if (!groups.empty()) return;
         const QString application = applicationOf(traffic);
+        if (application.isEmpty() && traffic.client_id.starts_with(sql_server_prefix)) return;
         count(application.isEmpty() ? addNode(clientNode(traffic)) : application, traffic);
     }
 
@@ -203,7 +215,7 @@ private:
 
     const FlowInputs& inputs_;
     FlowGraph graph_;
-    QHash<QString, QString> groupNodes_, stagesByClient_; ///< The values are node IDs.
+    QHash<QString, QString> groupNodes_, stagesByClient_, stagesByApplication_; ///< The values are node IDs.
     std::map<std::string, std::vector<std::string>> groupsByClient_;
     std::map<std::pair<QString, bool>, QStringList> sessionClientUsers_; ///< By topic and direction.
     /// For groups that share a client ID and a topic, so that their fetches cannot be told apart.
@@ -211,6 +223,13 @@ private:
 };
 
 } // namespace
+
+std::optional<qint64> FlowGroup::lag() const {
+    std::optional<qint64> sum;
+    for (const auto& [name, topic] : topics)
+        if (topic.lag) sum = sum.value_or(0) + *topic.lag;
+    return sum;
+}
 
 FlowGraph buildFlowGraph(const FlowInputs& inputs) {
     return FlowBuilder(inputs).build();

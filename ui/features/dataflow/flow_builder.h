@@ -17,6 +17,9 @@ struct FlowGroup {
     std::set<std::string> clientIds; ///< Of its members, if they are known.
     int members = 0;
     bool isShareGroup = false, isLagRising = false;
+
+    /// The sum over all topics, including internal ones. Unset if none is known.
+    std::optional<qint64> lag() const;
 };
 
 struct FlowInputs {
@@ -28,7 +31,8 @@ struct FlowInputs {
     std::vector<FlowStage> stages;
 };
 
-/// Omits internal topics, clients and groups that use no other topic, and what the window itself reads.
+/// Omits internal topics, clients and groups that use no other topic, what the window itself reads, and the
+/// clients of a SQL server that belong to no query.
 FlowGraph buildFlowGraph(const FlowInputs& inputs);
 
 } // namespace ui

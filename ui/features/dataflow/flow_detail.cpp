@@ -33,11 +33,13 @@ Line flowEdgeLine(const FlowNode& neighbor, const FlowEdge& edge, bool upstream)
 
 FlowDetail::FlowDetail(QWidget* parent)
     : Card(parent), name_(new ElidedLabel(Qt::ElideMiddle, this)),
-      status_(new ElidedLabel(Qt::ElideRight, this)), problem_(new QLabel(this)) {
-    for (QLabel* label : {name_, status_, problem_}) label->setTextFormat(Qt::PlainText);
+      status_(new ElidedLabel(Qt::ElideRight, this)), problem_(new QLabel(this)),
+      statement_(new ElidedLabel(Qt::ElideRight, this)) {
+    for (QLabel* label : {name_, status_, problem_, statement_}) label->setTextFormat(Qt::PlainText);
     style::styleLabel(name_, style::Text::title);
     style::styleLabel(status_, style::Text::body, style::Tone::muted);
     style::styleLabel(problem_, style::Text::strong);
+    style::styleLabel(statement_, style::Text::mono, style::Tone::muted);
     problem_->setWordWrap(true);
     edges_ = new TableCard(u"flowEdges"_s, DataFlow::tr("Connected nodes"),
                            {{DataFlow::tr("Direction")},
@@ -50,6 +52,7 @@ FlowDetail::FlowDetail(QWidget* parent)
     edges_->empty().setCompact();
     edges_->empty().set(u"flow"_s, DataFlow::tr("No traffic in this time window"), {}, {});
     body()->addLayout(lineOf({name_, status_}, {}));
+    body()->addWidget(statement_);
     body()->addWidget(problem_);
     body()->addWidget(edges_, 1);
     connect(&edges_->table(), &DataTable::rowActivated, this,
@@ -62,6 +65,8 @@ void FlowDetail::setNode(const FlowGraph& graph, const FlowNode& node) {
     status_->setText(joinFacts({node.caption, node.status}));
     problem_->setText(node.problem);
     problem_->setVisible(!node.problem.isEmpty());
+    statement_->setText(node.statement);
+    statement_->setVisible(!node.statement.isEmpty());
     std::vector<Line> lines;
     for (const bool upstream : {true, false})
         for (const auto& [key, edge] : graph.edges)

@@ -19,7 +19,7 @@ signals:
     void neighborActivated(const QString& id);
 
 private:
-    QLabel *name_, *status_, *problem_;
+    QLabel *name_, *status_, *problem_, *statement_;
     TableCard* edges_;
 };
 

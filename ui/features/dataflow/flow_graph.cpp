@@ -114,6 +114,7 @@ QString describeNode(const FlowGraph& graph, const FlowNode& node) {
     }
     QStringList lines{node.name, joinFacts({node.caption, node.status})};
     if (!node.problem.isEmpty()) lines << node.problem;
+    if (!node.statement.isEmpty()) lines << node.statement;
     if (!upstream.isEmpty()) lines << DataFlow::tr("Upstream: %1").arg(firstNames(upstream));
     if (!downstream.isEmpty()) lines << DataFlow::tr("Downstream: %1").arg(firstNames(downstream));
     return lines.join(u'\n');

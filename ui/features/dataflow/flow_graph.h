@@ -14,7 +14,7 @@ struct DataFlow {
     Q_DECLARE_TR_FUNCTIONS(ui::DataFlow)
 };
 
-enum class FlowKind { topic, client, group, connector, pipeline, external };
+enum class FlowKind { topic, client, group, connector, pipeline, query, external };
 enum class FlowHealth { ok, warning, failed };
 
 struct FlowNode {
@@ -25,6 +25,7 @@ struct FlowNode {
     QString problem;
     QString page; ///< The page that shows it, if any.
     QStringList path;
+    QString statement; ///< Of a SQL query, as one line.
     bool operator==(const FlowNode&) const = default;
 };
 

@@ -94,7 +94,7 @@ private:
     QColor kindColor(FlowKind kind) const {
         if (kind == FlowKind::topic) return colors_.accent;
         if (kind == FlowKind::connector) return colors_.az[3].text;
-        if (kind == FlowKind::pipeline) return colors_.az[1].text;
+        if (kind == FlowKind::pipeline || kind == FlowKind::query) return colors_.az[1].text;
         return kind == FlowKind::group ? colors_.az[2].text : colors_.textMuted;
     }
 

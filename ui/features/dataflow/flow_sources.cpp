@@ -70,6 +70,12 @@ FlowSources::FlowSources(ClusterContext& cluster, QWidget& page) : QObject(&page
         return queryIf(!cluster_.bridge().cluster().schema_registry.url.empty(), api::ListSubjects{});
     });
     subjectPoller_->setInterval(std::chrono::seconds(30));
+    // While a server restarts, its queries stay in the graph, and their lag shows the outage.
+    sqlPoller_ = addPoller(page, sqlCatalog_, [this] {
+        using enum api::SqlRow::State;
+        const api::SqlRow::State state = cluster_.bridge().cluster().sql.state;
+        return queryIf(state == starting || state == running || state == failed, api::DescribeSqlCatalog{});
+    });
     connect(trafficPoller_, &Poller::responseReceived, this, &FlowSources::pollReplicators);
     connect(&PipelineMonitor::of(cluster), &PipelineMonitor::changed, this, &FlowSources::changed);
 }
@@ -134,12 +140,18 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
     return all;
 }
 
-std::vector<FlowStage> FlowSources::stages() const {
+std::vector<FlowStage> FlowSources::stages(const std::map<std::string, FlowGroup>& groupsById) const {
     std::vector<FlowStage> all;
     for (const api::ConnectorStatus& it : connectors_.connectors) {
         FlowStage& stage = all.emplace_back(connectorStage(it));
         for (auto* system : {&stage.source, &stage.sink}) // The S3 page has only the local account's buckets.
             if (*system && cluster_.isExternal()) (*system)->page.clear();
+    }
+    for (api::SqlQuery query : sqlCatalog_.queries) {
+        if (cluster_.bridge().cluster().sql.state != api::SqlRow::State::running)
+            query.state = "UNRESPONSIVE";
+        const auto group = groupsById.find(query.group);
+        all.push_back(sqlQueryStage(query, group == groupsById.end() ? FlowGroup() : group->second));
     }
     const PipelineMonitor& monitor = PipelineMonitor::of(cluster_);
     for (const Pipeline& it : monitor.pipelines())
@@ -155,7 +167,8 @@ std::vector<FlowStage> FlowSources::stages() const {
 
 FlowInputs FlowSources::inputs() {
     if (!cluster_.isRunning()) return {};
-    FlowInputs all{.groups = groups(), .stages = stages()};
+    FlowInputs all{.groups = groups()};
+    all.stages = stages(all.groups);
     for (const auto& [key, row] : cluster_.bridge().topics()) all.topics.push_back(row);
     for (const api::SubjectSummary& it : subjects_.subjects)
         if (it.type && it.latest_version > 0)
@@ -173,7 +186,7 @@ QStringList FlowSources::limitations() const {
             << dataUnavailableReason(cluster_.bridge().cluster(), api::DataKind::groups);
     if (traffic_.truncated)
         all << DataFlow::tr("Some clients are missing, because there were too many to count.");
-    for (const Poller* poller : {trafficPoller_, groupPoller_, connectorPoller_})
+    for (const Poller* poller : {trafficPoller_, groupPoller_, connectorPoller_, sqlPoller_})
         if (!poller->failure().isEmpty())
             all << DataFlow::tr("The graph may be out of date: %1").arg(poller->failure());
     all.removeAll(QString());

@@ -6,6 +6,7 @@
 
 #include "api/commands/connector_commands.h"
 #include "api/commands/schema_commands.h"
+#include "api/commands/sql_commands.h"
 #include "ui/features/dataflow/commit_rates.h"
 #include "ui/features/dataflow/flow_builder.h"
 
@@ -38,7 +39,7 @@ private:
     void pollReplicators();
     void describeReplicator(const QString& arn, const QString& name);
     std::map<std::string, FlowGroup> groups();
-    std::vector<FlowStage> stages() const;
+    std::vector<FlowStage> stages(const std::map<std::string, FlowGroup>& groupsById) const;
 
     struct Replicator {
         QJsonObject description;
@@ -50,9 +51,10 @@ private:
     api::GroupsResponse groups_;
     api::ConnectorsResponse connectors_;
     api::SubjectsResponse subjects_;
+    api::SqlCatalogResponse sqlCatalog_;
     std::map<QString, Replicator> replicators_; ///< By ARN.
     CommitRates commitRates_;
-    Poller *trafficPoller_, *groupPoller_, *connectorPoller_, *subjectPoller_;
+    Poller *trafficPoller_, *groupPoller_, *connectorPoller_, *subjectPoller_, *sqlPoller_;
 };
 
 } // namespace ui

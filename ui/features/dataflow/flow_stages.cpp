@@ -1,9 +1,11 @@
 #include "ui/features/dataflow/flow_stages.h"
 
 #include "api/commands/connector_status.h"
+#include "api/commands/sql_status.h"
 #include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_text.h"
+#include "ui/features/dataflow/flow_builder.h"
 #include "ui/features/msk/replicator_dialog.h"
 #include "ui/features/pipelines/pipeline.h"
 
@@ -110,6 +112,11 @@ QStringList replicatedTopics(const QJsonObject& info, bool atSource, const QStri
     return replicated;
 }
 
+QString flowExcerpt(const std::string& text) {
+    const QString line = qt(text).simplified(), start = printableName(line);
+    return start.size() < line.size() ? start + u'…' : start;
+}
+
 } // namespace
 
 QString lagFact(std::optional<qint64> lag) {
@@ -204,6 +211,30 @@ std::optional<FlowStage> replicatorStage(const QJsonObject& description, std::op
     (atSource ? stage.sink : stage.source) =
         externalNode(!atSource, DataFlow::tr("Cluster"), (atSource ? target : source).section(u'/', 1, 1));
     stage.usesSessionClient = true;
+    return stage;
+}
+
+FlowStage sqlQueryStage(const api::SqlQuery& query, const FlowGroup& group) {
+    const QString id = qt(query.id), lag = lagFact(group.lag());
+    const bool fallsBehind = query.state == "RUNNING" && group.isLagRising;
+    FlowStage stage;
+    stage.node = {.id = u"query/"_s + id,
+                  .kind = FlowKind::query,
+                  .caption = query.persistent ? DataFlow::tr("SQL query") : DataFlow::tr("SQL push query"),
+                  .name = id,
+                  .status = fallsBehind ? joinFacts({lag, DataFlow::tr("rising")})
+                                        : joinFacts({qt(query.state), lag}),
+                  .problem = flowExcerpt(query.error),
+                  .page = u"sql"_s,
+                  .path = {u"query"_s, id},
+                  .statement = flowExcerpt(query.statement)};
+    if (fallsBehind || query.state == "UNRESPONSIVE" || !query.error.empty())
+        stage.node.health = FlowHealth::warning;
+    if (query.state == "ERROR") stage.node.health = FlowHealth::failed;
+    for (const std::string& topic : query.source_topics) stage.reads << qt(topic);
+    for (const std::string& topic : query.sink_topics) stage.writes << qt(topic);
+    stage.applicationId = qt(query.group);
+    stage.groups << stage.applicationId;
     return stage;
 }
 

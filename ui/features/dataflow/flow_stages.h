@@ -1,7 +1,6 @@
 #pragma once
-// Describes connectors, pipelines and replicators in the one form that the graph builder knows. Another kind
-// of processor, such as a SQL query, needs a function here and a line in FlowSources::stages(). Pure; any
-// thread.
+// Describes connectors, pipelines, replicators and SQL queries in the one form that the graph builder knows.
+// Another kind of processor needs a function here and a line in FlowSources::stages(). Pure; any thread.
 
 #include "ui/features/dataflow/flow_graph.h"
 
@@ -9,10 +8,12 @@
 
 namespace api {
 struct ConnectorStatus;
-}
+struct SqlQuery;
+} // namespace api
 
 namespace ui {
 
+struct FlowGroup;
 struct Pipeline;
 
 /// Something that reads or writes topics. Its clients and consumer groups are drawn as part of its node.
@@ -22,6 +23,7 @@ struct FlowStage {
     QString deadLetterTopic;
     QStringList groups;
     QStringList clientIds;          ///< Each also matches with a task number appended: "-0".
+    QString applicationId;          ///< Of Kafka Streams. The IDs of its clients start with it and a hyphen.
     bool usesSessionClient = false; ///< The traffic of Riparium's own client on its topics counts as its own.
     std::optional<FlowNode> source, sink; ///< Systems outside the cluster.
     std::optional<double> recordsRate;    ///< From the source or to the sink.
@@ -34,6 +36,8 @@ FlowStage pipelineStage(const Pipeline& pipeline, qint64 nowMs);
 /// nullopt if the cluster is neither the source nor the target.
 std::optional<FlowStage> replicatorStage(const QJsonObject& description, std::optional<qint64> lag,
                                          const QString& clusterArn, const QStringList& topics);
+/// `group` is the query's consumer group, which is empty if it does not exist yet.
+FlowStage sqlQueryStage(const api::SqlQuery& query, const FlowGroup& group);
 
 /// "lag 8 204", or an empty string if the lag is unknown.
 QString lagFact(std::optional<qint64> lag);
