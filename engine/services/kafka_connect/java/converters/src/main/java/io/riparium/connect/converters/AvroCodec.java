@@ -19,7 +19,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 
 /** Avro's binary encoding. As in Confluent's serializers, a payload of type bytes has no length. */
 final class AvroCodec implements Codec {
-    /** Nulls and records take no bytes, so a short payload could otherwise fill the heap. */
+    /** Nulls and records take no bytes, and a fixed is allocated before it is read, so a short payload could otherwise fill the heap. */
     private static final long FREE_VALUES = 100_000, VALUES_PER_BYTE = 4;
 
     private final Schema schema;
@@ -36,11 +36,12 @@ final class AvroCodec implements Codec {
         this.mapping = mapping;
         reader = new GenericDatumReader<>(schema, schema, new GenericData().setFastReaderEnabled(false)) {
             @Override
-            protected Object read(Object old, Schema expected, ResolvingDecoder in) throws IOException {
-                if (--valuesLeft < 0) {
+            protected Object readWithoutConversion(Object old, Schema expected, ResolvingDecoder in) throws IOException {
+                valuesLeft -= expected.getType() == Schema.Type.FIXED ? 1L + expected.getFixedSize() : 1;
+                if (valuesLeft < 0) {
                     throw new IOException("The record has too many values for its size.");
                 }
-                return super.read(old, expected, in);
+                return super.readWithoutConversion(old, expected, in);
             }
         };
         writer = new GenericDatumWriter<>(schema);
