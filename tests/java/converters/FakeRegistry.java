@@ -17,15 +17,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.storage.Converter;
 
-/** A schema registry on loopback that stores texts unchecked. A schema's ID is also its version. */
-final class FakeRegistry implements AutoCloseable {
+/** A schema registry on loopback that stores texts unchecked. A schema's ID is also its version. The SQL tests link to this file. */
+public final class FakeRegistry implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    final List<ObjectNode> schemas = new CopyOnWriteArrayList<>();
-    final AtomicInteger requests = new AtomicInteger(), outages = new AtomicInteger();
+    public final List<ObjectNode> schemas = new CopyOnWriteArrayList<>();
+    public final AtomicInteger requests = new AtomicInteger(), outages = new AtomicInteger();
+    public volatile int outageStatus = 503;
     volatile String authorization;
     private final HttpServer server;
 
-    FakeRegistry() {
+    public FakeRegistry() {
         try {
             server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         } catch (IOException e) {
@@ -35,13 +36,13 @@ final class FakeRegistry implements AutoCloseable {
             requests.incrementAndGet();
             authorization = exchange.getRequestHeaders().getFirst("Authorization");
             Optional<?> body = respond(exchange.getRequestURI().getPath().split("/"), JSON.readTree(exchange.getRequestBody()));
-            exchange.sendResponseHeaders(outages.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? 503 : body.isPresent() ? 200 : 404, 0);
+            exchange.sendResponseHeaders(outages.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? outageStatus : body.isPresent() ? 200 : 404, 0);
             JSON.writeValue(exchange.getResponseBody(), body.isPresent() ? body.get() : Map.of("error_code", 40403, "message", "Schema not found"));
         });
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
@@ -54,7 +55,7 @@ final class FakeRegistry implements AutoCloseable {
     }
 
     /** Single quotes stand for double quotes. A reference has the name of its subject. */
-    int add(String subject, String type, String text, String... references) {
+    public int add(String subject, String type, String text, String... references) {
         int id = schemas.size() + 1;
         ObjectNode schema = JSON.createObjectNode().put("id", id).put("version", id).put("subject", subject).put("schemaType", type);
         Stream.of(references).forEach(name -> schema.withArrayProperty("references").addObject().put("name", name).put("subject", name));
@@ -62,7 +63,7 @@ final class FakeRegistry implements AutoCloseable {
         return id;
     }
 
-    static byte[] frame(int id, byte[] payload) {
+    public static byte[] frame(int id, byte[] payload) {
         return ByteBuffer.allocate(5 + payload.length).put((byte) 0).putInt(id).put(payload).array();
     }
 

@@ -3,6 +3,7 @@ package io.riparium.sql.format;
 import io.riparium.sql.types.Column;
 import io.riparium.sql.types.SqlType;
 import io.riparium.sql.types.SqlType.Primitive;
+import io.riparium.sql.types.Types;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -64,7 +65,7 @@ final class ConnectReader {
         if (value instanceof java.util.Date date) {
             SqlType stored = ConnectSchemas.scalarType(schema);
             long number = ConnectJson.number(schema, date);
-            boolean byText = type == Primitive.STRING || type != stored && Scalars.isTemporal(type);
+            boolean byText = type == Primitive.STRING || type != stored && Types.isTemporal(type);
             return byText ? Scalars.parse(type, Scalars.displayText(Scalars.fromLong(stored, number)))
                     : Scalars.fromLong(type, number);
         } else if (value instanceof Long || value instanceof Integer) {

@@ -2,8 +2,10 @@ package io.riparium.sql.format;
 
 import io.riparium.connect.converters.JsonSchemaConverter;
 import io.riparium.sql.types.Column;
+import io.riparium.sql.types.Decimals;
 import io.riparium.sql.types.SqlType;
 import io.riparium.sql.types.SqlType.Primitive;
+import io.riparium.sql.types.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +24,8 @@ final class ConnectSchemas {
     /** The precision that the Avro converter assumes, and therefore omits. */
     private static final int DEFAULT_PRECISION = 64;
     /** Named types can make the expanded schema exponentially large. */
-    private static final int MAX_TYPES = 10_000;
+    private static final int MAX_TYPES = Types.MAX_PARTS;
     private static final int MAX_DEPTH = 30;
-    private static final int MAX_PRECISION = 1_000;
 
     private final List<Schema> ancestors = new ArrayList<>();
     private int types;
@@ -128,7 +129,7 @@ final class ConnectSchemas {
         String declared = parameters.getOrDefault(PRECISION, parameters.get("precision"));
         int precision = declared == null ? DEFAULT_PRECISION : (Integer) Scalars.parse(Primitive.INTEGER, declared);
         int scale = (Integer) Scalars.parse(Primitive.INTEGER, parameters.getOrDefault(Decimal.SCALE_FIELD, "0"));
-        boolean valid = 0 <= scale && scale <= precision && 0 < precision && precision <= MAX_PRECISION;
+        boolean valid = 0 <= scale && scale <= precision && 0 < precision && precision <= Decimals.MAX_PRECISION;
         return valid ? new SqlType.Decimal(precision, scale) : Primitive.STRING;
     }
 

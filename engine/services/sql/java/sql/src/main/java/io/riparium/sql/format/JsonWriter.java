@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.riparium.sql.types.Column;
 import io.riparium.sql.types.SqlType;
 import io.riparium.sql.types.SqlType.Primitive;
+import io.riparium.sql.types.Types;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
@@ -63,7 +64,7 @@ enum JsonWriter {
             case INTEGER, BIGINT -> out.writeNumber(((Number) value).longValue());
             case DOUBLE -> out.writeNumber((Double) value);
             default -> {
-                if (this == STORED && Scalars.isTemporal(type)) {
+                if (this == STORED && Types.isTemporal(type)) {
                     out.writeNumber(Scalars.temporalNumber(value));
                 } else {
                     out.writeString(Scalars.displayText(value));

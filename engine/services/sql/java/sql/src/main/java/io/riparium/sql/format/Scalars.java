@@ -1,7 +1,10 @@
 package io.riparium.sql.format;
 
+import io.riparium.sql.types.Decimals;
 import io.riparium.sql.types.SqlType;
 import io.riparium.sql.types.SqlType.Primitive;
+import io.riparium.sql.types.Temporals;
+import io.riparium.sql.types.Types;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
@@ -9,39 +12,25 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
-import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
 
 /** The text and number forms of values other than arrays, maps and structs. A mismatch throws FormatException. */
 final class Scalars {
     /** Parsing and rescaling a number take more than linear time. */
-    static final int MAX_NUMBER_LENGTH = 2_000;
+    static final int MAX_NUMBER_LENGTH = 2 * Decimals.MAX_PRECISION;
     private static final int LONG_DIGITS = 19;
     private static final long NANOS_PER_MS = 1_000_000;
     private static final Pattern INTEGER = Pattern.compile("[-+]?\\d+");
-    private static final DateTimeFormatter TIMESTAMP_OUTPUT =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter TIMESTAMP_INPUT = new DateTimeFormatterBuilder()
-            .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME).parseLenient().optionalStart().appendOffset("+HH", "Z").optionalEnd()
-            .parseDefaulting(ChronoField.OFFSET_SECONDS, 0).toFormatter(Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
 
     private Scalars() {}
 
     static boolean isScalar(SqlType type) {
         return type instanceof Primitive || type instanceof SqlType.Decimal;
-    }
-
-    static boolean isTemporal(SqlType type) {
-        return type == Primitive.DATE || type == Primitive.TIME || type == Primitive.TIMESTAMP;
     }
 
     /** Reads what {@link #storedText} or {@link #displayText} wrote. */
@@ -65,14 +54,14 @@ final class Scalars {
             return Boolean.valueOf(text);
         } else if (type == Primitive.DOUBLE && !text.isEmpty() && "dDfF".indexOf(text.charAt(text.length() - 1)) < 0) {
             return Double.valueOf(text); // The condition excludes the suffixes of Java's literals.
-        } else if (!isTemporal(type) || INTEGER.matcher(text).matches()) {
+        } else if (!Types.isTemporal(type) || INTEGER.matcher(text).matches()) {
             return fromDecimal(type, new BigDecimal(text));
         } else if (type == Primitive.DATE) {
             return fromLong(type, LocalDate.parse(text).toEpochDay());
         } else if (type == Primitive.TIME) {
-            return LocalTime.parse(text).truncatedTo(ChronoUnit.MILLIS);
+            return Temporals.parseTime(text);
         }
-        return fromLong(type, TIMESTAMP_INPUT.parse(text.replace(' ', 'T'), Instant::from).toEpochMilli());
+        return Temporals.parseTimestamp(text);
     }
 
     /** Rounds to a DECIMAL's scale, and drops the fraction for an integer type, as CAST does. */
@@ -84,17 +73,18 @@ final class Scalars {
         } else if (type == Primitive.STRING) {
             return number.toString();
         }
-        SqlType.Decimal target = type instanceof SqlType.Decimal decimal ? decimal : new SqlType.Decimal(LONG_DIGITS, 0);
-        // The magnitude is checked first, because rescaling 1e999999999 or 1e-999999999 would compute that power of ten.
-        long wholeDigits = number.signum() == 0 ? Long.MIN_VALUE : (long) number.precision() - number.scale();
-        if (wholeDigits <= target.precision() - target.scale()) {
-            BigDecimal scaled = (wholeDigits < -target.scale() ? BigDecimal.ZERO : number)
-                    .setScale(target.scale(), type == target ? RoundingMode.HALF_UP : RoundingMode.DOWN);
-            if (type == target && scaled.precision() <= target.precision()) {
-                return scaled;
-            } else if (type != target && scaled.unscaledValue().bitLength() < Long.SIZE) {
-                return fromLong(type, scaled.longValue());
+        try {
+            if (type instanceof SqlType.Decimal decimal) {
+                return Decimals.fit(number, decimal);
             }
+            // Rescaling 1e999999999 or 1e-999999999 would compute that power of ten.
+            BigDecimal whole = number.scale() >= number.precision() ? BigDecimal.ZERO
+                    : number.setScale(Math.min(0, number.scale()), RoundingMode.DOWN);
+            if (whole.signum() == 0 || whole.scale() > -LONG_DIGITS) {
+                return fromLong(type, whole.longValueExact());
+            }
+        } catch (ArithmeticException e) {
+            // The number is too large.
         }
         throw FormatException.mismatch(number.toString(), type);
     }
@@ -134,7 +124,7 @@ final class Scalars {
     /** Returns the text for a client, where times follow ISO 8601. */
     static String displayText(Object value) {
         if (value instanceof Instant instant) {
-            return TIMESTAMP_OUTPUT.format(instant);
+            return Temporals.format(instant);
         } else if (value instanceof LocalTime time) {
             return time.getNano() == 0 ? DateTimeFormatter.ISO_LOCAL_TIME.format(time) : time.toString();
         } else if (value instanceof ByteBuffer) {

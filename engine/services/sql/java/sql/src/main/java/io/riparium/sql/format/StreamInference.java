@@ -1,6 +1,7 @@
 package io.riparium.sql.format;
 
 import io.riparium.sql.format.LayoutInference.Layout;
+import io.riparium.sql.syntax.SqlFormatter;
 import io.riparium.sql.types.Column;
 import io.riparium.sql.types.Row;
 import io.riparium.sql.types.SqlType;
@@ -39,7 +40,7 @@ public final class StreamInference {
         for (int number = 2; takenNames.contains(name); number++) {
             name = base + "_" + number;
         }
-        return new StreamInference(topic, serdes).propose(quote(name),
+        return new StreamInference(topic, serdes).propose(SqlFormatter.name(name),
                 samples.stream().map(ConsumerRecord::key).filter(Objects::nonNull).toList(),
                 samples.stream().map(ConsumerRecord::value).filter(Objects::nonNull).toList());
     }
@@ -84,7 +85,7 @@ public final class StreamInference {
             // Fields match in any case, so lower case avoids a name that is taken.
             String name = columnNames.contains(column.name()) ? column.name().toLowerCase(Locale.ROOT) : column.name();
             if (columnNames.add(name)) {
-                declarations.add(quote(name) + " " + typeText(column.type()) + constraint);
+                declarations.add(SqlFormatter.name(name) + " " + typeText(column.type()) + constraint);
             } else {
                 warnings.add("The field " + column.name() + " was left out, because its name is taken.");
             }
@@ -93,7 +94,7 @@ public final class StreamInference {
     }
 
     private String properties(Format keyFormat, FormatSpec value) {
-        List<String> properties = new ArrayList<>(List.of("KAFKA_TOPIC = '" + topic.replace("'", "''") + "'"));
+        List<String> properties = new ArrayList<>(List.of("KAFKA_TOPIC = " + SqlFormatter.string(topic)));
         // Queries inherit the key format, and GROUP BY needs one that can hold a column.
         if (keyFormat != Format.NONE) {
             properties.add("KEY_FORMAT = '" + keyFormat + "'");
@@ -110,13 +111,9 @@ public final class StreamInference {
 
     private static String typeText(SqlType type) {
         if (type instanceof SqlType.Struct struct) {
-            return struct.fields().stream().map(field -> quote(field.name()) + " " + typeText(field.type()))
+            return struct.fields().stream().map(field -> SqlFormatter.name(field.name()) + " " + typeText(field.type()))
                     .collect(Collectors.joining(", ", "STRUCT<", ">"));
         }
         return type instanceof SqlType.ArrayOf array ? "ARRAY<" + typeText(array.element()) + ">" : type.toString();
-    }
-
-    private static String quote(String name) {
-        return "`" + name.replace("`", "``") + "`";
     }
 }
