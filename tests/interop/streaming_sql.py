@@ -10,6 +10,7 @@ import os
 import pathlib
 import signal
 import subprocess
+import time
 import urllib.parse
 
 import registries
@@ -36,6 +37,14 @@ def class_path():
         return os.environ['RIPARIUM_SQL_CLASSPATH']
     revisions = pathlib.Path(install(), 'riparium/components/sql/packages/sql').glob('*-*/')
     return f'{max(revisions, key=os.path.getmtime)}/*'
+
+
+def eventually(probe, expected):
+    """Polls until `probe` returns `expected`."""
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    while (found := probe()) != expected:
+        assert time.monotonic() < deadline, f'expected {expected}, but found {found}'
+        time.sleep(0.2)
 
 
 class QueryResult(contextlib.AbstractContextManager):
