@@ -6,7 +6,7 @@
     sh window             Opens the window without a display, and closes it. An AWS endpoint is stopped first.
     sh example: LANGUAGE  Runs the example in that language (guide_examples_test.py).
     sh not-run: REASON    Is not run. Its ripariumctl commands and options must still exist.
-    text output           Each line must appear in the previous block's output. "..." matches any text.
+    text output           Each line must appear in the previous block's output, if that block ran. "..." matches any text.
     python, java, go, js  An example that guide_examples_test.py compiles and runs.
 
 Any other block is an error, so a command cannot be added without being tested.

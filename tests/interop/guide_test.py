@@ -72,6 +72,7 @@ class Terminal:
     def __init__(self, root):
         self.folder, self.saved, tools = root / 'work', root / 'environment', root / 'bin'
         self.commands = []
+        self.previous_kind = None
         for folder in self.folder, tools:
             folder.mkdir()
         for name, words in {
@@ -101,10 +102,11 @@ class Terminal:
             command.finish(allowed=(0, -signal.SIGINT, 128 + signal.SIGINT))
         elif block.kind == 'sh window':
             self.open_window(block.code)
-        elif block.kind == 'text output':
+        elif block.kind == 'text output' and self.previous_kind != 'sh not-run':
             for line in block.code.splitlines():
                 pattern = '.*'.join(map(re.escape, line.replace(',...,', ',...').split('...')))
                 assert re.search(pattern, self.commands[-1].output.decode()), f'the output lacks {line}:{self.commands[-1].report()}'
+        self.previous_kind = block.kind
 
     def open_window(self, code):
         for command in self.commands:
@@ -121,13 +123,18 @@ class Terminal:
             command.close()
 
 
+def blocks_to_run(page):
+    blocks = guide.blocks_of(page)
+    if EXAMPLE_LINK in page.read_text():
+        blocks[:0] = [block for block in guide.blocks_of(guide.FOLDER / 'getting-started.md') if block.heading == 'Start the example cluster']
+    return blocks
+
+
 class Commands(unittest.TestCase):
     def run_page(self, page):
-        blocks = guide.blocks_of(page)
+        blocks = blocks_to_run(page)
         if not (BIN / 'riparium').exists() and any(block.kind == 'sh window' for block in blocks):
             self.skipTest('the window is not built')
-        if EXAMPLE_LINK in page.read_text():
-            blocks[:0] = [block for block in guide.blocks_of(guide.FOLDER / 'getting-started.md') if block.heading == 'Start the example cluster']
         with Folder() as root, contextlib.closing(Terminal(pathlib.Path(root))) as terminal:
             for block in blocks:
                 terminal.run(block)
