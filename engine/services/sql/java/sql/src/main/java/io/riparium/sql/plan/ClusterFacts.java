@@ -1,0 +1,15 @@
+package io.riparium.sql.plan;
+
+import io.riparium.sql.catalog.Topic;
+import io.riparium.sql.format.FormatSpec;
+import io.riparium.sql.types.Column;
+import java.util.List;
+
+/** What planning needs to know about the cluster and its schema registry. Calls may block. */
+public interface ClusterFacts {
+    /** Returns null if the topic does not exist. */
+    Topic topic(String name);
+
+    /** Returns the columns of the topic's latest key or value schema, or an empty list if there is none. */
+    List<Column> registeredColumns(String topic, boolean key, FormatSpec format);
+}

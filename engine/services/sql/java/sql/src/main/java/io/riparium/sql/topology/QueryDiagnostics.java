@@ -1,0 +1,100 @@
+package io.riparium.sql.topology;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What one query has read, written and dropped on this server. Any thread. */
+public final class QueryDiagnostics {
+    /** The Kafka Streams property through which the exception handlers get this object. */
+    static final String PROPERTY = "riparium.sql.diagnostics";
+
+    private static final Logger LOG = LoggerFactory.getLogger(QueryDiagnostics.class);
+    private static final long EXAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_EXAMPLE_LENGTH = 600;
+
+    private static final class Counter {
+        final LongAdder count = new LongAdder();
+        volatile String example;
+        volatile long exampleTime;
+    }
+
+    /** Stage 0 is the scans. Each windowed step has a higher stage than the steps before it. */
+    record ClockId(int stage, TaskId task) {}
+
+    final LongAdder read = new LongAdder();
+    final LongAdder written = new LongAdder();
+    final Map<ClockId, TaskClock> clocks = new ConcurrentHashMap<>();
+
+    private final String queryId;
+    private final Map<DropReason, Counter> counters = new EnumMap<>(DropReason.class);
+
+    public QueryDiagnostics(String queryId) {
+        this.queryId = queryId;
+        for (DropReason reason : DropReason.values()) {
+            counters.put(reason, new Counter());
+        }
+    }
+
+    /** Returns the properties that the query's Kafka Streams instance must have. */
+    public Map<String, Object> streamsConfig() {
+        return Map.of(PROPERTY, this,
+                StreamsConfig.DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG, RecordErrorHandler.class,
+                StreamsConfig.PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG, RecordErrorHandler.class,
+                StreamsConfig.PRODUCTION_EXCEPTION_HANDLER_CLASS_CONFIG, WriteErrorHandler.class,
+                // By default, a window that closes within a second of the last one is not emitted until another row arrives.
+                StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L,
+                StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX, 0L);
+    }
+
+    public long rowsIn() {
+        return read.sum();
+    }
+
+    public long rowsOut() {
+        return written.sum();
+    }
+
+    /** Returns the reasons that have occurred. */
+    public List<Drop> drops() {
+        return counters.entrySet().stream().filter(entry -> entry.getValue().example != null)
+                .map(entry -> new Drop(entry.getKey(), entry.getValue().count.sum(), entry.getValue().example)).toList();
+    }
+
+    /** Returns the times of the last windowed step, or else of the scans, for each partition that has had a row. */
+    public List<TaskTime> tasks() {
+        int stage = clocks.keySet().stream().mapToInt(ClockId::stage).max().orElse(0);
+        Map<Integer, TaskTime> times = new TreeMap<>();
+        clocks.forEach((id, clock) -> {
+            TaskTime time = clock.snapshot(id.task().partition());
+            if (id.stage() == stage && time.streamTimeMs() >= 0) {
+                times.merge(time.partition(), time, (a, b) -> a.streamTimeMs() > b.streamTimeMs() ? a : b);
+            }
+        });
+        return List.copyOf(times.values());
+    }
+
+    /** Counts a row. The example is built and logged at most once in an interval. */
+    void drop(DropReason reason, Supplier<String> example) {
+        Counter counter = counters.get(reason);
+        counter.count.increment();
+        long now = System.nanoTime();
+        if (counter.example != null && now - counter.exampleTime < EXAMPLE_INTERVAL_NS) {
+            return;
+        }
+        counter.exampleTime = now;
+        counter.example = Examples.shorten(example.get(), MAX_EXAMPLE_LENGTH);
+        if (reason.isProblem()) {
+            LOG.warn("{}: {} ({} so far): {}", queryId, reason, counter.count.sum(), counter.example);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.riparium.sql.topology;
+
+import io.riparium.sql.types.Row;
+import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
+import org.apache.kafka.streams.processor.api.FixedKeyProcessorContext;
+import org.apache.kafka.streams.processor.api.FixedKeyRecord;
+import org.apache.kafka.streams.processor.api.RecordMetadata;
+
+/** Runs an action for each record of one task. It keeps the key, so Kafka Streams does not repartition after it. */
+final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> {
+    /** Handles a record, and passes results on with {@link ValueProcessor#forward}. */
+    interface Action<I, O> {
+        void run(FixedKeyRecord<Row, I> record, ValueProcessor<I, O> task);
+    }
+
+    /** The end of the year 9999. A later time is in another unit than milliseconds, and would close every window. */
+    private static final long MAX_WINDOW_TIME = 253_402_300_799_999L;
+
+    private final QueryDiagnostics diagnostics;
+    private final Action<I, O> action;
+    private RowEvaluator rows;
+    private QueryDiagnostics.ClockId clockId;
+    private TaskClock clock;
+
+    ValueProcessor(QueryDiagnostics diagnostics, Action<I, O> action) {
+        this.diagnostics = diagnostics;
+        this.action = action;
+    }
+
+    @Override
+    public void init(FixedKeyProcessorContext<Row, O> context) {
+        super.init(context);
+        rows = new RowEvaluator(context, diagnostics);
+    }
+
+    @Override
+    public void process(FixedKeyRecord<Row, I> record) {
+        action.run(record, this);
+    }
+
+    @Override
+    public void close() {
+        if (clock != null) {
+            diagnostics.clocks.remove(clockId, clock);
+            clock = null;
+        }
+    }
+
+    void forward(FixedKeyRecord<Row, I> record, O value) {
+        context().forward(record.withValue(value));
+    }
+
+    RowEvaluator rows() {
+        return rows;
+    }
+
+    RecordMetadata metadata() {
+        return context().recordMetadata().orElseThrow();
+    }
+
+    /** Returns the clock that the task's processors of this stage share. */
+    TaskClock clock(int stage) {
+        if (clock == null) {
+            clockId = new QueryDiagnostics.ClockId(stage, context().taskId());
+            clock = diagnostics.clocks.computeIfAbsent(clockId, id -> new TaskClock());
+        }
+        return clock;
+    }
+
+    /** Returns false, and counts the row, if its time cannot be put into a window. */
+    boolean checkWindowTime(long time, Row row) {
+        if (time > MAX_WINDOW_TIME) {
+            rows.drop(DropReason.INVALID_TIMESTAMP, row, () -> "The time " + time + " is not in milliseconds since 1970.");
+        }
+        return time <= MAX_WINDOW_TIME;
+    }
+}
