@@ -1,0 +1,49 @@
+package io.riparium.sql.rest;
+
+import io.riparium.access.BrowserPolicy;
+import io.riparium.access.SocketOwner;
+import io.riparium.sql.runtime.common.ServerException;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+/** Refuses other OS users, other hosts and web pages, because the server holds the cluster's credentials. Thread-safe. */
+final class AccessControl {
+    private final BrowserPolicy browsers;
+    /** Finding a socket's owner takes milliseconds, so it is done once for each connection. */
+    private final Set<HttpConnection> trusted = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    AccessControl(String advertisedHost) {
+        browsers = new BrowserPolicy(advertisedHost, List.of());
+    }
+
+    /** Blocks, and throws ServerException if the request is refused. */
+    void check(HttpServerRequest request) throws IOException {
+        if (!trusted.contains(request.connection())) {
+            OptionalInt peer = SocketOwner.of(address(request.remoteAddress()), address(request.localAddress()));
+            if (peer.isEmpty() || peer.getAsInt() != SocketOwner.ownUid()) {
+                throw new ServerException(ServerException.FORBIDDEN, "The SQL server holds the cluster's credentials, so only "
+                        + "the OS user who runs it may call it. Send the request as that user, from the same host.");
+            }
+            trusted.add(request.connection());
+        }
+        // Browsers do not use cleartext HTTP/2, so their requests always have a Host header.
+        Optional<String> denial =
+                browsers.denial(request.getHeader("Host"), request.getHeader("Origin"), request.getHeader("Sec-Fetch-Site"));
+        if (denial.isPresent()) {
+            throw new ServerException(ServerException.FORBIDDEN, denial.get());
+        }
+    }
+
+    private static InetSocketAddress address(SocketAddress address) {
+        return new InetSocketAddress(address.hostAddress(), address.port());
+    }
+}

@@ -1,0 +1,64 @@
+package io.riparium.sql.runtime.cluster;
+
+import io.riparium.sql.runtime.common.ServerException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads a topic without a consumer group, for PRINT, pull queries on streams and inference. One thread only. */
+public final class TopicScanner implements AutoCloseable {
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
+
+    private final List<TopicPartition> partitions;
+    private final KafkaConsumer<byte[], byte[]> consumer;
+
+    /** Starts at the beginning of the topic. */
+    public TopicScanner(KafkaCluster cluster, String topic, String clientName, Map<String, String> properties) {
+        partitions = cluster.topics().partitions(topic);
+        consumer = cluster.consumer(clientName, properties);
+        consumer.assign(partitions);
+    }
+
+    /** Moves to this many offsets before the end of each partition. */
+    public void seekBeforeEnd(long count) {
+        consumer.endOffsets(partitions).forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - count)));
+    }
+
+    public void follow(BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
+        while (!done.getAsBoolean()) {
+            consumer.poll(POLL_TIMEOUT).forEach(callback);
+        }
+    }
+
+    /** Reads up to the present end of each partition, unless it is done earlier. */
+    public void readToEnd(BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
+        Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+        long progressNanos = System.nanoTime();
+        while (!done.getAsBoolean()) {
+            consumer.pause(partitions.stream().filter(partition -> consumer.position(partition) >= ends.get(partition)).toList());
+            if (consumer.paused().size() == partitions.size()) {
+                return;
+            }
+            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
+                if (!done.getAsBoolean() && record.offset() < ends.get(new TopicPartition(record.topic(), record.partition()))) {
+                    callback.accept(record);
+                }
+                progressNanos = System.nanoTime();
+            }
+            if (System.nanoTime() - progressNanos > STALL_TIMEOUT.toNanos()) {
+                throw ServerException.unavailable("Reading the topic timed out. Check that all of its partitions have a leader.");
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        consumer.close();
+    }
+}

@@ -1,0 +1,48 @@
+package io.riparium.sql.runtime.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.riparium.sql.runtime.common.Json;
+import io.riparium.sql.runtime.common.ServerException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A record of the command topic. It has all that a server needs to plan the statement without asking the cluster.
+ *
+ * @param validatedAt the offset up to which its writer had read the topic, which is also the number of a new query
+ * @param facts what the planner learned about topics and schemas
+ * @param startOffsets where a new query begins to read
+ */
+public record Command(int planVersion, long validatedAt, String statement, Map<String, String> properties,
+        Map<String, String> facts, Map<TopicPartition, Long> startOffsets) {
+    private static final String VERSION = "ripariumPlanVersion";
+
+    static boolean isOurs(JsonNode json) {
+        return json.has(VERSION);
+    }
+
+    /** Throws ServerException if the JSON is not a command. */
+    static Command decode(JsonNode json) {
+        if (!json.path(VERSION).isInt() || !json.path("validatedAt").isIntegralNumber()) {
+            throw ServerException.badRequest("The record is not a command of Riparium.");
+        }
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        json.path("startOffsets").forEachEntry((topic, partitions) -> partitions.forEachEntry(
+                (partition, offset) -> offsets.put(new TopicPartition(topic, Integer.parseInt(partition)), offset.asLong())));
+        return new Command(json.get(VERSION).asInt(), json.get("validatedAt").asLong(), Json.text(json, "statement"),
+                Json.textMap(json, "properties"), Json.textMap(json, "facts"), offsets);
+    }
+
+    public byte[] encode() {
+        ObjectNode json = Json.object().put(VERSION, planVersion).put("validatedAt", validatedAt).put("statement", statement);
+        json.set("properties", Json.tree(properties));
+        json.set("facts", Json.tree(facts));
+        ObjectNode offsets = json.putObject("startOffsets");
+        startOffsets.forEach((partition, offset) ->
+                offsets.withObjectProperty(partition.topic()).put(String.valueOf(partition.partition()), offset));
+        return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+}

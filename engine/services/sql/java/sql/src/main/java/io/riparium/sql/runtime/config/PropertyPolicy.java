@@ -1,0 +1,109 @@
+package io.riparium.sql.runtime.config;
+
+import io.riparium.sql.runtime.common.ServerException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.streams.StreamsConfig;
+
+/**
+ * Decides which properties a request or a command may set. The server holds the cluster's credentials, so no property
+ * may load a class, name a file or a host, or change the server's identity. Pure.
+ */
+public final class PropertyPolicy {
+    public static final String OFFSET_RESET = ConsumerConfig.AUTO_OFFSET_RESET_CONFIG;
+
+    private static final int MAX_NAME_LENGTH = 200;
+    private static final Pattern STREAMS_PREFIX = Pattern.compile("^(ksql\\.streams\\.)+");
+    private static final Pattern CLIENT_PREFIX = Pattern.compile("^((main|restore|global|consumer|producer|admin)\\.)+");
+    private static final Pattern RESERVED = Pattern.compile(
+            "^(_|internal\\.|riparium\\.|application\\.|client\\.|group\\.|upgrade\\.|errors\\.|allow\\.)"
+            + "|(^|\\.)(ssl|sasl|security|auth|providers|bootstrap|listeners?|registry|class|classes|serde|dir|url|id)(\\.|$)");
+    /** Kafka's lists hold class names and addresses. */
+    private static final Set<ConfigDef.Type> RESERVED_TYPES =
+            Set.of(ConfigDef.Type.CLASS, ConfigDef.Type.LIST, ConfigDef.Type.PASSWORD);
+    private static final Pattern SECRET =
+            Pattern.compile("(?i)password|secret|jaas|token|credential|user\\.info|header|passphrase|(store|private|api).key");
+    /** Larger values would let one query exhaust the heap at every start. */
+    private static final Map<String, Long> MAXIMUMS = Map.of(
+            "num.stream.threads", 16L, "metrics.num.samples", 16L, "batch.size", 1L << 20,
+            "buffer.memory", 64L << 20, "fetch.max.bytes", 64L << 20,
+            "cache.max.bytes.buffering", 64L << 20, "statestore.cache.max.bytes", 64L << 20);
+
+    private PropertyPolicy() {}
+
+    /** Returns the one name for all spellings of a property. */
+    public static String canonicalName(String name) {
+        if (name.length() > MAX_NAME_LENGTH) {
+            throw ServerException.badRequest("A property name may have at most " + MAX_NAME_LENGTH + " characters.");
+        }
+        String canonical = STREAMS_PREFIX.matcher(name).replaceFirst("");
+        return withoutClientPrefix(canonical).equals(OFFSET_RESET) ? OFFSET_RESET : canonical;
+    }
+
+    /** Returns the properties with canonical names. Throws ServerException for a reserved name or an invalid value. */
+    public static Map<String, String> validate(Map<String, String> properties) {
+        Map<String, String> valid = new TreeMap<>();
+        properties.forEach((name, value) -> {
+            String canonical = canonicalName(name);
+            String text = canonical.equals(OFFSET_RESET) ? value.toLowerCase(Locale.ROOT) : value;
+            try {
+                check(withoutClientPrefix(canonical), text);
+            } catch (ConfigException e) {
+                throw ServerException.badRequest("Cannot set the property '" + name + "'. " + e.getMessage());
+            }
+            valid.put(canonical, text);
+        });
+        return valid;
+    }
+
+    /** Hides secrets, including those in a URL. */
+    public static String displayValue(String name, String value) {
+        return SECRET.matcher(name).find() || name.contains("sasl.") && !name.endsWith("sasl.mechanism")
+                ? "[hidden]"
+                : value.replaceAll("//[^/]*@", "//[hidden]@");
+    }
+
+    private static String withoutClientPrefix(String name) {
+        return CLIENT_PREFIX.matcher(name).replaceFirst("");
+    }
+
+    private static void check(String name, String value) {
+        List<ConfigDef.ConfigKey> keys = Definitions.ALL.stream().map(all -> all.get(name)).filter(Objects::nonNull).toList();
+        if (RESERVED.matcher(name).find() || keys.stream().anyMatch(key -> RESERVED_TYPES.contains(key.type))) {
+            throw new ConfigException("Only the server's properties file may name classes, credentials, files, hosts or IDs.");
+        }
+        if (value.contains("${")) {
+            throw new ConfigException("Its value may not refer to a config provider.");
+        }
+        if (name.equals(OFFSET_RESET)) {
+            ConfigDef.ValidString.in("earliest", "latest").ensureValid(name, value);
+        }
+        for (ConfigDef.ConfigKey key : keys) {
+            Object parsed = ConfigDef.parseType(name, value, key.type);
+            if (key.validator != null) {
+                key.validator.ensureValid(name, parsed);
+            }
+            if (MAXIMUMS.containsKey(name)) {
+                int minimum = name.equals(StreamsConfig.NUM_STREAM_THREADS_CONFIG) ? 1 : 0;
+                ConfigDef.Range.between(minimum, MAXIMUMS.get(name)).ensureValid(name, parsed);
+            }
+        }
+    }
+
+    /** A holder class, so that the start of the server does not wait for these classes. */
+    private static final class Definitions {
+        static final List<Map<String, ConfigDef.ConfigKey>> ALL = List.of(
+                StreamsConfig.configDef().configKeys(), ConsumerConfig.configDef().configKeys(),
+                ProducerConfig.configDef().configKeys(), AdminClientConfig.configDef().configKeys());
+    }
+}

@@ -1,0 +1,53 @@
+package io.riparium.sql.runtime.query;
+
+import io.riparium.sql.catalog.Source;
+import io.riparium.sql.format.SerdeFactory;
+import io.riparium.sql.plan.ClusterFacts;
+import io.riparium.sql.plan.QueryPlan;
+import io.riparium.sql.runtime.cluster.KafkaCluster;
+import io.riparium.sql.runtime.cluster.LiveFacts;
+import io.riparium.sql.runtime.cluster.Topics;
+import io.riparium.sql.runtime.config.PropertyPolicy;
+import io.riparium.sql.runtime.config.ServerConfig;
+import io.riparium.sql.runtime.config.StreamsProperties;
+import io.riparium.sql.topology.QueryDiagnostics;
+import io.riparium.sql.topology.QueryTopology;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.Topology;
+
+/** What all queries of a server share. Thread-safe. */
+public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsProperties streams, QueryCleaner cleaner) {
+    public ServerConfig config() {
+        return streams.config();
+    }
+
+    public ClusterFacts facts() {
+        return new LiveFacts(cluster.topics(), serdes);
+    }
+
+    /** Builds a topology without running it. */
+    public String describeTopology(QueryPlan plan, Map<String, String> properties, boolean push) {
+        String id = "explain";
+        QueryDiagnostics diagnostics = new QueryDiagnostics(id);
+        Topology topology = push
+                ? QueryTopology.push(plan, serdes, diagnostics, new StreamsConfig(streams.push(id, properties)), row -> {})
+                : QueryTopology.persistent(plan, serdes, diagnostics, new StreamsConfig(streams.persistent(id, properties)));
+        return topology.describe().toString();
+    }
+
+    /** Fixes the meaning of "latest" now, since a consumer would miss the rows that arrive while it joins its group. */
+    public Map<TopicPartition, Long> startOffsets(QueryPlan plan, Map<String, String> properties) {
+        boolean earliest = "earliest".equalsIgnoreCase(properties.get(PropertyPolicy.OFFSET_RESET));
+        Topics topics = cluster.topics();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (Source source : plan.sources()) {
+            OffsetSpec start = earliest || source.table() ? OffsetSpec.earliest() : OffsetSpec.latest();
+            offsets.putAll(topics.offsets(topics.partitions(source.topic().name()), start));
+        }
+        return offsets;
+    }
+}

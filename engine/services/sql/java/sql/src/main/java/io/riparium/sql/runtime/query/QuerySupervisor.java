@@ -1,0 +1,132 @@
+package io.riparium.sql.runtime.query;
+
+import io.riparium.sql.runtime.command.QueryDefinition;
+import io.riparium.sql.runtime.common.ServerException;
+import io.riparium.sql.runtime.common.Threads;
+import io.riparium.sql.topology.QueryTopology;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.streams.KafkaStreams;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one persistent query, and restarts it with exponential back-off. No method blocks. */
+final class QuerySupervisor implements RunningQuery {
+    private static final Logger LOG = LoggerFactory.getLogger(QuerySupervisor.class);
+    private static final long MAX_BACKOFF_SECONDS = 30;
+    /** A failure stays visible until the query has run for this long, so that the state does not flap. */
+    private static final long RECOVERY_SECONDS = 10;
+
+    private final QueryContext context;
+    private final StreamsApplication application;
+    private final ScheduledExecutorService executor;
+    /** Grows when an instance is abandoned, which cancels the tasks and callbacks of that instance. */
+    private final AtomicLong generation = new AtomicLong();
+    private volatile QueryDefinition definition;
+    private volatile boolean paused;
+    private volatile Failure failure;
+    private volatile long backoffSeconds;
+
+    QuerySupervisor(QueryContext context, String queryId) {
+        this.context = context;
+        application = new StreamsApplication(context, context.config().applicationId(queryId), queryId);
+        executor = Threads.serialExecutor("sql-supervisor-" + queryId);
+    }
+
+    /** Starts the query, replaces its plan, or pauses or resumes it. */
+    void update(QueryDefinition next, boolean pause) {
+        if (paused != pause) {
+            paused = pause;
+            applyPause();
+        }
+        if (definition != next) {
+            definition = next;
+            long run = generation.incrementAndGet();
+            schedule(run, 0, () -> start(run));
+        }
+    }
+
+    CompletableFuture<Void> stop() {
+        generation.incrementAndGet();
+        return CompletableFuture.runAsync(application::stop, executor);
+    }
+
+    @Override
+    public QueryDefinition definition() {
+        return definition;
+    }
+
+    @Override
+    public StreamsApplication application() {
+        return application;
+    }
+
+    @Override
+    public boolean isPersistent() {
+        return true;
+    }
+
+    @Override
+    public State state() {
+        if (paused) {
+            return State.PAUSED;
+        }
+        return failure == null ? State.RUNNING : State.ERROR;
+    }
+
+    @Override
+    public Optional<Failure> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    private void start(long run) {
+        QueryDefinition query = definition;
+        try {
+            application.stop();
+            KafkaStreams streams = application.create(query, context.streams().persistent(application.id(), query.properties()),
+                    config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config),
+                    error -> restart(run, ServerException.describe(error)));
+            streams.setStateListener((state, previous) -> onStateChange(run, state));
+            applyPause();
+            streams.start();
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
+            restart(run, ServerException.describe(e));
+        }
+    }
+
+    private synchronized void applyPause() {
+        application.streams().ifPresent(paused ? KafkaStreams::pause : KafkaStreams::resume);
+    }
+
+    private void onStateChange(long run, KafkaStreams.State state) {
+        if (state == KafkaStreams.State.ERROR) {
+            restart(run, "Kafka Streams stopped the query. See the server's log.");
+        } else if (state == KafkaStreams.State.RUNNING && failure != null) {
+            schedule(run, RECOVERY_SECONDS, () -> {
+                failure = null;
+                backoffSeconds = 0;
+            });
+        }
+    }
+
+    private void restart(long run, String message) {
+        long next = run + 1;
+        if (generation.compareAndSet(run, next)) {
+            failure = new Failure(System.currentTimeMillis(), message);
+            backoffSeconds = Math.min(MAX_BACKOFF_SECONDS, Math.max(1, 2 * backoffSeconds));
+            LOG.warn("The query {} failed, and restarts in {} s. {}", definition.id(), backoffSeconds, message);
+            schedule(next, backoffSeconds, () -> start(next));
+        }
+    }
+
+    private void schedule(long run, long delaySeconds, Runnable task) {
+        executor.schedule(() -> {
+            if (generation.get() == run) {
+                task.run();
+            }
+        }, delaySeconds, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,109 @@
+package io.riparium.sql.runtime.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.riparium.sql.catalog.Topic;
+import io.riparium.sql.format.FormatSpec;
+import io.riparium.sql.plan.ClusterFacts;
+import io.riparium.sql.plan.Planner;
+import io.riparium.sql.plan.RecordedFacts;
+import io.riparium.sql.syntax.Parser;
+import io.riparium.sql.syntax.SqlException;
+import io.riparium.sql.types.Column;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CommandLogTest {
+    private static final String COPY = "CREATE STREAM copy AS SELECT * FROM s;";
+    private static final ClusterFacts CLUSTER = new ClusterFacts() {
+        @Override
+        public Topic topic(String name) {
+            return new Topic(name, 1, 1, null);
+        }
+
+        @Override
+        public List<Column> registeredColumns(String topic, boolean key, FormatSpec format) {
+            return List.of();
+        }
+    };
+
+    private final CommandLog log = new CommandLog();
+    private long offset;
+
+    CommandLogTest() {
+        append(validate("CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON');"));
+    }
+
+    @Test
+    void appliesOnlyTheFirstOfConcurrentCommands() {
+        Command first = validate(COPY);
+        Command second = validate("CREATE TYPE t AS INT;");
+        assertEquals("CSAS_COPY_1", append(first).queryId());
+        Command third = validate("PAUSE ALL;");
+        assertEquals(CommandLog.Status.CONFLICT, append(second).status());
+        assertEquals(CommandLog.Status.SUCCESS, append(third).status());
+        assertEquals(Map.of(), log.state().catalog().types());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[]", "{\"statement\":\"DROP STREAM s;\"}", "{\"ripariumPlanVersion\":1,\"validatedAt\":1}"})
+    void skipsAForeignRecord(String value) {
+        log.apply(offset++, null, value.getBytes(StandardCharsets.UTF_8));
+        assertEquals(CommandLog.Status.ERROR, log.outcome(1).orElseThrow().status());
+        assertEquals(CommandLog.Status.SUCCESS, append(validate(COPY)).status());
+        assertEquals(CommandLog.Owner.RIPARIUM, log.owner());
+    }
+
+    @Test
+    void skipsUnknownVersionsAndReservedProperties() {
+        Map<String, String> facts = validate(COPY).facts();
+        append(new Command(Planner.VERSION + 1, offset, COPY, Map.of(), facts, Map.of()));
+        append(new Command(Planner.VERSION, offset, COPY, Map.of("metric.reporters", "a.B"), facts, Map.of()));
+        assertEquals(Map.of(), log.state().queries());
+        assertEquals(Set.of(), log.terminatedQueries());
+    }
+
+    @Test
+    void refusesToWriteAnInternalTopic() {
+        assertThrows(SqlException.class,
+                () -> validate("CREATE STREAM c WITH (KAFKA_TOPIC='__riparium_connect_configs') AS SELECT * FROM s;"));
+    }
+
+    @Test
+    void recognizesTheTopicOfAnotherProduct() {
+        CommandLog other = new CommandLog();
+        other.apply(0, null, "{\"statement\":\"DROP STREAM s;\"}".getBytes(StandardCharsets.UTF_8));
+        assertEquals(CommandLog.Owner.KSQLDB, other.owner());
+    }
+
+    @Test
+    void aReplacedQueryKeepsItsOffsetsAndItsPauseUntilItIsDropped() {
+        String id = append(validate(COPY)).queryId();
+        append(validate("PAUSE " + id + ";"));
+        append(validate("CREATE OR REPLACE STREAM copy AS SELECT * FROM s WHERE v > 0;"));
+        assertEquals(Map.of(new TopicPartition("s", 0), 100L), log.state().queries().get(id).startOffsets());
+        assertEquals(Set.of(id), log.state().paused());
+        assertEquals(Set.of(), log.terminatedQueries());
+        append(validate("DROP STREAM copy;"));
+        assertEquals(Set.of(id), log.terminatedQueries());
+    }
+
+    private Command validate(String statement) {
+        RecordedFacts facts = RecordedFacts.recording(CLUSTER);
+        log.state().apply(Parser.parse(statement, Map.of()), Map.of(), facts, offset, plan -> Map.of());
+        Map<TopicPartition, Long> startOffsets = Map.of(new TopicPartition("s", 0), 100 * offset);
+        return new Command(Planner.VERSION, offset, statement, Map.of(), facts.toMap(), startOffsets);
+    }
+
+    private CommandLog.Outcome append(Command command) {
+        log.apply(offset, null, command.encode());
+        return log.outcome(offset++).orElseThrow();
+    }
+}
