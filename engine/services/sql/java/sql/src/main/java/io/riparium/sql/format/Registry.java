@@ -83,7 +83,8 @@ final class Registry {
             if (cause instanceof RegistryRejection rejection && !rejection.concernsSchema()) {
                 throw new RegistryUnavailableException(rejection.getMessage());
             }
-            throw new FormatException(format + ": " + Objects.requireNonNullElse(cause.getMessage(), "The data is malformed."));
+            String message = Objects.requireNonNullElse(cause.getMessage(), "The data is malformed.");
+            throw new FormatException(format + ": " + message.replace("the converter for", "the registry format for"));
         }
     }
 
