@@ -20,7 +20,7 @@ public final class Temporals {
             .appendPattern("[-MM[-dd['T'HH[:mm[:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
             .optionalEnd().optionalEnd()
-            .appendPattern("[XXX][X]")
+            .appendPattern("[xxx][X]")
             .optionalEnd().optionalEnd().optionalEnd()
             .parseDefaulting(ChronoField.MONTH_OF_YEAR, 1)
             .parseDefaulting(ChronoField.DAY_OF_MONTH, 1)
