@@ -27,6 +27,7 @@ final class AggregateBuilder {
     static final String STORE = "aggregate";
     private static final String GROUP = "group";
     private static final int CLOCK_STAGE = Integer.MAX_VALUE;
+    private static final Input TICK = new Input(null, 0);
 
     /** A row on its way to the aggregator. Kafka Streams drops a late row silently, which leaves it not accepted. */
     private static final class Input {
@@ -44,19 +45,29 @@ final class AggregateBuilder {
     private final Step.Aggregate step;
     private final WindowSpec window;
     private final Aggregates aggregates;
+    /**
+     * Kafka Streams gives no old state when a session of a single instant gets another row. To write a tombstone for it,
+     * a state has one more element if the state before it matched HAVING.
+     */
+    private final boolean marksMatches;
 
     AggregateBuilder(BuildContext context, Step.Aggregate step) {
         this.context = context;
         this.step = step;
         window = step.window();
         aggregates = new Aggregates(step);
+        marksMatches = step.having() != null && window != null && window.session() && !window.emitFinal();
     }
 
     KStream<Row, Row> build(KStream<Row, Row> input) {
         if (step.ofTable()) {
             return results(aggregateTable(input), key -> key);
         }
-        KGroupedStream<Row, Input> groups = group(input).groupByKey();
+        KStream<Row, Input> grouped = group(input);
+        if (window != null && window.emitFinal()) {
+            grouped = WindowCloser.insert(context, grouped, window, TICK);
+        }
+        KGroupedStream<Row, Input> groups = grouped.groupByKey();
         if (window == null) {
             KTable<Row, Row> states = groups.aggregate(aggregates::init, this::add, Named.as(STORE), context.store(STORE, null));
             return results(states, key -> key);
@@ -121,8 +132,18 @@ final class AggregateBuilder {
     }
 
     private Row add(Row key, Input input, Row state) {
+        if (input == TICK) {
+            return null;
+        }
         input.accepted = true;
-        return aggregates.add(state, input.arguments, input.offset);
+        Row updated = aggregates.add(state, input.arguments, input.offset);
+        boolean matched = marksMatches && !state.equals(aggregates.init())
+                && passesHaving(Rows.append(key, 0L, 0L), state, RowEvaluator.SILENT);
+        return matched ? Rows.append(updated, true) : updated;
+    }
+
+    private boolean matchedBefore(Row key, Row state) {
+        return marksMatches && state.values().length > step.calls().size() && Rows.windowStart(key).equals(Rows.windowEnd(key));
     }
 
     private KTable<Windowed<Row>, Row> aggregateWindows(KGroupedStream<Row, Input> groups) {
@@ -139,7 +160,8 @@ final class AggregateBuilder {
     }
 
     private <S extends StateStore> Materialized<Row, Row, S> windowStore() {
-        return context.<S>store(STORE, null).withRetention(Duration.ofMillis(window.retention()));
+        long retention = window.emitFinal() ? WindowCloser.retention(window) : window.retention();
+        return context.<S>store(STORE, null).withRetention(Duration.ofMillis(retention));
     }
 
     /** Stores the group and the arguments of each row, so that exactly what was added is retracted. */
@@ -160,8 +182,10 @@ final class AggregateBuilder {
         KTable<K, Row> matching = step.having() == null ? states : having(states, toKey);
         KStream<Row, Row> changes = matching.toStream(Named.as("aggregate-changes"))
                 .selectKey((key, state) -> toKey.apply(key), Named.as("result-key"));
-        return context.process(changes, "aggregate-rows",
-                (record, task) -> task.forward(record, aggregates.output(record.key(), record.value(), task.rows())));
+        return context.process(changes, "aggregate-rows", (record, task) -> {
+            boolean deleted = marksMatches && !passesHaving(record.key(), record.value(), RowEvaluator.SILENT);
+            task.forward(record, deleted ? null : aggregates.output(record.key(), record.value(), task.rows()));
+        });
     }
 
     /** KTable.filter also tests the old state, to omit needless tombstones, so a separate branch does the counting. */
@@ -169,7 +193,8 @@ final class AggregateBuilder {
         RowEvaluator counting = new RowEvaluator(context.diagnostics, () -> "");
         states.toStream(Named.as("having-changes"))
                 .foreach((key, state) -> passesHaving(toKey.apply(key), state, counting), Named.as("having-count"));
-        return states.filter((key, state) -> passesHaving(toKey.apply(key), state, RowEvaluator.SILENT), Named.as("having"));
+        return states.filter((key, state) -> passesHaving(toKey.apply(key), state, RowEvaluator.SILENT)
+                || matchedBefore(toKey.apply(key), state), Named.as("having"));
     }
 
     private boolean passesHaving(Row key, Row state, RowEvaluator rows) {
