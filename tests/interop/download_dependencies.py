@@ -7,6 +7,7 @@ import apache_kafka
 import kafka_connect
 import prometheus_test
 import registries
+import streaming_sql
 
 
 def main():
@@ -22,6 +23,7 @@ def main():
             registries.skip_or_fail(reason)
     apache_kafka.compiled()
     kafka_connect.install()
+    streaming_sql.install()
     if not prometheus_test.unpacked():
         registries.skip_or_fail('the Debian package prometheus cannot be downloaded')
 

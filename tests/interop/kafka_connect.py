@@ -49,13 +49,6 @@ class ConnectServer(Server):
         response = self.rest('PUT', f'/connectors/{name}/config', config)
         assert 'error_code' not in response, response
 
-    def ctl(self, *arguments, stdin=''):
-        """Returns the output of a ripariumctl command for this cluster, which must succeed."""
-        result = subprocess.run([CTL, *arguments, '--data-dir', self.ready['data_dir']], env=self.environment, input=stdin,
-                                capture_output=True, text=True, timeout=self.ready_seconds, check=False)
-        assert result.returncode == 0, result.stderr
-        return result.stdout
-
     def workers(self):
         """Returns the workers of all groups, with id, url, az, state, pid, restarts, memory_bytes and problem."""
         return [worker for group in json.loads(self.ctl('connect', 'workers', '-o', 'json')) for worker in group['workers']]

@@ -98,6 +98,13 @@ class Server:
         host, port = self.bootstrap.split(',')[index].rsplit(':', 1)
         return host, int(port)
 
+    def ctl(self, *arguments, stdin=''):
+        """Returns the output of a ripariumctl command for this cluster, which must succeed."""
+        result = subprocess.run([CTL, *arguments, '--data-dir', self.ready['data_dir']], env=self.environment, input=stdin,
+                                capture_output=True, text=True, timeout=self.ready_seconds, check=False)
+        assert result.returncode == 0, result.stderr
+        return result.stdout
+
     def stderr(self):
         self.log.seek(0)
         return self.log.read().decode(errors='replace')

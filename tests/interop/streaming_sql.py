@@ -35,7 +35,7 @@ def install():
 def class_path():
     if 'RIPARIUM_SQL_CLASSPATH' in os.environ:
         return os.environ['RIPARIUM_SQL_CLASSPATH']
-    revisions = pathlib.Path(install(), 'riparium/components/sql/packages/sql').glob('*-*/')
+    revisions = pathlib.Path(install(), 'riparium/components/sql/packages/sql').glob('*-[0-9a-f]*/')
     return f'{max(revisions, key=os.path.getmtime)}/*'
 
 
@@ -111,6 +111,28 @@ class SqlClient:
     def queries(self):
         """Returns the entries of SHOW QUERIES by ID."""
         return {query['id']: query for query in self.execute('SHOW QUERIES;')[0]['queries']}
+
+
+class SqlCluster(Server, SqlClient):
+    """`ripariumctl serve --sql`, with `variables` added to its environment."""
+
+    ready_seconds = TIMEOUT_SECONDS
+
+    def __init__(self, *arguments, variables=None):
+        super().__init__('--sql', *arguments, environment={**os.environ, 'XDG_CACHE_HOME': install(), **(variables or {})})
+
+    @property
+    def url(self):
+        assert 'sql' in self.ready, self.ready
+        return self.ready['sql']
+
+    def servers(self):
+        """Returns the SQL servers, with url, az, state, pid, restarts, memory_bytes and problem."""
+        return json.loads(self.ctl('sql', 'servers', '-o', 'json'))
+
+    def server_folder(self):
+        """Returns the folder with the first server's state and native libraries."""
+        return pathlib.Path(f'/proc/{self.servers()[0]["pid"]}/cwd').resolve(strict=True)
 
 
 class SqlServer(Server, SqlClient):
