@@ -1,6 +1,6 @@
 #include "services/components/state_folder.h"
 
-#include "services/components/descriptor.h"
+#include "kafka/storage/disk/private_files.h"
 #include "services/components/jars/files.h"
 
 #include <fcntl.h>
@@ -12,11 +12,9 @@ namespace components {
 base::Result<std::unique_ptr<StateFolder>> StateFolder::create(const std::filesystem::path& parent) {
     if (const auto made = storage::make_private_folder(parent); !made) return made.error();
     // This keeps other processes from deleting the new folder before it is locked.
-    const storage::DirectoryLock parent_lock(parent);
-    for (std::error_code ignored; const auto& other : folder_entries(parent)) {
-        const Descriptor folder(::open(other.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-        if (folder && ::flock(folder.get(), LOCK_EX | LOCK_NB) == 0) remove_all(other, ignored);
-    }
+    const Descriptor parent_lock = open_locked(parent, O_RDONLY, LOCK_EX);
+    for (std::error_code ignored; const auto& other : folder_entries(parent))
+        if (open_locked(other, O_RDONLY, LOCK_EX | LOCK_NB)) remove_all(other, ignored);
     std::string name = parent / "XXXXXX";
     if (::mkdtemp(name.data())) return std::unique_ptr<StateFolder>(new StateFolder(name));
     const std::string cause = std::generic_category().message(errno);
@@ -24,6 +22,9 @@ base::Result<std::unique_ptr<StateFolder>> StateFolder::create(const std::filesy
         kafka::ErrorCode::kafka_storage_error,
         fmt::format("Cannot create a folder in {}: {}. Check that disk.", parent.string(), cause));
 }
+
+StateFolder::StateFolder(std::filesystem::path path)
+    : path_(std::move(path)), lock_(open_locked(path_, O_RDONLY, LOCK_EX)) {}
 
 StateFolder::~StateFolder() {
     std::error_code ignored;

@@ -1,7 +1,8 @@
 // A new private folder that lasts as long as this object. Any thread that may block.
 #pragma once
 
-#include "kafka/storage/disk/private_files.h"
+#include "base/result.h"
+#include "services/components/descriptor.h"
 
 #include <filesystem>
 #include <memory>
@@ -19,10 +20,10 @@ public:
     const std::filesystem::path& path() const { return path_; }
 
 private:
-    explicit StateFolder(std::filesystem::path path) : path_(std::move(path)), lock_(path_) {}
+    explicit StateFolder(std::filesystem::path path);
 
     const std::filesystem::path path_;
-    const storage::DirectoryLock lock_;
+    const Descriptor lock_; ///< Tells other processes that the folder is in use.
 };
 
 } // namespace components

@@ -1,8 +1,10 @@
 #include "services/components/jars/files.h"
 
 #include <algorithm>
+#include <fcntl.h>
 #include <fstream>
 #include <sstream>
+#include <sys/file.h>
 
 namespace components {
 
@@ -28,6 +30,11 @@ std::vector<fs::path> folder_entries(const fs::path& folder) {
         entries.push_back(entry->path());
     std::sort(entries.begin(), entries.end());
     return entries;
+}
+
+Descriptor open_locked(const fs::path& path, int flags, int operation) {
+    Descriptor file(::open(path.c_str(), flags | O_CLOEXEC, 0600));
+    return file && ::flock(file.get(), operation) == 0 ? std::move(file) : Descriptor();
 }
 
 } // namespace components

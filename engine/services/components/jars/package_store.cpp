@@ -27,11 +27,6 @@ std::vector<fs::path> markers_in(const fs::path& package) {
     return entries;
 }
 
-Descriptor open_locked(const fs::path& path, int flags, int operation) {
-    Descriptor file(::open(path.c_str(), flags | O_CLOEXEC, 0600));
-    return file && ::flock(file.get(), operation) == 0 ? std::move(file) : Descriptor();
-}
-
 bool path_exists(const fs::path& path) {
     return ::access(path.c_str(), F_OK) == 0;
 }
