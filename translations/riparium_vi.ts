@@ -3494,7 +3494,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>The logs of the servers are on the SQL page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nhật ký của các máy chủ nằm ở trang SQL.</translation>
     </message>
     <message>
         <source>Remove %1?</source>
@@ -5108,27 +5108,27 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Run on this machine</source>
-        <translation type="unfinished"></translation>
+        <translation>Chạy trên máy này</translation>
     </message>
     <message>
         <source>ksqlDB URL</source>
-        <translation type="unfinished"></translation>
+        <translation>URL của ksqlDB</translation>
     </message>
     <message>
         <source>ksqlDB credentials</source>
-        <translation type="unfinished"></translation>
+        <translation>Xác thực ksqlDB</translation>
     </message>
     <message>
         <source>ksqlDB CA</source>
-        <translation type="unfinished"></translation>
+        <translation>CA của ksqlDB</translation>
     </message>
     <message>
         <source>SQL servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Số máy chủ SQL</translation>
     </message>
     <message>
         <source>Service ID</source>
-        <translation type="unfinished"></translation>
+        <translation>ID dịch vụ</translation>
     </message>
     <message>
         <source>SOCKS5 proxy</source>
@@ -5279,11 +5279,11 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>Enter the ksqlDB URL with http:// or https://, and without credentials.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nhập URL của ksqlDB với http:// hoặc https://, không kèm thông tin xác thực.</translation>
     </message>
     <message>
         <source>Enter the number of SQL servers, at most 10.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nhập số máy chủ SQL, tối đa 10.</translation>
     </message>
     <message>
         <source>Enter the Region of MSK Connect.</source>
@@ -13281,15 +13281,15 @@ và không thể giảm số lượng. Số partition mới:</translation>
     </message>
     <message>
         <source>Open the SQL page</source>
-        <translation type="unfinished"></translation>
+        <translation>Mở trang SQL</translation>
     </message>
     <message>
         <source>Streaming SQL is unavailable</source>
-        <translation type="unfinished"></translation>
+        <translation>Streaming SQL không khả dụng</translation>
     </message>
     <message>
         <source>Failing SQL queries: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Truy vấn SQL bị lỗi: %1</translation>
     </message>
     <message>
         <source>Hanging transaction in %1</source>
