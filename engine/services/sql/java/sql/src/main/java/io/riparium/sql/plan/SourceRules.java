@@ -2,6 +2,7 @@ package io.riparium.sql.plan;
 
 import io.riparium.sql.catalog.Catalog;
 import io.riparium.sql.catalog.Source;
+import io.riparium.sql.catalog.Topic;
 import io.riparium.sql.syntax.Name;
 import io.riparium.sql.syntax.SqlException;
 import io.riparium.sql.syntax.Statement.SourceKind;
@@ -50,7 +51,7 @@ final class SourceRules {
         if (source.readOnly()) {
             return source.name() + " is read-only. Declare it without SOURCE to change its topic.";
         }
-        if (TopicResolver.isSystemTopic(source.topic().name())) {
+        if (Topic.isSystemTopic(source.topic().name())) {
             return source.name() + " is read-only, because '" + source.topic().name() + "' is a system topic.";
         }
         return null;

@@ -6,16 +6,8 @@ import java.util.regex.Pattern;
 /** Finds the topic of a source, or chooses the settings to create it with. */
 final class TopicResolver {
     private static final Pattern VALID_NAME = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]{1,249}");
-    /** The topics of Kafka, SQL servers, schema registries and Connect. Writing Connect's configuration would run code. */
-    private static final Pattern SYSTEM_TOPIC =
-            Pattern.compile("__.*|_confluent.*|_schemas|(.*[-_])?connect[-_](configs?|offsets?|status(es)?)");
 
     private TopicResolver() {}
-
-    /** Whether statements may only read the topic. */
-    static boolean isSystemTopic(String name) {
-        return SYSTEM_TOPIC.matcher(name).matches();
-    }
 
     /** A missing topic gets the settings that WITH omits from the template. Without a template it needs PARTITIONS. */
     static Topic resolve(PlanContext context, WithClause with, String name, Topic template) {
@@ -27,7 +19,7 @@ final class TopicResolver {
         Long replicas = with.number("REPLICAS", 1, Short.MAX_VALUE);
         Long retention = with.number("RETENTION_MS", -1, Long.MAX_VALUE);
         Topic existing = context.facts().topic(name);
-        if (isSystemTopic(name) && (existing == null || template != null)) {
+        if (Topic.isSystemTopic(name) && (existing == null || template != null)) {
             throw with.error("KAFKA_TOPIC", "The name '" + name + "' is reserved for a system topic. Choose another topic.");
         }
         if (existing != null) {

@@ -84,8 +84,7 @@ record Descriptions(SqlEngine engine) {
     private ObjectNode statement(ParsedStatement parsed, Map<String, String> properties) {
         if (parsed.statement() instanceof Query query && query.emit() == null) {
             PullPlan pull = engine.plan(parsed, properties, planner -> planner.pull(query));
-            String access = pull.queryId() == null || pull.keys() == null ? "Scan " : "Look up by key in ";
-            return outline(parsed.text(), pull.columns(), List.of(pull.source()), access + pull.source().name());
+            return outline(parsed.text(), pull.columns(), List.of(pull.source()), pull.explain());
         }
         ClusterFacts facts = engine.context().facts();
         QueryPlan plan = engine.plan(parsed, properties, planner ->

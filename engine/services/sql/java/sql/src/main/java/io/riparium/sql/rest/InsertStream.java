@@ -53,9 +53,6 @@ final class InsertStream {
         if (source == null) {
             throw ServerException.badStatement("The target " + name + " does not exist. See SHOW STREAMS.");
         }
-        if (source.readOnly()) {
-            throw ServerException.badStatement("The target " + name + " is read-only. Create it without SOURCE.");
-        }
         return source;
     }
 

@@ -3,6 +3,7 @@ package io.riparium.sql.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.riparium.sql.catalog.Source;
+import io.riparium.sql.catalog.Topic;
 import io.riparium.sql.function.FunctionRegistry;
 import io.riparium.sql.runtime.SqlEngine;
 import io.riparium.sql.runtime.cluster.Topics;
@@ -46,7 +47,7 @@ record Listings(SqlEngine engine, RequestSession session) {
 
     private ObjectNode topics(boolean all) {
         Topics topics = engine.context().cluster().topics();
-        List<String> names = topics.names().stream().filter(name -> all || !Topics.isInternal(name)).toList();
+        List<String> names = topics.names().stream().filter(name -> all || !Topic.isSystemTopic(name)).toList();
         return listing("kafka_topics", "topics", topics.describe(names).values(), topic -> {
             List<Integer> replicas = topic.partitions().stream().map(partition -> partition.replicas().size()).toList();
             return Json.object().put("name", topic.name()).set("replicaInfo", Json.tree(replicas));

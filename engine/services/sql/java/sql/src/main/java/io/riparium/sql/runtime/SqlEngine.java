@@ -8,7 +8,6 @@ import io.riparium.sql.plan.Planner;
 import io.riparium.sql.runtime.cluster.KafkaCluster;
 import io.riparium.sql.runtime.command.CommandLog;
 import io.riparium.sql.runtime.command.CommandTopic;
-import io.riparium.sql.runtime.command.ServiceState;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.common.Threads;
 import io.riparium.sql.runtime.config.ServerConfig;
@@ -171,7 +170,6 @@ public final class SqlEngine {
 
     /** Returns a function that sends rows to the source's topic. Its futures complete when the rows are durable. */
     public Function<InsertedRow, Future<?>> inserter(Source target) {
-        ServiceState.requireWritable(target);
         // Otherwise the producer would create a deleted topic again, with the broker's defaults.
         context.cluster().topics().partitions(target.topic().name());
         SourceCodec codec = new SourceCodec(target, context.serdes());

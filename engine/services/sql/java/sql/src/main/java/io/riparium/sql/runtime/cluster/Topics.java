@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
@@ -39,17 +38,11 @@ public final class Topics {
     private static final int LOOKUP_ATTEMPTS = 3;
     private static final int PROPAGATION_ATTEMPTS = 200;
     private static final Duration RETRY_DELAY = Duration.ofMillis(30);
-    private static final Pattern INTERNAL = Pattern.compile("__.*|_confluent.*|_schemas|.*connect-(configs|offsets|status)");
 
     private final Admin admin;
 
     Topics(Admin admin) {
         this.admin = admin;
-    }
-
-    /** Whether a service keeps its own state in the topic. A record in Kafka Connect's topics can even run code. */
-    public static boolean isInternal(String name) {
-        return INTERNAL.matcher(name).matches();
     }
 
     public Set<String> names() {

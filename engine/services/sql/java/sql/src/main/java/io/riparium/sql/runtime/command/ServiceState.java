@@ -1,13 +1,10 @@
 package io.riparium.sql.runtime.command;
 
 import io.riparium.sql.catalog.Catalog;
-import io.riparium.sql.catalog.Source;
 import io.riparium.sql.plan.CatalogChange;
 import io.riparium.sql.plan.ClusterFacts;
 import io.riparium.sql.plan.Planner;
 import io.riparium.sql.plan.QueryPlan;
-import io.riparium.sql.runtime.cluster.Topics;
-import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.syntax.Name;
 import io.riparium.sql.syntax.ParsedStatement;
 import io.riparium.sql.syntax.Spelling;
@@ -17,7 +14,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -44,9 +40,6 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
         if (change.catalog() == catalog) {
             return new Transition(this, change.message(), change, null);
         }
-        if (change.deleteTopic()) {
-            requireWritable(change.dropped());
-        }
         Map<String, QueryDefinition> next = new TreeMap<>(queries);
         String id = change.startQueryId();
         QueryDefinition started = null;
@@ -54,20 +47,12 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
             if (!QUERY_ID.matcher(id).matches()) {
                 throw new SqlException(parsed.position(), "Use only letters, digits, '.', '_' and '-' in the name.");
             }
-            Optional.ofNullable(change.query().sink()).ifPresent(ServiceState::requireWritable);
             // A replaced query continues where it was.
             started = new QueryDefinition(id, parsed.text(), change.query(), properties,
                     queries.containsKey(id) ? queries.get(id).startOffsets() : startOffsets.apply(change.query()));
             next.put(id, started);
         }
         return new Transition(retaining(change.catalog(), next, paused), change.message(), change, started);
-    }
-
-    /** Throws ServerException if writing or deleting the source's topic would damage Kafka or one of its services. */
-    public static void requireWritable(Source source) {
-        if (Topics.isInternal(source.topic().name())) {
-            throw ServerException.badStatement("The topic '" + source.topic().name() + "' is internal, so SQL may only read it.");
-        }
     }
 
     /** Resolves an ID. The parser makes unquoted IDs upper case, so another case also matches. */
