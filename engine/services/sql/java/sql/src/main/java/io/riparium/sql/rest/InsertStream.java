@@ -23,6 +23,7 @@ final class InsertStream {
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
     /** Some clients send all rows before they read. This has room for about 100,000 acknowledgements. */
     private static final int MAX_UNREAD = 4 << 20;
+    private static final int MAX_BATCH_ROWS = 2000;
 
     private final Exchange exchange;
     private final Source target;
@@ -69,7 +70,7 @@ final class InsertStream {
                 if (!new String(line, StandardCharsets.ISO_8859_1).isBlank()) {
                     batch.add(inserter.apply(InsertedRow.of(target, JsonValues.readObject(target.schema().columns(), line))));
                 }
-            } while (exchange.body().hasLine());
+            } while (batch.size() < MAX_BATCH_ROWS && exchange.body().hasLine());
         } catch (RuntimeException e) {
             batch.add(CompletableFuture.failedFuture(e));
         }

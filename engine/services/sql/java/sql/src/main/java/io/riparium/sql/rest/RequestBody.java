@@ -10,15 +10,16 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 
-/** Lets a worker thread read a request's body. The connection is read only as fast as the worker asks. */
+/** Lets a worker thread read a request's body. The connection is paused while the worker is behind. */
 final class RequestBody {
-    static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int READ_AHEAD_BYTES = 64 << 10;
     private static final Duration BODY_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LINE_TIMEOUT = Duration.ofMinutes(10);
 
     private final Context context = Vertx.currentContext();
     private final HttpServerRequest request;
-    private Buffer chunk = Buffer.buffer();
+    private Buffer received = Buffer.buffer();
     private int position;
     private boolean ended;
     private boolean aborted;
@@ -26,7 +27,7 @@ final class RequestBody {
     /** Runs on the event loop. */
     RequestBody(HttpServerRequest request) {
         this.request = request;
-        request.pause().handler(this::onChunk).endHandler(ignored -> onEnd()).exceptionHandler(error -> abort());
+        request.handler(this::onChunk).endHandler(ignored -> onEnd()).exceptionHandler(error -> abort());
     }
 
     ObjectNode readObject() {
@@ -63,8 +64,8 @@ final class RequestBody {
         int lineEnd = -1;
         while (lineEnd < 0 && fill(timeout.minusNanos(System.nanoTime() - start))) {
             lineEnd = oneLine ? lineEnd() : -1;
-            int end = lineEnd < 0 ? chunk.length() : lineEnd;
-            bytes.appendBuffer(chunk, position, end - position);
+            int end = lineEnd < 0 ? received.length() : lineEnd;
+            bytes.appendBuffer(received, position, end - position);
             position = end;
             if (bytes.length() > MAX_BYTES) {
                 throw new ServerException(ServerException.TOO_LARGE, "A request or a row may have at most 1 MiB. Divide it.");
@@ -74,8 +75,8 @@ final class RequestBody {
     }
 
     private int lineEnd() {
-        for (int index = position; index < chunk.length(); index++) {
-            if (chunk.getByte(index) == '\n') {
+        for (int index = position; index < received.length(); index++) {
+            if (received.getByte(index) == '\n') {
                 return index + 1;
             }
         }
@@ -84,23 +85,25 @@ final class RequestBody {
 
     /** Waits for unread bytes. Returns false at the end of the body. */
     private boolean fill(Duration timeout) {
-        while (position == chunk.length() && !ended) {
-            Buffer previous = chunk;
+        if (position == received.length() && !ended) {
             context.runOnContext(ignored -> {
                 if (!request.isEnded()) {
-                    request.fetch(1);
+                    request.resume();
                 }
             });
-            if (!Threads.await(this, () -> chunk != previous || ended || aborted, timeout) || aborted) {
+            if (!Threads.await(this, () -> position < received.length() || ended || aborted, timeout) || aborted) {
                 throw new ServerException(ServerException.REQUEST_TIMEOUT, "The rest of the request did not arrive.");
             }
         }
-        return position < chunk.length();
+        return position < received.length();
     }
 
     private synchronized void onChunk(Buffer next) {
-        chunk = next;
+        received = (position == 0 ? received : Buffer.buffer(received.getBytes(position, received.length()))).appendBuffer(next);
         position = 0;
+        if (received.length() > READ_AHEAD_BYTES) {
+            request.pause();
+        }
         notifyAll();
     }
 
