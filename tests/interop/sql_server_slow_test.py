@@ -1,0 +1,199 @@
+"""The SQL server under restarts, concurrent statements, bad commands, failing queries and clients that stop reading."""
+import concurrent.futures
+import json
+import os
+import time
+import unittest
+
+import confluent_kafka
+
+import clients
+from msk_connect import eventually
+from raw_client import ctl_output
+from server import serve
+from streaming_sql import EARLIEST, SqlServer
+
+COUNTS = 'CREATE TABLE counts AS SELECT k, COUNT(*) AS n FROM events GROUP BY k;'
+
+
+def wait_for(probe, what):
+    return eventually(lambda: probe() or time.sleep(0.2), what)
+
+
+def start_query(sql, statement, properties=None):
+    return sql.execute(statement, properties)[0]['commandStatus']['queryId']
+
+
+def insert(sql, *rows):
+    sql.execute(''.join(f"INSERT INTO events VALUES ('{key}', {value});" for key, value in rows))
+
+
+def await_rows(sql, table, expected):
+    wait_for(lambda: sorted(sql.rows(f'SELECT * FROM {table};')) == expected, f'{table} has {expected}')
+
+
+class SqlServerTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        serve(cls)
+        cls.admin = clients.admin(cls.server)
+
+    def setUp(self):
+        self.topic = self._testMethodName[:40]
+        self.prefix = f'_confluent-ksql-{self.topic}'
+        self.command_topic = f'{self.prefix}_command_topic'
+        self.events = f"CREATE STREAM events (k STRING KEY, v INT) WITH (KAFKA_TOPIC='{self.topic}', VALUE_FORMAT='JSON', PARTITIONS=2);"
+
+    def sql_server(self, properties=None):
+        return SqlServer(self.server.bootstrap, {'ksql.service.id': self.topic, 'ksql.output.topic.name.prefix': self.topic,
+                                                 **(properties or {})})
+
+    def produce(self, topic, values):
+        producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'enable.idempotence': True})
+        for value in values:
+            producer.produce(topic, value, 'k')
+        self.assertEqual(producer.flush(120), 0)
+
+    def resources(self, sql, query_id):
+        """Returns the topics, groups and state folders of a query."""
+        names = [*self.admin.list_topics(timeout=60).topics, *(group.id for group in self.admin.list_groups(timeout=60)),
+                 *os.listdir(sql.state_dir)]
+        return [name for name in names if name.startswith(self.prefix) and query_id in name]
+
+    def test_restart_keeps_queries_and_repeats_no_side_effect(self):
+        with self.sql_server() as sql:
+            sql.execute(f'{self.events} DROP STREAM events DELETE TOPIC;')
+            wait_for(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
+            sql.execute(self.events)
+            insert(sql, ('before', 0))
+            counts = start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'})
+            dropped = start_query(sql, 'CREATE TABLE by_value AS SELECT v, COUNT(*) AS n FROM events GROUP BY v;')
+            paused = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;')
+            sql.execute(f'PAUSE {paused};')
+            with sql.query('SELECT v, COUNT(*) FROM events GROUP BY v EMIT CHANGES;') as push:
+                insert(sql, ('a', 1))
+                self.assertEqual(next(push), [1, 1])
+                await_rows(sql, 'by_value', [[1, 1]])
+                self.assertTrue(self.resources(sql, dropped) and self.resources(sql, push.header['queryId']))
+                sql.execute('DROP TABLE by_value;')
+                sql.kill()
+            sql.start()
+            self.assertEqual({name: query['state'] for name, query in sql.queries().items()}, {counts: 'RUNNING', paused: 'PAUSED'})
+            insert(sql, ('a', 2))
+            await_rows(sql, 'counts', [['a', 2]])
+            self.assertEqual(sorted(sql.rows('SELECT v FROM events;')), [[0], [1], [2]])
+            self.assertEqual(sql.rows('SELECT * FROM copy;'), [])
+            sql.execute('RESUME ALL;')
+            await_rows(sql, 'copy', [['a', 1], ['a', 2]])
+            sql.execute('CREATE OR REPLACE STREAM copy AS SELECT * FROM events WHERE v > 3;')
+            insert(sql, ('a', 3), ('a', 4))
+            await_rows(sql, 'copy', [['a', 1], ['a', 2], ['a', 4]])
+            wait_for(lambda: not self.resources(sql, dropped) + self.resources(sql, 'transient'), 'ended queries are cleaned up')
+
+    def test_two_servers_agree_forward_pulls_and_take_over(self):
+        with self.sql_server() as first, self.sql_server() as second, concurrent.futures.ThreadPoolExecutor() as pool:
+            for number in range(10):
+                request = {'ksql': f'CREATE TYPE t{number} AS INT;'}
+                results = [pool.submit(sql.rest, '/ksql', request) for sql in (first, second)]
+                self.assertCountEqual([type(result.result()) for result in results], [list, dict])
+            first.execute(self.events)
+            query = start_query(second, COUNTS)
+            wait_for(lambda: len(first.rest('/clusterStatus')['clusterStatus']) == 2, 'both servers run the query')
+            expected = [[key, 1] for key in 'abcdefgh']
+            insert(first, *expected)
+            for sql in first, second:
+                await_rows(sql, 'counts', expected)
+                self.assertEqual([sql.rows(f"SELECT * FROM counts WHERE k = '{key}';")[0] for key, _ in expected], expected)
+            self.assertEqual(first.rest(f'/riparium/queries/{query}')['rowsIn'], 8)
+            wait_for(lambda: sum(part['position'] for part in first.rest(f'/riparium/queries/{query}')['inputs']) == 8, 'a commit')
+            second.kill()
+            self.assertEqual(sorted(first.rows('SELECT * FROM counts;')), expected)
+
+    def test_work_continues_after_a_broker_failure(self):
+        with self.sql_server() as sql:
+            sql.execute(self.events)
+            leader = self.admin.list_topics(timeout=60).topics[self.command_topic].partitions[0].leader
+            ctl_output(self.data_dir, 'broker', 'kill', leader)
+            self.addCleanup(ctl_output, self.data_dir, 'broker', 'start', leader)
+            sql.execute(COUNTS, {'processing.guarantee': 'exactly_once_v2'})
+            acknowledgements = sql.rest('/inserts-stream', b'{"target": "events"}' + b'\n{"k": "a", "v": 1}' * 10_000,
+                                        {'Accept': 'application/json'})
+            self.assertEqual(acknowledgements, [{'status': 'ok', 'seq': number} for number in range(10_000)])
+            await_rows(sql, 'counts', [['a', 10_000]])
+
+    def test_bad_commands_fail_alone(self):
+        with self.sql_server() as sql:
+            sql.execute(self.events)
+            bad = json.dumps({'ripariumPlanVersion': 1, 'validatedAt': 1, 'statement': 'CREATE NONSENSE;'})
+            self.produce(self.command_topic, [bad, b'\xff', None, '[' * 100_000, '{"statement": "DROP STREAM events;"}'])
+            sql.execute(COUNTS)
+            sql.stop()
+            sql.start()
+            insert(sql, ('a', 1))
+            await_rows(sql, 'counts', [['a', 1]])
+            self.assertIn('Skipped the record at offset 5', sql.stderr())
+
+    def test_command_topic_of_ksqldb_is_not_written(self):
+        clients.create_topic(self.server, self.command_topic)
+        with self.sql_server() as sql:
+            self.assertIn('ksql.service.id', sql.rest('/ksql', {'ksql': self.events})['message'])
+            self.assertFalse(sql.rest('/healthcheck')['isHealthy'])
+            self.assertEqual(sql.rest('/status'), {'commandStatuses': {}})
+
+    def test_failing_query_shows_its_error_and_recovers(self):
+        with self.sql_server() as sql:
+            topic = f'{self.topic}-deleted'
+            sql.execute(f"{self.events} {COUNTS} CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='{topic}', VALUE_FORMAT='JSON', PARTITIONS=1);")
+            query = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM s;')
+            sql.execute('INSERT INTO s VALUES (1);')
+            await_rows(sql, 'copy', [[1]])
+            self.admin.delete_topics([topic])[topic].result()
+            wait_for(lambda: topic in sql.queries()[query]['error'], 'the error names the topic')
+            self.assertEqual(sql.queries()[query]['state'], 'ERROR')
+            insert(sql, ('a', 1))
+            await_rows(sql, 'counts', [['a', 1]])
+            clients.create_topic(self.server, topic)
+            wait_for(lambda: sql.queries()[query]['state'] == 'RUNNING', 'the query recovers')
+            sql.execute('INSERT INTO s VALUES (2);')
+            await_rows(sql, 'copy', [[1], [2]])
+
+    def test_stalled_push_client_holds_back_only_its_query(self):
+        with self.sql_server({'ksql.max.concurrent.push.queries': 2}) as sql:
+            sql.execute(self.events)
+            count = 50_000
+            self.produce(self.topic, (json.dumps({'v': value}) for value in range(count)))
+            wide = "SELECT v, LPAD(k, 10000, 'x') FROM events EMIT CHANGES;"  # The result is twice as large as the heap.
+            with sql.query(wide, EARLIEST) as stalled, sql.query(wide, EARLIEST) as other:
+                self.assertEqual(sql.rest('/query', {'ksql': wide})['error_code'], 42900)
+                self.assertEqual([next(other)[0] for _ in range(count)], list(range(count)))
+                self.assertLess(sql.rest(f'/riparium/queries/{stalled.header["queryId"]}')['rowsOut'], count / 5)
+                self.assertEqual([next(stalled)[0] for _ in range(count // 5)], list(range(count // 5)))
+                sql.rest('/close-query', {'queryId': other.header['queryId']})
+                self.assertEqual(list(other), [])
+            wait_for(lambda: not sql.queries() and not self.resources(sql, 'transient'), 'the disconnect ends the query')
+            self.assertEqual(sql.rows('SELECT v FROM events EMIT CHANGES LIMIT 2;', EARLIEST), [[0], [1]])
+
+    def test_unsafe_and_malformed_requests_are_refused(self):
+        with self.sql_server({'ssl.key.password': 'hunter2'}) as sql:
+            for code, path, body in [
+                    (40000, '/ksql', {'ksql': self.events, 'streamsProperties': {'producer.interceptor.classes': 'a.B'}}),
+                    (40001, '/ksql', {'ksql': "SET 'ksql.streams.bootstrap.servers' = 'elsewhere:9092';"}),
+                    (40002, '/ksql', {'ksql': 'SELECT * FROM events;'}), (40001, '/query', {'ksql': 'SHOW STREAMS;'}),
+                    (40000, '/ksql', b'{'), (40000, '/query-stream', b''), (41300, '/ksql', b' ' * ((1 << 20) + 1)),
+                    (40400, '/nothing', None), (40500, '/ksql', None), (40400, '/riparium/queries/X', None)]:
+                with sql.open(path, body) as response:
+                    self.assertEqual((response.status, json.load(response)['error_code']), (code // 100, code))
+            self.assertEqual(sql.rest('/info', headers={'Origin': 'http://example.com'})['error_code'], 40300)
+            self.assertNotIn('hunter2', str(sql.execute('SHOW PROPERTIES;')))
+            error = sql.rest('/ksql', {'ksql': f'{self.events}\n  DESCRIBE event;'})
+            self.assertEqual((error['line'], error['column'], error['correctedStatement'].upper(), len(error['entities'])),
+                             (2, 12, 'DESCRIBE EVENTS;', 1))
+            acknowledgements = sql.rest('/inserts-stream', b'{"target": "events"}\n{"v": 1}\n{"v": "x"}\n{"v": 3}',
+                                        {'Accept': 'application/json'})
+            self.assertEqual([(entry['seq'], entry['status']) for entry in acknowledgements], [(0, 'ok'), (1, 'error')])
+            await_rows(sql, 'events', [[None, 1]])
+            self.assertIn('{"V":1}', sql.rows(f"PRINT '{self.topic}' FROM BEGINNING LIMIT 1;")[0])
+
+
+if __name__ == '__main__':
+    unittest.main()
