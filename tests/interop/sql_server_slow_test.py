@@ -2,7 +2,6 @@
 import concurrent.futures
 import json
 import os
-import time
 import unittest
 
 import confluent_kafka
@@ -16,10 +15,6 @@ from streaming_sql import EARLIEST, SqlServer
 COUNTS = 'CREATE TABLE counts AS SELECT k, COUNT(*) AS n FROM events GROUP BY k;'
 
 
-def wait_for(probe, what):
-    return eventually(lambda: probe() or time.sleep(0.2), what)
-
-
 def start_query(sql, statement, properties=None):
     return sql.execute(statement, properties)[0]['commandStatus']['queryId']
 
@@ -29,7 +24,7 @@ def insert(sql, *rows):
 
 
 def await_rows(sql, table, expected):
-    wait_for(lambda: sorted(sql.rows(f'SELECT * FROM {table};')) == expected, f'{table} has {expected}')
+    eventually(lambda: sorted(sql.rows(f'SELECT * FROM {table};')) == expected, f'{table} has {expected}')
 
 
 class SqlServerTest(unittest.TestCase):
@@ -63,7 +58,7 @@ class SqlServerTest(unittest.TestCase):
     def test_restart_keeps_queries_and_repeats_no_side_effect(self):
         with self.sql_server() as sql:
             sql.execute(f'{self.events} DROP STREAM events DELETE TOPIC;')
-            wait_for(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
+            eventually(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
             sql.execute(self.events)
             insert(sql, ('before', 0))
             counts = start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'})
@@ -88,7 +83,7 @@ class SqlServerTest(unittest.TestCase):
             sql.execute('CREATE OR REPLACE STREAM copy AS SELECT * FROM events WHERE v > 3;')
             insert(sql, ('a', 3), ('a', 4))
             await_rows(sql, 'copy', [['a', 1], ['a', 2], ['a', 4]])
-            wait_for(lambda: not self.resources(sql, dropped) + self.resources(sql, 'transient'), 'ended queries are cleaned up')
+            eventually(lambda: not self.resources(sql, dropped) + self.resources(sql, 'transient'), 'ended queries are cleaned up')
 
     def test_two_servers_agree_forward_pulls_and_take_over(self):
         with self.sql_server() as first, self.sql_server() as second, concurrent.futures.ThreadPoolExecutor() as pool:
@@ -98,14 +93,14 @@ class SqlServerTest(unittest.TestCase):
                 self.assertCountEqual([type(result.result()) for result in results], [list, dict])
             first.execute(self.events)
             query = start_query(second, COUNTS)
-            wait_for(lambda: len(first.rest('/clusterStatus')['clusterStatus']) == 2, 'both servers run the query')
+            eventually(lambda: len(first.rest('/clusterStatus')['clusterStatus']) == 2, 'both servers run the query')
             expected = [[key, 1] for key in 'abcdefgh']
             insert(first, *expected)
             for sql in first, second:
                 await_rows(sql, 'counts', expected)
                 self.assertEqual([sql.rows(f"SELECT * FROM counts WHERE k = '{key}';")[0] for key, _ in expected], expected)
             self.assertEqual(first.rest(f'/riparium/queries/{query}')['rowsIn'], 8)
-            wait_for(lambda: sum(part['position'] for part in first.rest(f'/riparium/queries/{query}')['inputs']) == 8, 'a commit')
+            eventually(lambda: sum(part['position'] for part in first.rest(f'/riparium/queries/{query}')['inputs']) == 8, 'a commit')
             second.kill()
             self.assertEqual(sorted(first.rows('SELECT * FROM counts;')), expected)
 
@@ -148,12 +143,12 @@ class SqlServerTest(unittest.TestCase):
             sql.execute('INSERT INTO s VALUES (1);')
             await_rows(sql, 'copy', [[1]])
             self.admin.delete_topics([topic])[topic].result()
-            wait_for(lambda: topic in sql.queries()[query]['error'], 'the error names the topic')
+            eventually(lambda: topic in sql.queries()[query]['error'], 'the error names the topic')
             self.assertEqual(sql.queries()[query]['state'], 'ERROR')
             insert(sql, ('a', 1))
             await_rows(sql, 'counts', [['a', 1]])
             clients.create_topic(self.server, topic)
-            wait_for(lambda: sql.queries()[query]['state'] == 'RUNNING', 'the query recovers')
+            eventually(lambda: sql.queries()[query]['state'] == 'RUNNING', 'the query recovers')
             sql.execute('INSERT INTO s VALUES (2);')
             await_rows(sql, 'copy', [[1], [2]])
 
@@ -170,7 +165,7 @@ class SqlServerTest(unittest.TestCase):
                 self.assertEqual([next(stalled)[0] for _ in range(count // 5)], list(range(count // 5)))
                 sql.rest('/close-query', {'queryId': other.header['queryId']})
                 self.assertEqual(list(other), [])
-            wait_for(lambda: not sql.queries() and not self.resources(sql, 'transient'), 'the disconnect ends the query')
+            eventually(lambda: not sql.queries() and not self.resources(sql, 'transient'), 'the disconnect ends the query')
             self.assertEqual(sql.rows('SELECT v FROM events EMIT CHANGES LIMIT 2;', EARLIEST), [[0], [1]])
 
     def test_unsafe_and_malformed_requests_are_refused(self):
