@@ -119,8 +119,9 @@ private slots:
         QCOMPARE(f.column(1), u"eu"_s);
         f.click("sqlPause");
         QTRY_COMPARE_WITH_TIMEOUT(f.column(0), u"1|Tombstone · 2"_s, 30'000);
-        f.find<ui::DataTable>("sqlResult")->selectRow(0);
-        f.find<ui::DataTable>("sqlResult")->copy();
+        auto* table = f.find<ui::DataTable>("sqlResult");
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, {5, 5});
+        QTest::keyClick(table, Qt::Key_C, Qt::ControlModifier);
         QCOMPARE(QGuiApplication::clipboard()->text(), u"eu\t0\t1.5"_s);
         f.click("sqlStop");
         QVERIFY(f.script.sql.cursors.empty());

@@ -8,6 +8,7 @@
 #include <QCompleter>
 #include <QStandardItemModel>
 #include <QSyntaxHighlighter>
+#include <QTimer>
 #include <algorithm>
 
 namespace ui {
@@ -58,6 +59,7 @@ SqlEditor::SqlEditor(Completer complete, QWidget* parent)
       candidates_(new QStandardItemModel(this)), popup_(new QCompleter(candidates_, this)) {
     setObjectName(u"sqlEditor"_s);
     setPlaceholderText(tr("Ctrl+Enter runs a statement. Ctrl+Space completes a word."));
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto* highlighter = new SqlHighlighter(document());
     connect(&style::Theme::instance(), &style::Theme::changed, highlighter, &QSyntaxHighlighter::rehighlight);
     connect(document(), &QTextDocument::contentsChange, this, [this] { markError(0, 0); });
@@ -140,6 +142,8 @@ std::optional<api::SqlPosition> SqlEditor::showError(const api::SqlStatement& st
     const QString before = at.block().text().left(at.positionInBlock());
     markError(at.blockNumber() + 1, static_cast<int>(before.toUtf8().size()) + 1);
     setTextCursor(at);
+    // The error banner is about to make the editor shorter.
+    QTimer::singleShot(0, this, &SqlEditor::ensureCursorVisible);
     return api::SqlPosition{at.blockNumber() + 1, static_cast<int>(before.toUcs4().size()) + 1};
 }
 

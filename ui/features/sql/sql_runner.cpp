@@ -1,5 +1,6 @@
 #include "ui/features/sql/sql_runner.h"
 
+#include "api/analysis/sql_settings.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 
@@ -21,12 +22,12 @@ SqlRunner::SqlRunner(ClusterContext& cluster, QObject* parent)
 }
 
 bool SqlRunner::startsAtEarliest() const {
-    const auto found = properties_.find("auto.offset.reset");
+    const auto found = properties_.find(api::sql_offset_reset);
     return found != properties_.end() && qt(found->second).toLower() == "earliest"_L1;
 }
 
 void SqlRunner::setStartsAtEarliest(bool earliest) {
-    properties_["auto.offset.reset"] = earliest ? "earliest" : "latest";
+    properties_[api::sql_offset_reset] = earliest ? "earliest" : "latest";
 }
 
 void SqlRunner::run(const std::vector<api::SqlStatement>& statements) {
@@ -68,7 +69,7 @@ void SqlRunner::onResult(const api::SqlResultResponse& result) {
         properties_ = result.properties;
         variables_ = result.variables;
         if (const auto prefixed = properties_.extract("ksql.streams.auto.offset.reset"))
-            properties_["auto.offset.reset"] = prefixed.mapped();
+            properties_[api::sql_offset_reset] = prefixed.mapped();
     }
     if (result.cursor || !result.columns.empty()) cursor_.close();
     if (result.cursor) cursor_.open(result.cursor);

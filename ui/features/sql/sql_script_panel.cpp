@@ -123,7 +123,14 @@ void SqlScriptPanel::showOutcome(const api::SqlStatement& statement, const api::
     warnings_ += toStringList(result.warnings);
     if (!result.warnings.empty())
         banner_->showMessage(Banner::Kind::warning, warnings_.mid(0, 3).join(u'\n').left(600));
-    if (!result.error) return;
+    if (!result.error) {
+        // Drop the selection, so that the next Run does not repeat a CREATE.
+        QTextCursor unselected = editor_->textCursor();
+        unselected.clearSelection();
+        if (api::sql_statement_kind(statement.text) == api::SqlStatementKind::create)
+            editor_->setTextCursor(unselected);
+        return;
+    }
     QString message = qt(result.error->message).left(600);
     if (const auto at = editor_->showError(statement, *result.error))
         message = tr("Line %1, column %2: %3").arg(at->line).arg(at->column).arg(message);
