@@ -7,9 +7,7 @@ import io.riparium.sql.plan.Step;
 import io.riparium.sql.types.Row;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.KStream;
@@ -58,7 +56,7 @@ public final class QueryTopology {
 
     private KStream<Row, Row> results() {
         List<Formula> columns = plan.projection().values();
-        KStream<Row, Row> rows = context.process(new StepBuilder(context).build(plan.root()), "select",
+        KStream<Row, Row> rows = context.process(new StepBuilder(context, plan).build(plan.root()), "select",
                 (record, task) -> task.forward(record, task.rows().project(columns, record.value())));
         boolean plain = plan.root() instanceof Step.Scan;
         if (!plan.table() || plan.root() instanceof Step.Aggregate || (plain && !context.durable)) {
@@ -96,18 +94,11 @@ public final class QueryTopology {
         String topic = plan.sink().topic().name();
         byte[] key = codec.keys.write(topic, record.key());
         byte[] value = codec.values.serializer().serialize(topic, record.value());
-        long size = fieldSize(key) + fieldSize(value);
-        for (Header header : record.headers()) {
-            size += fieldSize(Utils.utf8(header.key())) + fieldSize(header.value());
-        }
+        long size = SourceCodec.size(key, value, record.headers());
         if (size > context.maxRecordSize) {
             throw new RowTooLargeException(size, context.maxRecordSize);
         }
         context.diagnostics.written.increment();
         return new Record<>(key, value, time, record.headers());
-    }
-
-    private static long fieldSize(byte[] bytes) {
-        return Integer.BYTES + (bytes == null ? 0 : bytes.length);
     }
 }

@@ -14,6 +14,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.utils.Utils;
 
 /** Converts between the records of a source's topic and its rows. Any thread. */
 public final class SourceCodec {
@@ -71,6 +72,19 @@ public final class SourceCodec {
             row[next] = Rows.windowEnd(key);
         }
         return row;
+    }
+
+    /** Returns an upper bound of the bytes that these parts take in a record. */
+    static long size(byte[] key, byte[] value, Headers headers) {
+        long size = fieldSize(key) + fieldSize(value);
+        for (Header header : headers) {
+            size += fieldSize(Utils.utf8(header.key())) + fieldSize(header.value());
+        }
+        return size;
+    }
+
+    private static long fieldSize(byte[] bytes) {
+        return Integer.BYTES + (bytes == null ? 0 : bytes.length);
     }
 
     private static Object headerValue(HeaderColumn column, Headers headers) {

@@ -1,21 +1,26 @@
 package io.riparium.sql.topology;
 
 import io.riparium.sql.catalog.Source;
+import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.plan.Step;
 import io.riparium.sql.types.Row;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.streams.AutoOffsetReset;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
 
 /** Adds steps to a topology. A table flows as the stream of its changes, and gets a store only where a step needs one. */
 final class StepBuilder {
     private final BuildContext context;
+    private final boolean hasInternalTopics;
     private int scans;
 
-    StepBuilder(BuildContext context) {
+    StepBuilder(BuildContext context, QueryPlan plan) {
         this.context = context;
+        hasInternalTopics = plan.table() || plan.sources().size() > 1;
     }
 
     KStream<Row, Row> build(Step step) {
@@ -51,7 +56,7 @@ final class StepBuilder {
             if (source.table() && record.key() == null) {
                 task.rows().drop(DropReason.NULL_KEY, record.value(), () -> "A record of a table must have a key.");
             } else if (record.value() == null) {
-                task.forward(record, null);
+                task.forward(limitHeaders(record), null);
             } else {
                 RecordMetadata at = task.metadata();
                 Object[] row = codec.row(record.key(), record.value(), record.headers(), record.timestamp(),
@@ -59,9 +64,15 @@ final class StepBuilder {
                 for (int index : unused) {
                     row[index] = null;
                 }
-                task.forward(record, new Row(row));
+                task.forward(limitHeaders(record), new Row(row));
             }
         });
+    }
+
+    /** Headers travel with a row. Internal records leave them only the room that the largest key and value do not need. */
+    private FixedKeyRecord<Row, Row> limitHeaders(FixedKeyRecord<Row, Row> record) {
+        boolean fit = !hasInternalTopics || SourceCodec.size(null, null, record.headers()) <= context.maxRecordSize / 16;
+        return fit ? record : record.withHeaders(new RecordHeaders());
     }
 
     /** A negative result makes Kafka Streams skip the record. */
