@@ -115,8 +115,8 @@ class SqlHosting(unittest.TestCase):
                 file.write_text(cluster.ctl('client-config', *login, stdin=password))
                 self.ctl('context', 'add', name, '--command-config', str(file), '--sql-servers', '1', '--sql-service-id', name, **aws)
                 self.assert_refused('read-only', 'sql', '--context', name, '-e', 'SHOW STREAMS;', **aws)
-                self.ctl('context', 'set', name, '--read-write')
-                script = f"""CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='{name}', VALUE_FORMAT='{'JSON' if name == 'iam' else 'AVRO'}', PARTITIONS=1);
+                self.ctl('context', 'set', name, '--read-write', '--schema-registry-username', 'ann', stdin=password, **aws)
+                script = f"""CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='{name}', VALUE_FORMAT='AVRO', PARTITIONS=1);
                              INSERT INTO s VALUES (4710 + 1); SELECT * FROM s;"""
                 self.assertIn('4711', self.ctl('sql', '--context', name, '-e', script, **aws))
                 cluster.ctl('topic', 'describe', f'_confluent-ksql-{name}_command_topic')
