@@ -135,7 +135,10 @@ final class LayoutInference {
     }
 
     private Layout layout(Format format, Schema schema) {
-        return layout(format, ConnectSchemas.sqlType(schema));
+        Layout layout = layout(format, ConnectSchemas.sqlType(schema));
+        // A hand-written file may have several messages, and INSERT must write the same one.
+        boolean needsName = format == Format.PROTOBUF && !String.valueOf(schema.name()).startsWith(RegistryCodec.NAMESPACE);
+        return needsName ? new Layout(new FormatSpec(format, null, null, schema.name()), layout.columns()) : layout;
     }
 
     private Layout layout(Format format, SqlType type) {

@@ -19,7 +19,8 @@ import org.apache.kafka.connect.data.SchemaAndValue;
  * latest schema, so that the topic's other consumers can read it. Writing adds a version only to a schema that SQL created.
  */
 final class RegistryCodec implements RowCodec {
-    private static final String DEFAULT_NAME = "io.riparium.sql.";
+    /** The prefix of the names of schemas that SQL creates. */
+    static final String NAMESPACE = "io.riparium.sql.";
 
     private final Registry registry;
     private final FormatSpec spec;
@@ -33,7 +34,7 @@ final class RegistryCodec implements RowCodec {
         this.spec = spec;
         rowType = new SqlType.Struct(columns);
         wrapped = spec.wraps(columns.size(), key);
-        defaultName = DEFAULT_NAME + (key ? "Key" : "Value");
+        defaultName = NAMESPACE + (key ? "Key" : "Value");
     }
 
     void register(String topic, boolean sink) {

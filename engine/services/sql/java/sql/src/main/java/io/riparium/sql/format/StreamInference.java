@@ -57,7 +57,7 @@ public final class StreamInference {
         List<String> columns = declare(value, "");
         columns.addAll(0, declare(key, " KEY"));
         String statement = "CREATE STREAM %s (\n  %s\n) WITH (%s);"
-                .formatted(name, String.join(",\n  ", columns), properties(key.spec().format(), value.spec()));
+                .formatted(name, String.join(",\n  ", columns), properties(key.spec(), value.spec()));
         return new Result(name, statement, List.copyOf(warnings));
     }
 
@@ -93,13 +93,19 @@ public final class StreamInference {
         return declarations;
     }
 
-    private String properties(Format keyFormat, FormatSpec value) {
+    private String properties(FormatSpec key, FormatSpec value) {
         List<String> properties = new ArrayList<>(List.of("KAFKA_TOPIC = " + SqlFormatter.string(topic)));
         // Queries inherit the key format, and GROUP BY needs one that can hold a column.
-        if (keyFormat != Format.NONE) {
-            properties.add("KEY_FORMAT = '" + keyFormat + "'");
+        if (key.format() != Format.NONE) {
+            properties.add("KEY_FORMAT = '" + key.format() + "'");
         }
         properties.add("VALUE_FORMAT = '" + value.format() + "'");
+        if (key.schemaFullName() != null) {
+            properties.add("KEY_SCHEMA_FULL_NAME = " + SqlFormatter.string(key.schemaFullName()));
+        }
+        if (value.schemaFullName() != null) {
+            properties.add("VALUE_SCHEMA_FULL_NAME = " + SqlFormatter.string(value.schemaFullName()));
+        }
         if (value.delimiter() != null) {
             properties.add("VALUE_DELIMITER = '" + (value.delimiter() == '\t' ? "TAB" : value.delimiter()) + "'");
         }
