@@ -62,7 +62,9 @@ class Python:
 
     def registered_message(self, registered_id):
         """Returns a class for the first message of a Protobuf schema that has no references."""
-        file = descriptor_pool.Default().AddSerializedFile(base64.b64decode(self.client().get_schema(registered_id, fmt='serialized').schema_str))
+        source = descriptor_pb2.FileDescriptorProto.FromString(base64.b64decode(self.client().get_schema(registered_id, fmt='serialized').schema_str))
+        source.name = f'schema{registered_id}'  # The registry gives all files one name.
+        file = descriptor_pool.Default().AddSerializedFile(source.SerializeToString())
         return message_factory.GetMessageClass(next(iter(file.message_types_by_name.values())))
 
     def read(self, kind, topic, record, headers=None, message=Order):
