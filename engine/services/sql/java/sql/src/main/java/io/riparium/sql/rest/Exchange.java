@@ -8,7 +8,7 @@ record Exchange(String method, String path, String accept, RequestBody body, Res
     /** Runs on the event loop. */
     static Exchange of(HttpServerRequest request) {
         Exchange exchange = new Exchange(request.method().name(), Objects.toString(request.path(), ""),
-                Objects.toString(request.getHeader("Accept"), ""), new RequestBody(request), new Response(request.response()));
+                Objects.toString(request.getHeader("Accept"), ""), new RequestBody(request), new Response(request));
         exchange.response.onDisconnect(exchange.body::abort);
         return exchange;
     }

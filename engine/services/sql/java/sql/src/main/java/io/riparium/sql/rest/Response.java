@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.riparium.sql.runtime.common.Threads;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.utils.Utils;
 
 /** Writes an HTTP response from any thread, and counts what the client has not read yet. */
 final class Response {
@@ -17,13 +19,15 @@ final class Response {
 
     private final Context context = Vertx.currentContext();
     private final HttpServerResponse response;
+    private final FramePacer pacer;
     private final CompletableFuture<Void> disconnected = new CompletableFuture<>();
     private long pending;
     private boolean idle;
 
     /** Runs on the event loop. */
-    Response(HttpServerResponse response) {
-        this.response = response;
+    Response(HttpServerRequest request) {
+        response = request.response();
+        pacer = new FramePacer(request);
         response.closeHandler(ignored -> disconnected.complete(null));
         response.exceptionHandler(error -> disconnected.complete(null));
         onDisconnect(() -> release(0));
@@ -52,7 +56,7 @@ final class Response {
         int cost = text.length() + WRITE_OVERHEAD;
         pending += cost;
         idle = false;
-        submit(() -> response.write(text).onComplete(result -> release(cost)));
+        submit(Utils.utf8Length(text), () -> response.write(text).onComplete(result -> release(cost)));
     }
 
     void end(String text) {
@@ -87,10 +91,14 @@ final class Response {
     }
 
     private void submit(Runnable action) {
-        context.runOnContext(ignored -> {
+        submit(0, action);
+    }
+
+    private void submit(int bytes, Runnable action) {
+        context.runOnContext(ignored -> pacer.submit(bytes, () -> {
             if (!response.ended() && !disconnected.isDone()) {
                 action.run();
             }
-        });
+        }));
     }
 }
