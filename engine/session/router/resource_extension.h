@@ -1,0 +1,48 @@
+#pragma once
+// ResourceExtension adds a section of cluster documents to DumpResources, PlanResources and ApplyResources.
+// Its steps are checked before, and applied after, those of the services that registered earlier. Thread: the
+// session's control thread.
+
+#include "session/router/plan_runner.h"
+#include "session/router/service.h"
+
+namespace router {
+
+class ResourceExtension : public Service {
+public:
+    /// REQUIRES: the admin and schema services have registered their commands.
+    void register_commands(CommandRouter& router) final;
+
+protected:
+    struct Step {
+        api::ResourceChange change;
+        api::Command command;
+        /// Returns the error in the command's response, with the step's place in the document.
+        std::function<base::Result<>(const api::ResponseBody&)> check;
+    };
+    struct Plan {
+        std::vector<Step> steps;
+        std::vector<std::string> retained_topics{}; ///< See ClusterResources.
+    };
+    using PlanCallback = std::function<void(base::Result<Plan>)>;
+
+    explicit ResourceExtension(Responder& responder) : responder_(responder) {}
+
+    /// Calls back once. It is also called for a document without the section.
+    virtual void plan(const api::ClusterResources& resources, bool prune, const PlanCallback& callback) = 0;
+    /// Calls back once, with `dump` and either the section or a warning.
+    virtual void add_to_dump(api::ResourcesResponse dump, const Responder::Callback& callback) = 0;
+
+    void send(api::Command command, Responder::Callback callback);
+
+private:
+    void run(api::RequestId request_id, api::ApplyResources command, bool applies,
+             const CommandRouter::Handler& next);
+    void carry_out(const Step& step, api::RequestId stage);
+
+    Responder& responder_;
+    CommandRouter* router_ = nullptr;
+    PlanRunner runner_{responder_};
+};
+
+} // namespace router
