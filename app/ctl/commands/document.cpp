@@ -228,6 +228,7 @@ int compare_clusters(const Invocation& call) {
     warn_if_one_sided("quotas", a->quotas, b->quotas);
     warn_if_one_sided("schemas", a->schemas, b->schemas);
     warn_if_one_sided("connectors", a->connectors, b->connectors);
+    warn_if_one_sided("SQL statements", a->sql, b->sql);
     const ChangeList changes = api::compare_resources(*a, *b);
     std::vector<api::FieldChange> brokers;
     if (a->brokers && b->brokers) brokers = api::compare_brokers(*a->brokers, *b->brokers);

@@ -106,6 +106,8 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
         if (const auto approved = check_reach(*document, layout->listeners.reach); !approved)
             return approved.error();
     layout->schema_registry |= declared->resources.schemas && !declared->resources.schemas->empty();
+    if (declared->resources.sql && !declared->resources.sql->empty())
+        layout->sql_servers = std::max(layout->sql_servers, 1);
     if (const auto enabled = enable_declared_connectors(call, declared->resources, *layout); !enabled)
         return enabled.error();
     layout->address_range = 0; // The document's cluster may be running in that range.

@@ -220,6 +220,10 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
         clone.notes.push_back(
             "The connectors were left out, because they would use the original's databases and buckets.");
     resources.connectors.reset();
+    if (resources.sql && !resources.sql->empty())
+        clone.notes.push_back("The SQL statements were left out, because their queries would repeat the rows "
+                              "of copied topics.");
+    resources.sql.reset();
     if (!dump.layout && resources.acls && !resources.acls->empty()) {
         layout.broker_config["super.users"] = "User:ANONYMOUS";
         clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "

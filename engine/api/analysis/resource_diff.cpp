@@ -2,6 +2,7 @@
 
 #include "api/acl_text.h"
 #include "api/analysis/schema_graph.h"
+#include "api/sql_declarations.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -103,6 +104,16 @@ ResourceTable resource_table(const std::vector<ConnectorSpec>& connectors) {
     return table;
 }
 
+ResourceTable resource_table(const std::vector<SqlScriptSpec>& scripts) {
+    ResourceTable table;
+    if (const auto declared = sql_declarations({.sql = scripts}))
+        for (const SqlDeclaration& it : *declared)
+            if (it.outline.kind == SqlOutline::Kind::source ||
+                it.outline.kind == SqlOutline::Kind::insert_query)
+                table[it.outline.label()]["statement"] += it.outline.canonical + ';';
+    return table;
+}
+
 enum class DiffMode { keep_undeclared, prune, compare };
 
 /// A count that one side leaves to the broker's default matches any count.
@@ -177,6 +188,7 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
     if (mode != DiffMode::compare) return changes;
     append(ResourceType::schema, before.schemas, after.schemas);
     append(ResourceType::connector, before.connectors, after.connectors);
+    append(ResourceType::sql, before.sql, after.sql);
     return changes;
 }
 
@@ -213,7 +225,7 @@ bool is_system_topic(std::string_view name) {
 }
 
 std::string_view resource_type_name(ResourceType type) {
-    constexpr std::string_view names[] = {"topic", "user", "acl", "quota", "schema", "connector"};
+    constexpr std::string_view names[] = {"topic", "user", "acl", "quota", "schema", "connector", "sql"};
     return names[static_cast<std::size_t>(type)];
 }
 
@@ -261,6 +273,11 @@ bool deletes_something(const ResourceChange& change) {
 std::vector<ResourceChange> plan_changes(const ClusterResources& current, const ClusterResources& desired,
                                          bool prune) {
     auto changes = all_differences(current, desired, prune ? DiffMode::prune : DiffMode::keep_undeclared);
+    std::erase_if(changes, [&](const ResourceChange& it) {
+        return it.type == ResourceType::topic &&
+               (it.action == ChangeAction::remove || it.action == ChangeAction::keep) &&
+               std::ranges::binary_search(desired.retained_topics, it.name);
+    });
     if (desired.users) name_password_variables(*desired.users, changes);
     for (ResourceChange& change : changes) {
         if (change.type != ResourceType::topic || change.action != ChangeAction::update) continue;

@@ -28,27 +28,17 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,
-                            &account,
-                            &security,
-                            &local_admin,
-                            &local_schemas,
-                            &local_connectors,
-                            &document,
-                            &declared_connectors,
-                            &monitoring,
-                            &faults,
-                            &topology,
-                            &restarts,
-                            &static_config,
-                            &workload,
-                            &default_port,
-                            &registry,
-                            &plugins,
-                            &workers,
-                            &local_sql,
-                            &history,
-                            &ipc};
+        cluster.services = {&encryption,    &account,
+                            &security,      &local_admin,
+                            &local_schemas, &local_connectors,
+                            &document,      &declared_connectors,
+                            &declared_sql,  &monitoring,
+                            &faults,        &topology,
+                            &restarts,      &static_config,
+                            &workload,      &default_port,
+                            &registry,      &plugins,
+                            &workers,       &local_sql,
+                            &history,       &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -71,7 +61,8 @@ struct EmbeddedCluster::Services {
     LocalSchemaService local_schemas{cluster, schema_client};
     LocalConnectorService local_connectors{cluster};
     DeclaredConnectorService declared_connectors{cluster};
-    DocumentService document{cluster, declared_connectors};
+    DeclaredSqlService declared_sql{cluster};
+    DocumentService document{cluster, declared_connectors, declared_sql};
     HistoryService history{cluster};
     IpcService ipc{cluster, history};
     MonitoringService monitoring{cluster, approvals, [this] { history.save_new_events(); }};
@@ -84,7 +75,7 @@ struct EmbeddedCluster::Services {
     DefaultPortService default_port{cluster};
     SchemaRegistryService registry{cluster, security, local_admin, schema_client};
     ConnectWorkerService workers{cluster, approvals, account, registry, declared_connectors};
-    LocalSqlService local_sql{cluster, registry};
+    LocalSqlService local_sql{cluster, registry, declared_sql};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 
     bool shutting_down = false;

@@ -77,6 +77,8 @@ base::Result<> SchemaReconciler::plan() {
     const auto listed = client_.list_subjects({}, stop_);
     if (!listed) return listed.error();
     for (const api::SubjectSummary& it : listed->subjects) subjects_[it.name].exists = true;
+    for (const std::string& topic : command_.resources.retained_topics)
+        referenced_.insert({topic + "-key", topic + "-value"});
     for (const api::SchemaSpec& spec : specs_) {
         subjects_[spec.subject].declared = true;
         if (spec.compatibility) subjects_[spec.subject].level = spec.compatibility;

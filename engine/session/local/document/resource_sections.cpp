@@ -351,6 +351,29 @@ void write_connectors(const ClusterResources& resources, DocumentNode& root) {
     }
 }
 
+// ---- SQL
+
+void read_sql(const DocumentField& section, ClusterResources& resources) {
+    auto& scripts = resources.sql.emplace();
+    for (const DocumentField& item : section.items()) {
+        record_locations(resources, ResourceType::sql, std::to_string(scripts.size()), item, {});
+        api::SqlScriptSpec& script = scripts.emplace_back();
+        if (item.is(ValueKind::map)) {
+            item.expect_keys({"text"});
+            script.text = item["text"].text();
+        } else if (script.file = item.text(); !script.file.ends_with(".sql")) {
+            item.fail("a file that ends in .sql is expected here, or statements in the key text.");
+        }
+    }
+}
+
+void write_sql(const ClusterResources& resources, DocumentNode& root) {
+    if (!resources.sql) return;
+    DocumentNode& list = root.add("sql", ValueKind::list);
+    for (const api::SqlScriptSpec& script : *resources.sql)
+        if (!script.text.empty()) list.add({}, ValueKind::map).add("text", ValueKind::string, script.text);
+}
+
 struct ResourceSection {
     std::string_view key;
     ResourceType type;
@@ -363,7 +386,8 @@ constexpr ResourceSection resource_sections[] = {
     {"acls", ResourceType::acl, read_acls, write_acls},
     {"quotas", ResourceType::quota, read_quotas, write_quotas},
     {"schemas", ResourceType::schema, read_schemas, write_schemas},
-    {"connectors", ResourceType::connector, read_connectors, write_connectors}};
+    {"connectors", ResourceType::connector, read_connectors, write_connectors},
+    {"sql", ResourceType::sql, read_sql, write_sql}};
 
 } // namespace
 

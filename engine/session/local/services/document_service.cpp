@@ -47,6 +47,8 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     api::ApplyResources command;
     command.resources = std::exchange(resources_, {});
     if (const auto declared = std::exchange(command.resources.connectors, {})) connectors_.declare(*declared);
+    sql_.declare(command.resources);
+    command.resources.sql.reset();
     // The user may have added partitions or replicas since the last start, which must not prevent this one.
     command.tolerate_drift = true;
     const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {

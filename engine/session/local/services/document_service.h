@@ -5,13 +5,14 @@
 
 #include "api/commands/resource_commands.h"
 #include "session/local/services/declared_connector_service.h"
+#include "session/local/sql/declared_sql_service.h"
 
 namespace local {
 
 class DocumentService final : public ClusterService {
 public:
-    DocumentService(ClusterContext& cluster, DeclaredConnectorService& connectors)
-        : cluster_(cluster), connectors_(connectors) {}
+    DocumentService(ClusterContext& cluster, DeclaredConnectorService& connectors, DeclaredSqlService& sql)
+        : cluster_(cluster), connectors_(connectors), sql_(sql) {}
 
     void register_commands(router::CommandRouter& router) override;
     /// Reads and checks the document, so that an invalid one fails before any node starts.
@@ -22,6 +23,7 @@ public:
 private:
     ClusterContext& cluster_;
     DeclaredConnectorService& connectors_;
+    DeclaredSqlService& sql_;
     api::ClusterResources resources_; ///< Held from prepare() to apply().
 };
 

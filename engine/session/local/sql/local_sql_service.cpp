@@ -5,8 +5,9 @@
 
 namespace local {
 
-LocalSqlService::LocalSqlService(ClusterContext& cluster, const SchemaRegistryService& registry)
-    : cluster_(cluster), registry_(registry),
+LocalSqlService::LocalSqlService(ClusterContext& cluster, const SchemaRegistryService& registry,
+                                 DeclaredSqlService& declared)
+    : cluster_(cluster), registry_(registry), declared_(declared),
       client_(
           cluster.control, cluster.clock, cluster.responder, [this] { publish(); }, cluster.when_running()),
       servers_(cluster.control, cluster.responder,
@@ -119,6 +120,7 @@ void LocalSqlService::publish() {
         relay_.listen(row.url, row.other_urls, row.problem);
     else
         relay_.close();
+    declared_.amend(row);
     if (row == cluster_.row.sql) return;
     if (!row.problem.empty() && row.problem != cluster_.row.sql.problem)
         base::log::warn("cluster", "{}", row.problem);

@@ -5,13 +5,15 @@
 #include "session/local/connect/rest_relay.h"
 #include "session/local/connect/worker_access.h"
 #include "session/local/services/schema_registry_service.h"
+#include "session/local/sql/declared_sql_service.h"
 #include "session/sql_client/managed_servers.h"
 
 namespace local {
 
 class LocalSqlService final : public ClusterService {
 public:
-    LocalSqlService(ClusterContext& cluster, const SchemaRegistryService& registry);
+    LocalSqlService(ClusterContext& cluster, const SchemaRegistryService& registry,
+                    DeclaredSqlService& declared);
 
     void register_commands(router::CommandRouter& router) override;
     base::Result<> prepare() override;
@@ -30,6 +32,7 @@ private:
 
     ClusterContext& cluster_;
     const SchemaRegistryService& registry_;
+    DeclaredSqlService& declared_;
     const sql::ServerConfig user_config_ = sql::user_config(components::current_environment());
     std::optional<std::int32_t> choice_for_next_start_;
     bool active_ = false; ///< From start() until drain().

@@ -1,6 +1,7 @@
 #include "session/local/topology/document.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/sql_declarations.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/storage/disk/posix_disk.h"
@@ -56,6 +57,8 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
     }
     if (document.layout && document.resources.connectors && !document.resources.connectors->empty())
         document.layout->connect_workers = std::max(document.layout->connect_workers, 1);
+    if (document.layout && document.resources.sql && !document.resources.sql->empty())
+        document.layout->sql_servers = std::max(document.layout->sql_servers, 1);
     if (needs_layout && !document.layout)
         root["azs"].fail(
             "this key is missing. To start a cluster, the file needs a name, and azs or a preset "
@@ -127,6 +130,30 @@ Result<> load_schemas(const fs::path& document, api::ClusterResources& resources
     return validate_schemas(resources);
 }
 
+Result<> load_sql_scripts(const fs::path& document, api::ClusterResources& resources) {
+    constexpr std::size_t max_total_bytes = 4 << 20;
+    std::error_code error;
+    for (std::size_t i = 0, bytes = 0; i < resources.sql->size(); ++i) {
+        api::SqlScriptSpec& script = (*resources.sql)[i];
+        if (script.file.empty()) continue;
+        const auto invalid = [&](const std::string& why) {
+            return Error(ErrorCode::invalid_request,
+                         api::located_message(resources, api::ResourceType::sql, std::to_string(i), {}, why));
+        };
+        const auto file = resolve_named_file(document, script.file, "a SQL file");
+        if (!file) return invalid(file.error().detail);
+        if (file->extension() != ".sql" || !fs::is_regular_file(*file, error))
+            return invalid("a SQL file must be a regular file that ends in .sql.");
+        const auto text = read_document_text(*file);
+        if (!text) return invalid(text.error().detail);
+        script = {*text, file->string()};
+        bytes += text->size();
+        if (bytes > max_total_bytes) return invalid("the SQL files add up to more than 4 MiB.");
+    }
+    const auto declared = api::sql_declarations(resources);
+    return declared ? Result<>() : declared.error();
+}
+
 Result<std::string> resolve_seed(const fs::path& document, const std::string& seed) {
     const auto resolved = resolve_named_file(document, seed, "a seed");
     if (!resolved) return resolved.error();
@@ -156,6 +183,8 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     api::ClusterResources& resources = document->resources;
     if (resources.schemas)
         if (const auto loaded = load_schemas(path, resources); !loaded) return loaded.error();
+    if (resources.sql)
+        if (const auto loaded = load_sql_scripts(path, resources); !loaded) return loaded.error();
     std::map<std::string, std::string> seeds; // Many topics may share one file.
     if (resources.topics)
         for (api::TopicSpec& topic : *resources.topics) {

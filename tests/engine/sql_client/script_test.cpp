@@ -1,0 +1,175 @@
+#ifndef Q_MOC_RUN
+#include "api/analysis/resource_diff.h"
+#include "api/analysis/sql_completion.h"
+#include "api/analysis/sql_settings.h"
+#include "session/sql_client/script_plan.h"
+
+#include <random>
+#endif
+#include "support/test_program.h"
+
+namespace {
+
+sql_client::ServerState shop_state() {
+    sql_client::ServerState state;
+    state.catalog.sources = {{.name = "BIG",
+                              .topic = "BIG",
+                              .columns = {{"N"}},
+                              .statement = "CREATE STREAM big AS SELECT n FROM web EMIT CHANGES;"},
+                             {.name = "WEB",
+                              .topic = "web",
+                              .columns = {{"N"}, {"note"}},
+                              .statement = "CREATE STREAM web WITH (KAFKA_TOPIC='web');"}};
+    state.catalog.queries = {{"INSERTQUERY_2", "INSERT INTO big SELECT 1 FROM web;"}};
+    return state;
+}
+
+const std::string shop_script =
+    "define t = 'web'; create stream if not exists `WEB` with (kafka_topic = '${t}');\n"
+    "create stream BIG as -- all\n select N from WEB; insert into big select 1 from web;\n";
+
+base::Result<sql_client::Declarations> declarations_of(const std::string& script) {
+    return api::sql_declarations({.sql = std::vector<api::SqlScriptSpec>{{script, "a.sql"}}});
+}
+
+/// Each step is a sign, and its note or else its statement.
+QByteArray planned(const sql_client::ServerState& state, const std::string& script, bool prune = false) {
+    std::string text;
+    for (const auto& step : sql_client::plan_scripts(state, declarations_of(script).value(), prune))
+        text += "+~-?!"[static_cast<int>(step.change.action)] +
+                (step.change.note.empty() ? step.command.statement : step.change.note);
+    return QByteArray::fromStdString(text);
+}
+
+/// The cursor is at the |.
+QByteArray completed(std::string script) {
+    const std::size_t cursor = script.find('|');
+    QByteArrayList texts;
+    for (const auto& it :
+         api::complete_sql(script.erase(cursor, 1), cursor, shop_state().catalog, {"a-b"}).candidates)
+        texts << it.text.c_str();
+    return texts.join(' ');
+}
+
+} // namespace
+
+class SqlScriptTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void semicolons_in_quotes_and_comments_do_not_split() {
+        const auto parts = api::split_sql(";-- a;\nSELECT 'é'';', `;` /*;*/; SHOW\n x -- end");
+        QCOMPARE(parts.size(), 2U);
+        QVERIFY(parts[0].terminated && !parts[1].terminated);
+        QCOMPARE(parts[1].text, "SHOW\n x");
+        QVERIFY(parts[1].position_of({"", 1, 3}) == (api::SqlPosition{2, 29}));
+        QVERIFY(parts[1].position_of({"", 2, 2}) == (api::SqlPosition{3, 2}));
+        QCOMPARE(api::split_sql("A; /* B;").size(), 2U);
+    }
+
+    void only_known_reading_statements_count_as_harmless() {
+        QVERIFY(!api::sql_may_write("/* drop */ select 1 from a; list streams; print t; set 'a'='b'"));
+        for (const char* text :
+             {"show streams; drop stream a", "pause all", "${x}", "`SHOW`", "insert into a"})
+            QVERIFY2(api::sql_may_write(text), text);
+        QVERIFY(!api::ExpandedSql::of("SHOW ${x};", {{"x", "STREAMS; DROP STREAM a"}}));
+        QVERIFY(!api::ExpandedSql::of("/* ${x} */ SHOW STREAMS;", {{"x", "*/ DROP STREAM a; --"}}));
+    }
+
+    void names_survive_quoting() {
+        QCOMPARE(api::quote_sql_name("2ND_TRY"), "2ND_TRY");
+        for (const char* name : {"lower", "A B", "A`B", "IF", "12", "É"})
+            QCOMPARE(api::sql_target("drop table if exists " + api::quote_sql_name(name)), name);
+    }
+
+    void completion_follows_the_clause_and_the_alias() {
+        QCOMPARE(completed("show tables; sel|"), "SELECT");
+        QCOMPARE(completed("select * from |"), "BIG WEB");
+        QCOMPARE(completed("select w.| from big b join web as w"), "N `note`");
+        QCOMPARE(completed("select * from web; select no| from big"), "NOT");
+        QCOMPARE(completed("terminate i|"), "INSERTQUERY_2");
+        QCOMPARE(completed("print 'a-|"), "'a-b'");
+        QCOMPARE(completed("select 'n|"), "");
+    }
+
+    void random_text_splits_into_parts_that_do_not_split_again() {
+        const char* pieces[] = {"'",
+                                "`",
+                                ";",
+                                "--",
+                                "/*",
+                                "*/",
+                                "\n",
+                                "${x}",
+                                "${",
+                                "1e",
+                                ".",
+                                "\xC3",
+                                "\xEF\xBB\xBF",
+                                "set ",
+                                "create stream "};
+        std::mt19937 random(1);
+        for (int round = 0; round < 1000; ++round) {
+            std::string text;
+            for (int i = 0; i < 6; ++i) text += pieces[random() % std::size(pieces)];
+            for (const api::SqlStatement& part : api::split_sql(text)) {
+                QCOMPARE(api::sql_offset_at(text, part.start), part.offset);
+                QVERIFY(api::split_sql(part.text).size() <= 1);
+            }
+            QVERIFY(api::complete_sql(text, 3, {}).offset <= 3);
+            const auto declared = declarations_of(text);
+            QVERIFY(declared || declared.error().detail.starts_with("a.sql:"));
+        }
+    }
+
+    void another_spelling_and_a_dump_plan_nothing() {
+        QCOMPARE(planned(shop_state(), shop_script, true), "");
+        std::string dump;
+        for (const auto& script : sql_client::scripts_of(shop_state())) dump += script.text;
+        QVERIFY(dump.starts_with("CREATE STREAM web"));
+        QCOMPARE(planned(shop_state(), dump, true), "");
+        QCOMPARE(planned({}, dump).count('+'), 3);
+    }
+
+    void a_changed_statement_is_reported_and_never_runs_beside_the_old_one() {
+        auto state = shop_state();
+        const std::string replace = "CREATE OR REPLACE STREAM big AS SELECT 2 FROM web;";
+        const std::string insert = "INSERT INTO big SELECT 2 FROM web;";
+        const QByteArray steps = planned(state, replace + '\n' + insert);
+        QVERIFY(steps.startsWith('~' + replace + "!a.sql:2:1: ") &&
+                steps.endsWith("TERMINATE INSERTQUERY_2;"));
+        QCOMPARE(planned(state, insert + shop_script).toStdString(), '+' + insert);
+        state.catalog.rewrites_statements = true;
+        QCOMPARE(planned(state, replace + insert), "");
+    }
+
+    void rows_continue_after_those_that_were_written() {
+        auto state = shop_state();
+        const std::string script = shop_script + "INSERT INTO web VALUES (1); INSERT INTO web VALUES (2);";
+        state.record_counts["web"] = 1;
+        QCOMPARE(planned(state, script), "+INSERT INTO web VALUES (2);");
+        state.record_counts["web"] = 2;
+        QCOMPARE(planned(state, script), "");
+    }
+
+    void pruning_drops_readers_first_and_spares_inputs_and_topics() {
+        QCOMPARE(planned(shop_state(), "", true),
+                 "-TERMINATE INSERTQUERY_2;-DROP STREAM BIG;-DROP STREAM WEB;");
+        QVERIFY(!planned(shop_state(), "CREATE STREAM c AS SELECT * FROM big;", true).contains("DROP"));
+        using Topics = std::vector<api::TopicSpec>;
+        const auto changes = api::plan_changes({Topics{{"BIG"}, {"old"}}},
+                                               {.topics = Topics(), .retained_topics = {"BIG"}}, true);
+        QVERIFY(changes.size() == 1 && changes[0].name == "old");
+    }
+
+    void a_document_cannot_drop_or_grow_without_limit() {
+        QVERIFY(declarations_of("\n DROP STREAM a DELETE TOPIC;").error().detail.starts_with("a.sql:2:2: "));
+        QVERIFY(!declarations_of("CREATE STREAM a; CREATE TABLE A;"));
+        std::string doubling = "DEFINE x = 'x';";
+        for (int i = 0; i < 60; ++i) doubling += "DEFINE x = '${x}${x}';";
+        QVERIFY(!declarations_of(doubling));
+    }
+};
+
+RIPARIUM_TEST(SqlScriptTest)
+#include "script_test.moc"
