@@ -8,6 +8,9 @@ pkg_check_modules(ISAL REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET GLOBAL rdkafka++ rdkafka)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
+pkg_check_modules(READLINE REQUIRED IMPORTED_TARGET GLOBAL readline)
+# Its feature macros would not match the precompiled headers.
+set_property(TARGET PkgConfig::READLINE PROPERTY INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-cpp)
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 string(REPLACE "0.0.0" "" RE2_VERSION "${RE2_VERSION}") # older releases do not state their version
@@ -22,7 +25,7 @@ set(RIPARIUM_ENGINE_LIBRARIES "Boost|${Boost_VERSION}|BSL-1.0" "OpenSSL|${OPENSS
     "ISA-L|${ISAL_VERSION}|BSD-3-Clause" "zlib|${ZLIB_VERSION_STRING}|Zlib" "LZ4|${LZ4_VERSION}|BSD-2-Clause"
     "Snappy|${Snappy_VERSION}|BSD-3-Clause" "Zstandard|${ZSTD_VERSION}|BSD-3-Clause" "yaml-cpp|${YAML_VERSION}|MIT"
     "RE2|${RE2_VERSION}|BSD-3-Clause" "libcurl|${CURL_VERSION_STRING}|curl" "libarchive|${ARCHIVE_VERSION}|BSD-2-Clause"
-    "Protocol Buffers|${PROTOBUF_VERSION}|BSD-3-Clause" PARENT_SCOPE)
+    "Protocol Buffers|${PROTOBUF_VERSION}|BSD-3-Clause" "GNU Readline|${READLINE_VERSION}|GPL-3.0-or-later" PARENT_SCOPE)
 
 add_library(riparium_asio INTERFACE)
 target_compile_definitions(riparium_asio INTERFACE BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)

@@ -3,6 +3,7 @@
 #include "api/commands/context_commands.h"
 #include "api/commands/resource_commands.h"
 #include "api/commands/session_commands.h"
+#include "api/commands/sql_commands.h"
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
@@ -106,6 +107,9 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                                                           const std::function<void()>& on_update) {
     if (!session_) return base::Error(kafka::ErrorCode::broker_not_available, "The session is closed.");
     if (context_ && external::may_change_cluster(command)) {
+        // The SQL shell can be open for hours, and the context may have become read-only meanwhile.
+        if (command.is<api::ExecuteSql>() && !context_->name.empty())
+            if (const auto saved = find_context(context_->name)) context_->read_only |= saved->read_only;
         if (const auto writable = check_writable(*context_); !writable) return writable.error();
         if (call_) announce_context(*call_);
     }
@@ -118,6 +122,8 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                 return base::Error(failure->code, failure->detail);
             return std::move(response.body);
         }
+        if (is_interrupted_ && is_interrupted_())
+            return base::Error(kafka::ErrorCode::operation_not_attempted, "Interrupted.");
         if (timeout_ && std::chrono::steady_clock::now() - start > *timeout_)
             return base::Error(kafka::ErrorCode::request_timed_out, "The cluster did not respond in time.");
         // The window or another command may make the context read-only meanwhile.

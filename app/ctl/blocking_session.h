@@ -66,6 +66,8 @@ public:
     std::vector<api::Event> take_events(bool wait);
     /// Sleeps between polls in --follow mode.
     void pause();
+    /// While `condition` is true, a request fails instead of waiting. Its command still runs.
+    void interrupt_when(std::function<bool()> condition) { is_interrupted_ = std::move(condition); }
 
 private:
     void open(const ClusterSelection& selection, Rows rows, Monitoring monitoring);
@@ -85,6 +87,7 @@ private:
     bool adds_hints_ = false; ///< True if errors come from Kafka's protocol and need a hint.
     int exit_code_ = exit_failed;
     std::optional<std::chrono::milliseconds> timeout_;
+    std::function<bool()> is_interrupted_;
     api::RowStore rows_;
     std::vector<api::Event> events_;
     std::unique_ptr<api::Session> session_; ///< Declared last, because its thread uses the members above.

@@ -20,11 +20,6 @@ using kafka::ErrorCode;
 
 namespace {
 
-std::size_t width_of(std::string_view text) {
-    return static_cast<std::size_t>(
-        std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
-}
-
 bool is_numeric_cell(const std::string& cell) {
     return !cell.empty() && cell.find_first_not_of("0123456789.+-") == std::string::npos;
 }
@@ -106,6 +101,11 @@ void restore_echo_and_exit(int signal) {
 }
 
 } // namespace
+
+std::size_t width_of(std::string_view text) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
+}
 
 std::string printable_lines(std::string_view text) {
     std::string out;

@@ -10,6 +10,9 @@
 
 namespace ctl {
 
+/// Counts the code points of UTF-8.
+std::size_t width_of(std::string_view text);
+
 /// A text table with auto-sized columns. Numeric columns are right-aligned.
 class Table {
 public:

@@ -25,6 +25,7 @@ constexpr std::array kinds{
     ValueKind{"ID,ID,ID", "comma-separated broker IDs, e.g. 1,2,3", Completion::nothing},
     ValueKind{"PARTITION", "the number of a partition", Completion::nothing},
     ValueKind{"CONNECTOR", "the name of a connector", Completion::nothing},
+    ValueKind{"QUERY-ID", "an ID from SHOW QUERIES", Completion::nothing},
     ValueKind{"SUBJECT", "the name of a subject", Completion::nothing},
     ValueKind{"TOPIC", "the name of a topic", Completion::topics},
     ValueKind{"TOPIC[:PARTITIONS]", "the name of a topic", Completion::topics},

@@ -74,6 +74,7 @@ Commands quota_commands();
 Commands run_commands();
 Commands schema_commands();
 Commands connect_worker_commands();
+Commands sql_commands();
 Commands sql_server_commands();
 Commands serve_commands();
 Commands topic_commands();

@@ -1,5 +1,6 @@
 #include "app/ctl/connectors/connector_input.h"
 
+#include "app/ctl/input_file.h"
 #include "app/ctl/quantities.h"
 #include "base/json_members.h"
 #include "base/text.h"
@@ -7,7 +8,6 @@
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
-#include <fstream>
 #include <iostream>
 
 namespace ctl {
@@ -19,17 +19,8 @@ base::Error connector_file_error(const std::string& path, std::string_view probl
 }
 
 base::Result<std::string> read_connector_text(const std::string& path) {
-    constexpr std::size_t max_bytes = 1 << 20; // The size of a record in Connect's config topic.
-    std::ifstream file;
-    if (path != "-") file.open(path, std::ios::binary);
-    std::istream& in = path == "-" ? std::cin : file;
-    std::string text(max_bytes + 1, '\0');
-    in.read(text.data(), std::ssize(text));
-    if (!in.eof())
-        return connector_file_error(path, in ? "it is larger than 1 MiB."
-                                             : "it is missing or not a readable file.");
-    text.resize(static_cast<std::size_t>(in.gcount()));
-    return text;
+    const auto text = read_input_file(path, 1); // The size of a record in Connect's config topic.
+    return text ? text : connector_file_error(path, text.error().detail);
 }
 
 base::Result<base::JsonObject> parse_connector_json(const std::string& path, std::string_view text) {

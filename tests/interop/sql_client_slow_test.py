@@ -1,0 +1,184 @@
+#!/usr/bin/env python3
+"""`ripariumctl sql`, its shell, and the SQL statements of cluster files, with a real SQL server."""
+import fcntl
+import json
+import os
+import pathlib
+import select
+import subprocess
+import termios
+import unittest
+
+import streaming_sql
+from server import CTL, Folder, Server
+from streaming_sql import TIMEOUT_SECONDS
+
+SCRIPT = """DEFINE least = '100';
+CREATE TYPE money AS DECIMAL(22, 2);
+CREATE STREAM orders (id INT KEY, amount money, note STRING) WITH (KAFKA_TOPIC = 'orders', VALUE_FORMAT = 'JSON');
+INSERT INTO orders VALUES (1, 12345678901234567890.10, 'a,"b"');
+INSERT INTO orders (id, amount) VALUES (2, 5);
+CREATE STREAM large AS SELECT * FROM orders WHERE amount > ${least};
+"""
+DOCUMENT = """name: shop
+preset: single
+topics:
+  - {name: orders, partitions: 1}
+sql:
+  - shop.sql
+  - text: INSERT INTO large SELECT * FROM orders WHERE id = 2
+"""
+
+
+def setUpModule():
+    os.environ['XDG_CACHE_HOME'] = streaming_sql.install()
+    Server.ready_seconds = TIMEOUT_SECONDS
+
+
+def write_document(folder, script=SCRIPT):
+    pathlib.Path(folder, 'shop.sql').write_text(script)
+    pathlib.Path(folder, 'shop.yaml').write_text(DOCUMENT)
+    return f'{folder}/shop.yaml'
+
+
+def ctl(*arguments, code=0, stdin=''):
+    result = subprocess.run([CTL, *arguments], input=stdin, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
+    assert result.returncode == code, result
+    return result
+
+
+def rows(statement):
+    return [json.loads(line) for line in ctl('sql', '-o', 'json', '-e', statement).stdout.splitlines()]
+
+
+class Shell:
+    """The shell on a pseudo-terminal."""
+
+    def __init__(self, test):
+        self.terminal, other = os.openpty()
+        self.process = subprocess.Popen([CTL, 'sql'], stdin=other, stdout=other, stderr=other, start_new_session=True,
+                                        env={**os.environ, 'TERM': 'xterm', 'INPUTRC': os.devnull},
+                                        preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
+        os.close(other)
+        test.addCleanup(os.close, self.terminal)
+        test.addCleanup(self.process.kill)
+        self.type('')
+
+    def type(self, keys, until='\x1b[?2004hsql> '):
+        """Returns the output up to `until`, which by default is a new prompt."""
+        os.write(self.terminal, keys.encode())
+        output = b''
+        while not output.endswith(until.encode()):
+            assert select.select([self.terminal], [], [], TIMEOUT_SECONDS)[0], output
+            output += os.read(self.terminal, 1)
+        return output.decode()
+
+    def leave(self, keys):
+        os.write(self.terminal, keys.encode())
+        return self.process.wait(TIMEOUT_SECONDS)
+
+
+class SqlCommand(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = cls.enterClassContext(Folder())
+        cls.document = write_document(cls.folder)
+        cls.server = cls.enterClassContext(Server(cls.document))
+        assert 'sql_problem' not in cls.server.ready, cls.server.ready
+
+    def test_output_formats_keep_digits_and_quote_values(self):
+        self.assertEqual(ctl('sql', '-o', 'csv', stdin='SELECT * FROM orders;').stdout,
+                         'ID,AMOUNT,NOTE\n1,12345678901234567890.10,"a,""b"""\n2,5.00,\n')
+        self.assertEqual(ctl('sql', '-o', 'json', '--from-beginning', '--define', 'c=amount', '-e',
+                             'SELECT ${c} FROM orders EMIT CHANGES LIMIT 1').stdout, '{"AMOUNT":12345678901234567890.10}\n')
+        self.assertEqual(ctl('sql', '-e', "SELECT '\x1b[2J' AS x FROM orders LIMIT 1").stdout, 'X\n?[2J\n')
+        self.assertRegex(ctl('sql', '-e', 'DESCRIBE orders').stdout, r'(?s)Topic: orders.*AMOUNT +DECIMAL\(22, 2\)')
+        self.assertEqual(len(rows("PRINT 'orders' FROM BEGINNING LIMIT 2")), 2)
+
+    def test_a_script_stops_at_its_first_error_and_shows_the_place(self):
+        file = pathlib.Path(self.folder, 'bad.sql')
+        file.write_text("DEFINE c = 'amount';\n\n  SELECT ${c}, amont FROM orders;\nSHOW STREAMS;")
+        result = ctl('sql', '-e', f"RUN SCRIPT '{file}'", code=1)
+        self.assertEqual(result.stdout, '')
+        self.assertRegex(result.stderr, r'bad.sql:3:16: error: .*\n.*amont.*\n {17}\^\nCorrected statement:')
+        file.write_text(f"RUN SCRIPT '{file}';")
+        self.assertIn('nested too deeply', ctl('sql', '-f', file, code=1).stderr)
+
+    def test_the_shell_completes_interrupts_and_remembers(self):
+        shell = Shell(self)
+        self.assertIn('RUN SCRIPT', shell.type('help\n'))
+        shell.type('SELECT * FROM orders EMIT CHANGES;\n', until='--from-beginning')
+        shell.type('\x03')
+        shell.type('unfinished\n', until='-> ')
+        shell.type('\x03')
+        self.assertIn('error', shell.type('nonsense;\n'))
+        shell.type('sel\tamo\t\n', until='-> ')
+        self.assertIn('5.00', shell.type('FROM ord\t;\n'))
+        shell.type("DEFINE password = 'hunter2';\n")
+        self.assertEqual(shell.leave('exit\n'), 0)
+        history = pathlib.Path(os.environ['XDG_STATE_HOME'], 'riparium/sql_history')
+        self.assertEqual(history.stat().st_mode & 0o777, 0o600)
+        self.assertNotIn('hunter2', history.read_text())
+        shell = Shell(self)
+        self.assertIn('5.00', shell.type('\x10\n'))
+        self.assertEqual(shell.leave('\x04'), 0)
+
+    def test_a_query_is_diagnosed_and_a_stream_is_inferred(self):
+        ctl('sql', '--from-beginning', '-e', 'SELECT * FROM large EMIT CHANGES LIMIT 2')
+        query = next(it['ID'] for it in rows('SHOW QUERIES') if it['ID'].startswith('INSERT'))
+        self.assertIn('FILTERED: 1 row', ctl('sql', 'diagnose', query).stdout)
+        self.assertEqual(json.loads(ctl('sql', 'diagnose', query, '-o', 'json').stdout)['inputs'][0]['end_offset'], 2)
+        ctl('topic', 'create', 'clicks')
+        ctl('produce', 'clicks', stdin='{"page":"home"}\n')
+        ctl('sql', stdin=ctl('sql', 'infer', 'clicks').stdout)
+        self.assertEqual(rows('SELECT page FROM clicks; DROP STREAM clicks DELETE TOPIC'), [{'PAGE': 'home'}])
+
+    def test_contexts_protect_a_named_server(self):
+        ctl('context', 'add', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--read-only', '--production')
+        self.addCleanup(ctl, 'context', 'remove', 'live', '--yes')
+        sql = ('sql', '--context', 'live', '-e')
+        self.assertIn('5.00', ctl(*sql, 'SELECT * FROM orders').stdout)
+        self.assertIn('read-only', ctl(*sql, 'INSERT INTO orders (id) VALUES (3)', code=1).stderr)
+        self.assertIn('No changes', ctl('apply', '--context', 'live', '-f', self.document).stdout)
+        ctl('context', 'set', 'live', '--read-write')
+        self.assertIn('--confirm GONE', ctl(*sql, 'DROP STREAM IF EXISTS ${s}', '--define', 's=gone', code=1).stderr)
+        ctl(*sql, 'DROP STREAM IF EXISTS gone', '--confirm', 'GONE')
+
+
+class SqlDocuments(unittest.TestCase):
+    def test_restarts_and_applies_repeat_nothing(self):
+        folder = self.enterContext(Folder())
+        document = write_document(folder, SCRIPT.replace('(2, 5)', '(2, 5 5)'))
+        with Server(document) as server:
+            self.assertIn('shop.sql:5:', server.ready['sql_problem'])
+        write_document(folder)
+        with Server(document) as server:
+            self.assertNotIn('sql_problem', server.ready)
+        with Server(document):
+            self.assertIn('No changes', ctl('apply', '-f', document, '--prune').stdout)
+            self.assertEqual(len(rows('SHOW QUERIES')), 2)
+            self.assertEqual(rows('SELECT id FROM orders'), [{'ID': 1}, {'ID': 2}])
+            changed = SCRIPT.replace("'100'", "'200'")
+            self.assertIn('shop.sql:6:1: LARGE exists', ctl('apply', '-f', write_document(folder, changed), code=1).stderr)
+            write_document(folder, changed.replace('STREAM large', 'OR REPLACE STREAM large'))
+            self.assertIn('~ sql LARGE', ctl('apply', '-f', document).stdout)
+            dump = pathlib.Path(folder, 'dump.yaml')
+            dump.write_text(ctl('dump').stdout)
+            self.assertIn('No changes', ctl('apply', '-f', dump).stdout)
+            empty = pathlib.Path(folder, 'empty.yaml')
+            empty.write_text('topics: []\nsql: []\n')
+            ctl('apply', '-f', empty, '--prune')
+            self.assertEqual(rows('SHOW STREAMS'), [])
+            self.assertIn('LARGE', ctl('topic', 'list').stdout)
+        self.assertIn('amount > 200', ctl('run', '-f', dump, '--', CTL, 'sql', '-e', 'SHOW QUERIES').stdout)
+
+    def test_a_sql_file_outside_the_folder_is_refused(self):
+        folder, other = self.enterContext(Folder()), self.enterContext(Folder())
+        document = write_document(folder)
+        os.rename(f'{folder}/shop.sql', f'{other}/shop.sql')
+        os.symlink(f'{other}/shop.sql', f'{folder}/shop.sql')
+        self.assertIn('sql[0]: a SQL file must be in', ctl('document', 'validate', document, code=1).stderr)
+
+
+if __name__ == '__main__':
+    unittest.main()
