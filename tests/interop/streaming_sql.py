@@ -44,7 +44,6 @@ def eventually(probe, expected):
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while (found := probe()) != expected:
         assert time.monotonic() < deadline, f'expected {expected}, but found {found}'
-        time.sleep(0.2)
 
 
 class QueryResult(contextlib.AbstractContextManager):
