@@ -6690,7 +6690,7 @@ Bảng cho biết những việc còn lại.</translation>
     </message>
     <message>
         <source>SQL push query</source>
-        <translation type="unfinished"></translation>
+        <translation>Truy vấn push SQL</translation>
     </message>
     <message>
         <source>Data flow graph</source>
