@@ -121,6 +121,12 @@
   <build>
     <directory>${repository.root}/build/java/sql</directory>
     <testSourceDirectory>${repository.root}/tests/java/sql</testSourceDirectory>
+    <testResources>
+      <testResource>
+        <directory>${repository.root}/tests/java/sql</directory>
+        <excludes><exclude>**/*.java</exclude></excludes>
+      </testResource>
+    </testResources>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
