@@ -7,6 +7,7 @@
     sh example: LANGUAGE  Runs the example in that language (guide_examples_test.py).
     sh not-run: REASON    Is not run. Its ripariumctl commands and options must still exist.
     text output           Each line must appear in the previous block's output, if that block ran. "..." matches any text.
+    sql                   Statements that sql_guide_slow_test.py runs.
     python, java, go, js  An example that guide_examples_test.py compiles and runs.
 
 Any other block is an error, so a command cannot be added without being tested.
@@ -19,7 +20,7 @@ from server import ROOT
 FOLDER = ROOT / 'resources/guide'
 PAGES = [ROOT / 'README.md', *sorted(FOLDER.glob('*.md'))]
 EXAMPLE_LANGUAGES = ('python', 'java', 'go', 'js')
-KINDS = ('sh', 'sh background', 'sh interrupt', 'sh window', 'sh example', 'sh not-run', 'text output', *EXAMPLE_LANGUAGES)
+KINDS = ('sh', 'sh background', 'sh interrupt', 'sh window', 'sh example', 'sh not-run', 'text output', 'sql', *EXAMPLE_LANGUAGES)
 
 Block = collections.namedtuple('Block', 'kind argument code heading line')
 
