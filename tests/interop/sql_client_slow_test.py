@@ -134,7 +134,7 @@ class SqlCommand(unittest.TestCase):
         self.assertEqual(rows('SELECT page FROM clicks; DROP STREAM clicks DELETE TOPIC'), [{'PAGE': 'home'}])
 
     def test_contexts_protect_a_named_server(self):
-        ctl('context', 'add', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--read-only', '--production')
+        ctl('context', 'add', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--production')
         self.addCleanup(ctl, 'context', 'remove', 'live', '--yes')
         sql = ('sql', '--context', 'live', '-e')
         self.assertIn('5.00', ctl(*sql, 'SELECT * FROM orders').stdout)
