@@ -85,7 +85,7 @@ class Spellings(CtlTest):
             self.assertTrue(examples, section)
             for example in examples:
                 args = example.split(' -- ')[0].rstrip(') ').split()
-                args += ['x'] if args[-1] in ('--where', '--format', '--topic') else []
+                args += ['x'] if args[-1] in ('--where', '--format', '--topic', '-e') else []
                 self.assertIn('unknown option --the-end', self.ctl('', *args, '--the-end', code=2).stderr, example)
 
     def test_help_shows_short_flags(self):
