@@ -28,12 +28,21 @@ class StreamingSql(unittest.TestCase):
             self.assertEqual(cluster.rows(f"{select} sensor_id = 'boiler';"), expected)
             self.assertIn('85.5', cluster.ctl('sql', '-e', 'SELECT * FROM per_sensor;'))
 
+            self.check_that_mistakes_are_explained(cluster)
+
             self.assertIn(f'streaming SQL  {cluster.url}  running', cluster.ctl('status'))
             self.assertIn('SQL server is ready', cluster.ctl('sql', 'logs', '--tail', '2000'))
             self.assertNotIn('_confluent-ksql', cluster.ctl('topic', 'list'))
             folder = cluster.server_folder()
             self.assertTrue(list(folder.glob('tmp/librocksdb*')))
         self.assertFalse(folder.exists())
+
+    def check_that_mistakes_are_explained(self, cluster):
+        refusal = cluster.rest('/ksql', {'ksql': "SET 'auto.offset.rest' = 'earliest';"})
+        self.assertIn("SET 'auto.offset.reset' = 'earliest'", refusal['correctedStatement'])
+        cluster.execute("CREATE STREAM numbers (n INT) WITH (KAFKA_TOPIC = 'sensor-data', VALUE_FORMAT = 'KAFKA');")
+        with cluster.query('SELECT * FROM numbers;') as result:
+            self.assertIn('UNREADABLE_RECORD: 2', result.read_element()['finalMessage'])
 
 
 if __name__ == '__main__':

@@ -139,6 +139,9 @@ int StatementRunner::print_cursor(const api::SqlResultResponse& result, const Pl
             if (print(printer.text(fetched->rows)) != 0) return exit_failed;
         }
         if (fetched->error) return place.fail(*fetched->error);
+        // The first line only says that the query ended. Further lines report skipped records.
+        if (const auto line_end = fetched->message.find('\n'); line_end != std::string::npos)
+            print_sql_note(fetched->message.substr(line_end + 1));
         if (fetched->finished) return 0;
         if (Clock::now() < hint_time) continue;
         hint_time = Clock::time_point::max();

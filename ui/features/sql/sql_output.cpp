@@ -129,12 +129,13 @@ void SqlOutput::startResult(const api::SqlStatement& statement, const api::SqlRe
 }
 
 void SqlOutput::onFinished(const QString& message, bool failed) {
-    endMessage_ = failed ? tr("Failed") : message;
-    if (failed) messages_->appendPlainText(message + u'\n');
+    endMessage_ = failed ? tr("Failed") : message.simplified();
+    const QString skippedRecords = failed ? QString() : message.section(u'\n', 1);
+    if (failed || !skippedRecords.isEmpty()) messages_->appendPlainText(message + u'\n');
     if (diagnosedId_ == pushQueryId_) diagnose({});
     pushQueryId_.clear();
     placeholderPoller_->restart();
-    placeholder_->showNote(tr("No rows"), {});
+    placeholder_->showNote(tr("No rows"), skippedRecords.left(600));
     refresh();
 }
 

@@ -5,10 +5,12 @@ import io.riparium.sql.runtime.SqlEngine;
 import io.riparium.sql.runtime.common.Json;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.config.PropertyPolicy;
+import io.riparium.sql.syntax.Name;
 import io.riparium.sql.syntax.ParsedStatement;
 import io.riparium.sql.syntax.Parser;
 import io.riparium.sql.syntax.Script;
 import io.riparium.sql.syntax.SqlException;
+import io.riparium.sql.syntax.SqlFormatter;
 import io.riparium.sql.syntax.Statement;
 import io.riparium.sql.syntax.StatementText;
 import java.util.List;
@@ -59,6 +61,7 @@ final class RequestSession {
     boolean apply(Statement statement) {
         if (statement instanceof Statement.SetProperty set) {
             try {
+                requireCorrectSpelling(set.name());
                 setProperty(set.name().value(), set.value());
             } catch (ServerException e) {
                 throw new SqlException(set.name().position(), e.getMessage());
@@ -82,6 +85,15 @@ final class RequestSession {
         if (entries.size() > MAX_ENTRIES || valueOrNull != null && valueOrNull.length() > MAX_VALUE_LENGTH) {
             throw ServerException.badRequest("A request may have at most " + MAX_ENTRIES + " properties and as many variables, "
                     + "each of at most " + MAX_VALUE_LENGTH + " characters.");
+        }
+    }
+
+    private static void requireCorrectSpelling(Name property) {
+        String correct = PropertyPolicy.correctSpelling(property.value());
+        if (correct != null) {
+            String quoted = SqlFormatter.string(correct);
+            throw new SqlException(property.position(), "Unknown property. Did you mean " + quoted + "?",
+                    property.position().replacedBy(quoted));
         }
     }
 }

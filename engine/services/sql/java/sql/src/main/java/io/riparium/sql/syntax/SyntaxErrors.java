@@ -116,6 +116,7 @@ final class SyntaxErrors {
             case "CROSS", "NATURAL", "USING" -> keyword + " is not supported. Write JOIN ... ON a.column = b.column.";
             case "ILIKE" -> "ILIKE is not supported. Write LCASE(value) LIKE 'pattern'.";
             case "OFFSET" -> "OFFSET is not supported. Filter on ROWOFFSET or ROWTIME in WHERE.";
+            case "ASSERT" -> "ASSERT is not supported. Use SHOW TOPICS or DESCRIBE.";
             case "RUN" -> "The server does not read files. Run the script with ripariumctl sql -f FILE.";
             case "::" -> ":: is not an operator. Write CAST(value AS type).";
             case "\u2018", "\u2019", "\u201C", "\u201D" ->

@@ -1,6 +1,7 @@
 package io.riparium.sql.runtime.config;
 
 import io.riparium.sql.runtime.common.ServerException;
+import io.riparium.sql.syntax.Spelling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -64,6 +65,13 @@ public final class PropertyPolicy {
             valid.put(canonical, text);
         });
         return valid;
+    }
+
+    /** Returns the property of Kafka that an unknown name closely resembles, or null. Other unknown names are allowed. */
+    public static String correctSpelling(String name) {
+        String key = withoutClientPrefix(canonicalName(name));
+        String closest = Spelling.closest(key, Definitions.ALL.stream().flatMap(all -> all.keySet().stream()).toList());
+        return closest == null || closest.equals(key) ? null : name.replace(key, closest);
     }
 
     /** Hides secrets, including those in a URL. */

@@ -73,6 +73,11 @@ final class QueryOutput {
         result.complete(COMPLETED);
     }
 
+    /** The note, unless it is empty, follows the first line of the final message. */
+    void complete(String note) {
+        result.complete(note.isEmpty() ? COMPLETED : COMPLETED + "\n" + note);
+    }
+
     void fail(Throwable error) {
         result.completeExceptionally(error);
     }

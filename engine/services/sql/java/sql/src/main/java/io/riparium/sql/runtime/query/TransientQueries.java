@@ -14,6 +14,7 @@ import io.riparium.sql.runtime.config.ServerConfig;
 import io.riparium.sql.syntax.Spelling;
 import io.riparium.sql.syntax.SqlException;
 import io.riparium.sql.syntax.Statement;
+import io.riparium.sql.topology.DropReason;
 import io.riparium.sql.topology.QueryDiagnostics;
 import io.riparium.sql.topology.StreamReader;
 import io.riparium.sql.types.Column;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** Runs push queries, pull queries and PRINT, each on the thread of its request. Thread-safe. */
 public final class TransientQueries {
@@ -134,13 +136,23 @@ public final class TransientQueries {
     }
 
     private void readStream(QueryRequest request, PullPlan plan, QueryOutput output) {
-        StreamReader reader = new StreamReader(plan, context.serdes(), new QueryDiagnostics(output.queryId()));
+        QueryDiagnostics diagnostics = new QueryDiagnostics(output.queryId());
+        StreamReader reader = new StreamReader(plan, context.serdes(), diagnostics);
         String topic = plan.source().topic().name();
         try (TopicScanner scanner = new TopicScanner(context.cluster(), topic, output.queryId(), request.properties())) {
             output.open();
             scanner.readToEnd(output::isDone, record -> reader.read(record, row -> output.emit(row, false)));
-            finish(output);
+            output.complete(skippedRecords(diagnostics));
+            output.awaitEnd();
         }
+    }
+
+    /** A pull query cannot be diagnosed after its end, so its last message reports what it could not read. */
+    private static String skippedRecords(QueryDiagnostics diagnostics) {
+        return diagnostics.drops().stream()
+                .filter(drop -> drop.reason() == DropReason.UNREADABLE_RECORD || drop.reason() == DropReason.INVALID_TIMESTAMP)
+                .map(drop -> "Records skipped as " + drop.reason() + ": " + drop.count() + ". Example: " + drop.example())
+                .collect(Collectors.joining("\n"));
     }
 
     private TablePull tablePull(PullPlan plan, QueryOutput output) {
