@@ -75,6 +75,14 @@ class SqlTopologyTest(unittest.TestCase):
         self.sql.execute('CREATE TABLE doubled AS SELECT k, v + v AS w FROM large;', {'processing.guarantee': 'exactly_once_v2'})
         self.assertEqual(self.sql.rows('SELECT k, LEN(w) FROM doubled EMIT CHANGES LIMIT 2;'), [['b', 600_000], ['c', 2]])
 
+    def test_null_key_does_not_stop_a_query_into_a_compacted_topic(self):
+        self.declare('STREAM', 'keyless', 1)
+        self.declare('TABLE', 'compacted', 1)
+        self.produce('keyless', [('a', 'x'), (None, 'y'), ('b', 'z')])
+        self.sql.execute("CREATE STREAM copied WITH (KAFKA_TOPIC='compacted') AS SELECT * FROM keyless;",
+                         {**EARLIEST, 'processing.guarantee': 'exactly_once_v2'})
+        self.expect('SELECT * FROM copied;', [['a', 'x'], ['b', 'z']])
+
 
 if __name__ == '__main__':
     unittest.main()

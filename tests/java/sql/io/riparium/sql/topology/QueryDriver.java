@@ -34,7 +34,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
     private final Path directory;
 
     /** The output is null for a persistent query. */
-    QueryDriver(QueryPlan plan, Map<String, String> overrides, Consumer<ResultRow> output) {
+    QueryDriver(QueryPlan plan, Map<String, String> overrides, Map<String, String> sinkConfig, Consumer<ResultRow> output) {
         this.plan = plan;
         try {
             directory = Files.createTempDirectory("sql-test");
@@ -49,7 +49,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         properties.putAll(overrides);
         properties.putAll(diagnostics.streamsConfig());
         StreamsConfig config = new StreamsConfig(properties);
-        topology = output == null ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config)
+        topology = output == null ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, sinkConfig)
                 : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, output);
         driver = new TopologyTestDriver(topology, properties);
     }

@@ -46,6 +46,8 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
     final Deque<ProducerRecord<byte[], byte[]>> written = new ArrayDeque<>();
     /** The columns of the registry's subjects. */
     final Map<String, List<Column>> subjects = new HashMap<>();
+    /** The configuration of the topics that new queries write. */
+    final Map<String, String> sinkConfig = new HashMap<>();
     Catalog catalog = Catalog.EMPTY;
     QueryDriver latest;
 
@@ -152,7 +154,7 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
     }
 
     private void start(String id, QueryPlan plan, Consumer<ResultRow> output) {
-        latest = new QueryDriver(plan, properties, output);
+        latest = new QueryDriver(plan, properties, sinkConfig, output);
         queries.put(id, latest);
     }
 

@@ -139,7 +139,12 @@ final class AggregateBuilder {
         Row updated = aggregates.add(state, input.arguments, input.offset);
         boolean matched = marksMatches && !state.equals(aggregates.init())
                 && passesHaving(Rows.append(key, 0L, 0L), state, RowEvaluator.SILENT);
-        return matched ? Rows.append(updated, true) : updated;
+        Row stored = matched ? Rows.append(updated, true) : updated;
+        if (window != null && window.session()) {
+            // Kafka Streams deletes the old sessions before it stores the new one, so the store's own check is too late.
+            BuildContext.serializeWithin(stored, context.maxValueSize);
+        }
+        return stored;
     }
 
     private boolean matchedBefore(Row key, Row state) {
@@ -166,16 +171,28 @@ final class AggregateBuilder {
 
     /** Stores the group and the arguments of each row, so that exactly what was added is retracted. */
     private KTable<Row, Row> aggregateTable(KStream<Row, Row> changes) {
-        KStream<Row, Row> contributions = context.process(changes, "group-key", (record, task) -> {
-            Row key = record.value() == null ? null : groupOf(record.key(), record.value(), task.rows());
-            task.forward(record, key == null ? null : new Row(key, aggregates.arguments(record.value(), task.rows())));
-        });
+        KStream<Row, Row> contributions = context.process(changes, "group-key", (record, task) ->
+                task.forward(record, contribution(record, task.rows())));
         return context.table(contributions, "group-input", null)
                 .groupBy((key, row) -> KeyValue.pair((Row) row.get(0), (Row) row.get(1)),
                         Grouped.with(GROUP, context.keys(null), context.values))
                 .aggregate(aggregates::init, (key, arguments, state) -> aggregates.add(state, arguments, 0),
                         (key, arguments, state) -> aggregates.retract(state, arguments), Named.as(STORE),
                         context.store(STORE, null));
+    }
+
+    /** Returns the group and the arguments of a table's row, or null if it counts in no group. */
+    private Row contribution(FixedKeyRecord<Row, Row> record, RowEvaluator rows) {
+        Row key = record.value() == null ? null : groupOf(record.key(), record.value(), rows);
+        Row contribution = key == null ? null : new Row(key, aggregates.arguments(record.value(), rows));
+        try {
+            // An update within a group is repartitioned as one record, with the old and the new arguments.
+            BuildContext.serializeWithin(contribution, context.maxValueSize / 2);
+            return contribution;
+        } catch (RowTooLargeException e) {
+            rows.drop(DropReason.UNWRITABLE_ROW, null, e::getMessage);
+            return null;
+        }
     }
 
     private <K> KStream<Row, Row> results(KTable<K, Row> states, Function<K, Row> toKey) {

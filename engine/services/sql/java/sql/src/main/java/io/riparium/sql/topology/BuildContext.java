@@ -4,12 +4,13 @@ import io.riparium.sql.catalog.KeyWindow;
 import io.riparium.sql.format.InternalSerde;
 import io.riparium.sql.format.SerdeFactory;
 import io.riparium.sql.types.Row;
-import java.util.Map;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TopologyConfig;
@@ -24,15 +25,20 @@ import org.apache.kafka.streams.processor.api.Record;
 
 /** What the parts of one topology share: serdes, the settings of stores and the diagnostics. */
 final class BuildContext {
-    private static final int DEFAULT_MAX_REQUEST_SIZE = 1024 * 1024;
+    /** The default of max.request.size, and just below that of max.message.bytes. */
+    private static final int DEFAULT_MAX_SIZE = 1024 * 1024;
     private static final int BATCH_OVERHEAD = 128;
+    private static final String MAX_INTERNAL_SIZE = StreamsConfig.topicPrefix(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
 
     final StreamsBuilder builder;
     final SerdeFactory serdes;
     final QueryDiagnostics diagnostics;
     /** Whether stores have changelogs. The state of a push query ends with it. */
     final boolean durable;
+    final int maxRequestSize;
+    /** The limit for the key, value and headers of a record of an internal topic together. */
     final int maxRecordSize;
+    final int maxValueSize;
     /** The serde of values in stores and internal topics. */
     final Serde<Row> values;
 
@@ -43,11 +49,25 @@ final class BuildContext {
         this.diagnostics = diagnostics;
         this.durable = durable;
         builder = new StreamsBuilder(new TopologyConfig(config));
-        cached = number(config, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "cache.max.bytes.buffering", 0) > 0;
+        cached = number(config, 0, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "cache.max.bytes.buffering") > 0;
         String maxSize = ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
-        maxRecordSize = (int) number(config, StreamsConfig.producerPrefix(maxSize), maxSize, DEFAULT_MAX_REQUEST_SIZE)
-                - BATCH_OVERHEAD;
-        values = bounded(maxRecordSize - maxRecordSize / 8);
+        maxRequestSize = (int) number(config, DEFAULT_MAX_SIZE, StreamsConfig.producerPrefix(maxSize), maxSize);
+        maxRecordSize = recordLimit(maxRequestSize, number(config, DEFAULT_MAX_SIZE, MAX_INTERNAL_SIZE));
+        maxValueSize = maxRecordSize - maxRecordSize / 8;
+        values = bounded(maxValueSize);
+    }
+
+    static int recordLimit(int maxRequestSize, long maxMessageBytes) {
+        return (int) Math.min(maxRequestSize, maxMessageBytes) - BATCH_OVERHEAD;
+    }
+
+    /** Returns the row in the internal format, or throws RowTooLargeException. */
+    static byte[] serializeWithin(Row row, int limit) {
+        byte[] bytes = InternalSerde.ROW.serializer().serialize(null, row);
+        if (bytes != null && bytes.length > limit) {
+            throw new RowTooLargeException(bytes.length, limit, MAX_INTERNAL_SIZE);
+        }
+        return bytes;
     }
 
     /** Returns the serde of keys in stores and internal topics. The window may be null. */
@@ -89,18 +109,12 @@ final class BuildContext {
     }
 
     private static Serde<Row> bounded(int limit) {
-        Serializer<Row> serializer = InternalSerde.ROW.serializer();
-        return Serdes.serdeFrom((topic, row) -> {
-            byte[] bytes = serializer.serialize(topic, row);
-            if (bytes != null && bytes.length > limit) {
-                throw new RowTooLargeException(bytes.length, limit);
-            }
-            return bytes;
-        }, InternalSerde.ROW.deserializer());
+        return Serdes.serdeFrom((topic, row) -> serializeWithin(row, limit), InternalSerde.ROW.deserializer());
     }
 
-    private static long number(StreamsConfig config, String name, String fallbackName, long defaultValue) {
-        Map<String, Object> given = config.originals();
-        return Long.parseLong(given.getOrDefault(name, given.getOrDefault(fallbackName, defaultValue)).toString().trim());
+    /** Returns the first of these properties that is set. */
+    private static long number(StreamsConfig config, long defaultValue, String... names) {
+        return Arrays.stream(names).map(config.originals()::get).filter(Objects::nonNull).findFirst()
+                .map(value -> Long.parseLong(value.toString().trim())).orElse(defaultValue);
     }
 }

@@ -6,6 +6,7 @@ import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.plan.Step;
 import io.riparium.sql.types.Row;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.StreamsConfig;
@@ -29,12 +30,14 @@ public final class QueryTopology {
         this.context = context;
     }
 
-    public static Topology persistent(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config) {
+    /** The last argument is the configuration of the sink's topic, as far as it is known. */
+    public static Topology persistent(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
+            Map<String, String> sinkConfig) {
         QueryTopology query = new QueryTopology(plan, new BuildContext(serdes, diagnostics, config, true));
         if (plan.sink() == null) {
             query.results().foreach((key, row) -> diagnostics.written.increment(), Named.as("count"));
         } else {
-            query.write(query.results());
+            query.write(query.results(), new SinkRules(sinkConfig, query.context.maxRequestSize));
         }
         return query.context.builder.build();
     }
@@ -72,18 +75,18 @@ public final class QueryTopology {
         return new ResultRow(new Row(values), true);
     }
 
-    private void write(KStream<Row, Row> results) {
+    private void write(KStream<Row, Row> results, SinkRules rules) {
         SourceCodec codec = new SourceCodec(plan.sink(), context.serdes);
         Produced<byte[], byte[]> produced = Produced.with(Serdes.ByteArray(), Serdes.ByteArray()).withName("sink");
         if (plan.window() != null) {
             produced = produced.withStreamPartitioner((topic, key, value, partitions) -> codec.keys.partition(key, partitions));
         }
-        context.map(results, "serialize", (record, rows) -> serialize(record, codec, rows))
+        context.map(results, "serialize", (record, rows) -> serialize(record, codec, rules, rows))
                 .to(plan.sink().topic().name(), produced);
     }
 
     /** RecordErrorHandler counts and skips a row for which this throws. */
-    private Record<byte[], byte[]> serialize(Record<Row, Row> record, SourceCodec codec, RowEvaluator rows) {
+    private Record<byte[], byte[]> serialize(Record<Row, Row> record, SourceCodec codec, SinkRules rules, RowEvaluator rows) {
         long time;
         try {
             time = codec.time(record.key(), record.value(), record.timestamp());
@@ -94,10 +97,7 @@ public final class QueryTopology {
         String topic = plan.sink().topic().name();
         byte[] key = codec.keys.write(topic, record.key());
         byte[] value = codec.values.serializer().serialize(topic, record.value());
-        long size = SourceCodec.size(key, value, record.headers());
-        if (size > context.maxRecordSize) {
-            throw new RowTooLargeException(size, context.maxRecordSize);
-        }
+        rules.check(key, SourceCodec.size(key, value, record.headers()), time);
         context.diagnostics.written.increment();
         return new Record<>(key, value, time, record.headers());
     }

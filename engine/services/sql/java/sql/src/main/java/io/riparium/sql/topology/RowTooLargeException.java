@@ -4,9 +4,9 @@ package io.riparium.sql.topology;
 final class RowTooLargeException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    RowTooLargeException(long size, int limit) {
-        super("The row takes " + size + " bytes, and the limit is " + limit + ". Increase max.request.size and the topic's "
-                + "max.message.bytes.");
+    RowTooLargeException(long size, int limit, String topicSetting) {
+        super("The row takes " + size + " bytes, and the limit is " + limit + ". Increase max.request.size and "
+                + topicSetting + ".");
     }
 
     /** Returns the exception of this type among the causes, or null. */

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
@@ -69,9 +70,15 @@ public final class Topics {
 
     /** Returns one configuration value of a topic that exists. */
     public Optional<String> config(String name, String key) {
+        return Optional.ofNullable(config(name).get(key));
+    }
+
+    /** Returns the settings that have a value, or none if the topic does not exist. */
+    public Map<String, String> config(String name) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
         return retry(PROPAGATION_ATTEMPTS, () -> admin.describeConfigs(List.of(resource)).values().get(resource))
-                .map(config -> config.get(key)).map(ConfigEntry::value);
+                .stream().flatMap(config -> config.entries().stream()).filter(entry -> entry.value() != null)
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
 
     public Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec) {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 
@@ -35,8 +36,18 @@ public record QueryContext(KafkaCluster cluster, SerdeFactory serdes, StreamsPro
         QueryDiagnostics diagnostics = new QueryDiagnostics(id);
         Topology topology = push
                 ? QueryTopology.push(plan, serdes, diagnostics, new StreamsConfig(streams.push(id, properties)), row -> {})
-                : QueryTopology.persistent(plan, serdes, diagnostics, new StreamsConfig(streams.persistent(id, properties)));
+                : QueryTopology.persistent(plan, serdes, diagnostics, new StreamsConfig(streams.persistent(id, properties)),
+                        Map.of());
         return topology.describe().toString();
+    }
+
+    /** Returns the present configuration of the topic that a query writes, if there is one and the server may read it. */
+    Map<String, String> sinkConfig(QueryPlan plan) {
+        try {
+            return plan.sink() == null ? Map.of() : cluster.topics().config(plan.sink().topic().name());
+        } catch (TopicAuthorizationException e) {
+            return Map.of();
+        }
     }
 
     /** Fixes the meaning of "latest" now, since a consumer would miss the rows that arrive while it joins its group. */

@@ -87,7 +87,8 @@ final class QuerySupervisor implements RunningQuery {
         try {
             application.stop();
             KafkaStreams streams = application.create(query, context.streams().persistent(application.id(), query.properties()),
-                    config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config),
+                    config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config,
+                            context.sinkConfig(query.plan())),
                     error -> restart(run, ServerException.describe(error)));
             streams.setStateListener((state, previous) -> onStateChange(run, state));
             applyPause();
