@@ -3,6 +3,7 @@ package io.riparium.sql.topology;
 import io.riparium.sql.catalog.KeyWindow;
 import io.riparium.sql.format.InternalSerde;
 import io.riparium.sql.format.SerdeFactory;
+import io.riparium.sql.plan.QueryPlan;
 import io.riparium.sql.types.Row;
 import java.util.Arrays;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TopologyConfig;
@@ -22,6 +24,7 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.KeyValueStore;
 
 /** What the parts of one topology share: serdes, the settings of stores and the diagnostics. */
 final class BuildContext {
@@ -43,11 +46,13 @@ final class BuildContext {
     final Serde<Row> values;
 
     private final boolean cached;
+    private final long windowRetentionMs;
 
-    BuildContext(SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config, boolean durable) {
+    BuildContext(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config, boolean durable) {
         this.serdes = serdes;
         this.diagnostics = diagnostics;
         this.durable = durable;
+        windowRetentionMs = WindowExpirer.retentionMs(plan);
         builder = new StreamsBuilder(new TopologyConfig(config));
         cached = number(config, 0, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "cache.max.bytes.buffering") > 0;
         String maxSize = ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
@@ -83,7 +88,15 @@ final class BuildContext {
     }
 
     KTable<Row, Row> table(KStream<Row, Row> changes, String name, KeyWindow window) {
-        return changes.toTable(Named.as(name + "-table"), store(name, window));
+        Materialized<Row, Row, KeyValueStore<Bytes, byte[]>> store = store(name, window);
+        if (window == null || windowRetentionMs == Long.MAX_VALUE) {
+            return changes.toTable(Named.as(name + "-table"), store);
+        }
+        // A cache would pass the removal of a window on as a tombstone.
+        KTable<Row, Row> table = changes.toTable(Named.as(name + "-table"), store.withCachingDisabled());
+        table.toStream(Named.as(name + "-windows"))
+                .processValues(() -> new WindowExpirer(name, windowRetentionMs), Named.as(name + "-expire"), name);
+        return table;
     }
 
     Repartitioned<Row, Row> repartitioned(String name, KeyWindow window) {

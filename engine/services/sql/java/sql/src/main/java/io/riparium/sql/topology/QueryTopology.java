@@ -33,7 +33,7 @@ public final class QueryTopology {
     /** The last argument is the configuration of the sink's topic, as far as it is known. */
     public static Topology persistent(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
             Map<String, String> sinkConfig) {
-        QueryTopology query = new QueryTopology(plan, new BuildContext(serdes, diagnostics, config, true));
+        QueryTopology query = new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, true));
         if (plan.sink() == null) {
             query.results().foreach((key, row) -> diagnostics.written.increment(), Named.as("count"));
         } else {
@@ -45,7 +45,7 @@ public final class QueryTopology {
     /** The output is called on the stream threads, and may block them. The caller applies LIMIT. */
     public static Topology push(QueryPlan plan, SerdeFactory serdes, QueryDiagnostics diagnostics, StreamsConfig config,
             Consumer<ResultRow> output) {
-        QueryTopology query = new QueryTopology(plan, new BuildContext(serdes, diagnostics, config, false));
+        QueryTopology query = new QueryTopology(plan, new BuildContext(plan, serdes, diagnostics, config, false));
         query.context.process(query.results(), "push", (record, task) -> {
             if (record.value() == null && !plan.table()) {
                 task.rows().dropNullValue(record.key());
