@@ -79,7 +79,7 @@ public final class Casts {
 
     private static UnaryOperator<Object> temporal(SqlType from, SqlType to) {
         if (from == Primitive.TIMESTAMP && to == Primitive.DATE) {
-            return value -> LocalDate.ofInstant((Instant) value, ZoneOffset.UTC);
+            return value -> Temporals.checkRange(LocalDate.ofInstant((Instant) value, ZoneOffset.UTC));
         }
         if (from == Primitive.TIMESTAMP && to == Primitive.TIME) {
             return value -> LocalTime.ofInstant((Instant) value, ZoneOffset.UTC);

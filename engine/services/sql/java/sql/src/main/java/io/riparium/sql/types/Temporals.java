@@ -1,5 +1,6 @@
 package io.riparium.sql.types;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -39,7 +40,15 @@ public final class Temporals {
 
     /** Reads 2026-05-04. The month and the day are optional. */
     public static LocalDate parseDate(String text) {
-        return text.length() < "2026-05-04".length() ? LocalDate.from(INPUT.parse(text)) : LocalDate.parse(text);
+        return text.length() < "2026-05-04".length() ? LocalDate.from(INPUT.parse(text)) : checkRange(LocalDate.parse(text));
+    }
+
+    /** Formats store a DATE as 32 bits of days. Throws DateTimeException for one that needs more. */
+    static LocalDate checkRange(LocalDate date) {
+        if (date.toEpochDay() != (int) date.toEpochDay()) {
+            throw new DateTimeException(date + " is out of the range of DATE.");
+        }
+        return date;
     }
 
     public static LocalTime parseTime(String text) {
