@@ -154,7 +154,6 @@ final class JoinPlanner {
                 throw new SqlException(join.position(), "A join of two streams needs WITHIN, the longest time between rows that "
                         + "match.", Corrections.append(join.relation().position(), " WITHIN 1 HOUR"));
             }
-            WindowSpec.requireBounded(within.position(), within.before(), within.after(), within.grace());
         } else if (within != null) {
             throw new SqlException(join.position(), "WITHIN applies only to a join of two streams.", within.position().removed());
         } else if (kind != Step.JoinKind.TABLE_TABLE && (join.type() == JoinType.RIGHT || join.type() == JoinType.FULL)) {

@@ -30,9 +30,6 @@ import java.util.stream.Stream;
 
 /** Plans the clauses of a SELECT in the order of execution. */
 final class QueryPlanner {
-    /** A record passes all joins in nested calls, so their number determines the stack that a query needs. */
-    private static final int MAX_JOINS = 32;
-
     private final PlanContext context;
     private final Query query;
 
@@ -66,9 +63,6 @@ final class QueryPlanner {
     }
 
     private void checkClauses() {
-        if (query.joins().size() > MAX_JOINS) {
-            throw new SqlException(query.position(), "A query can have at most " + MAX_JOINS + " joins. Divide it.");
-        }
         if (query.emit() != null && query.emit().isFinal() && query.window() == null) {
             Position emit = query.emit().position();
             throw new SqlException(emit, "EMIT FINAL needs a windowed aggregation.", emit.replacedBy("EMIT CHANGES"));

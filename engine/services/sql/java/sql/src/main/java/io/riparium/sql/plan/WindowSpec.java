@@ -1,22 +1,17 @@
 package io.riparium.sql.plan;
 
 import io.riparium.sql.catalog.KeyWindow;
-import io.riparium.sql.syntax.Position;
 import io.riparium.sql.syntax.Query;
 import io.riparium.sql.syntax.Query.WindowType;
 import io.riparium.sql.syntax.SqlException;
 import java.time.Duration;
-import java.util.Arrays;
 
 /** The windows of an aggregation, with defaults applied. Durations are in milliseconds. A session's size is its gap. */
 public record WindowSpec(WindowType type, long size, long advance, long grace, long retention, boolean emitFinal) {
     private static final long DEFAULT_LIFETIME = Duration.ofHours(24).toMillis();
     private static final long MAX_WINDOWS_PER_ROW = 20_000;
-    /** Keeps sums of durations and times far from overflow. */
-    private static final Duration MAX_DURATION = Duration.ofDays(365_000);
 
     static WindowSpec of(Query.Window window, boolean emitFinal) {
-        requireBounded(window.position(), window.size(), window.grace(), window.retention());
         long size = window.size().toMillis();
         long advance = window.advance() == null ? size : window.advance().toMillis();
         if (size / advance > MAX_WINDOWS_PER_ROW) {
@@ -31,12 +26,6 @@ public record WindowSpec(WindowType type, long size, long advance, long grace, l
                     + (size + grace) + " MILLISECONDS. Increase RETENTION, or set a shorter GRACE PERIOD.");
         }
         return new WindowSpec(window.type(), size, advance, grace, retention, emitFinal);
-    }
-
-    static void requireBounded(Position position, Duration... durations) {
-        if (Arrays.stream(durations).anyMatch(duration -> duration != null && duration.compareTo(MAX_DURATION) > 0)) {
-            throw new SqlException(position, "A duration can be at most " + MAX_DURATION.toDays() + " DAYS. Shorten it.");
-        }
     }
 
     public boolean session() {

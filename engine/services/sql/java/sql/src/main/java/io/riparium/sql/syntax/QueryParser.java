@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 /** Parses one SELECT. It reads the clauses in any order, so that it can suggest the right one. */
 final class QueryParser {
+    /** A record passes all joins in nested calls, so their number determines the stack that a query needs. */
     private static final int MAX_JOINS = 32;
 
     /** In the order that the grammar requires. */

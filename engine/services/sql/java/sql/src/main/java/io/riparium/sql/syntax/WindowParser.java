@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** Parses durations, and the windows of aggregations and joins. */
 final class WindowParser {
     /** Keeps sums of timestamps and durations far from overflow. */
-    private static final Duration MAX_DURATION = Duration.ofDays(1_000_000);
+    private static final Duration MAX_DURATION = Duration.ofDays(365_000);
     private static final List<TimeUnit> UNITS =
             List.of(TimeUnit.MILLISECONDS, TimeUnit.SECONDS, TimeUnit.MINUTES, TimeUnit.HOURS, TimeUnit.DAYS);
 
