@@ -15,7 +15,7 @@ class SemanticsTest {
     @TestFactory
     List<DynamicTest> cases() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        for (String file : List.of("statements", "streams", "tables", "windows", "joins")) {
+        for (String file : List.of("statements", "streams", "tables", "windows", "joins", "recipes")) {
             try (InputStream input = getClass().getResourceAsStream(file + ".cases")) {
                 String[] sections = Utils.utf8(input.readAllBytes()).replaceAll("\n +", " ").split("\n== ");
                 for (int i = 1; i < sections.length; i++) {
