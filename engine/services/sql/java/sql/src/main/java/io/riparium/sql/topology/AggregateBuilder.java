@@ -27,6 +27,8 @@ final class AggregateBuilder {
     static final String STORE = "aggregate";
     private static final String GROUP = "group";
     private static final int CLOCK_STAGE = Integer.MAX_VALUE;
+    /** The bytes that {@link #marksMatches} can add to a state. */
+    private static final int MARK_SIZE = 2;
     private static final Input TICK = new Input(null, 0);
 
     /** A row on its way to the aggregator. Kafka Streams drops a late row silently, which leaves it not accepted. */
@@ -137,14 +139,25 @@ final class AggregateBuilder {
         }
         input.accepted = true;
         Row updated = aggregates.add(state, input.arguments, input.offset);
+        if (window != null && window.session() && !state.equals(aggregates.init())) {
+            try {
+                BuildContext.serializeWithin(updated, context.maxValueSize - MARK_SIZE);
+            } catch (RowTooLargeException e) {
+                // Kafka Streams has already deleted the session's old key, so its state must be stored again.
+                context.diagnostics.drop(DropReason.UNWRITABLE_ROW, e::getMessage);
+                updated = state;
+            }
+        }
         boolean matched = marksMatches && !state.equals(aggregates.init())
                 && passesHaving(Rows.append(key, 0L, 0L), state, RowEvaluator.SILENT);
-        Row stored = matched ? Rows.append(updated, true) : updated;
-        if (window != null && window.session()) {
-            // Kafka Streams deletes the old sessions before it stores the new one, so the store's own check is too late.
-            BuildContext.serializeWithin(stored, context.maxValueSize);
-        }
-        return stored;
+        return matched ? Rows.append(updated, true) : updated;
+    }
+
+    /** Runs before Kafka Streams deletes the two sessions, so both remain if the result is too large. */
+    private Row merge(Row key, Row first, Row second) {
+        Row merged = aggregates.merge(first, second);
+        BuildContext.serializeWithin(merged, context.maxValueSize - MARK_SIZE);
+        return merged;
     }
 
     private boolean matchedBefore(Row key, Row state) {
@@ -157,8 +170,7 @@ final class AggregateBuilder {
         EmitStrategy emit = window.emitFinal() ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
         if (window.session()) {
             return groups.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace)).emitStrategy(emit)
-                    .aggregate(aggregates::init, this::add, (key, a, b) -> aggregates.merge(a, b),
-                            Named.as(STORE), windowStore());
+                    .aggregate(aggregates::init, this::add, this::merge, Named.as(STORE), windowStore());
         }
         return groups.windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(Duration.ofMillis(window.advance())))
                 .emitStrategy(emit).aggregate(aggregates::init, this::add, Named.as(STORE), windowStore());
