@@ -119,7 +119,8 @@ final class AggregateBuilder {
         }
         TaskClock clock = task.clock(CLOCK_STAGE);
         long streamTime = clock.advance(time);
-        if (!input.accepted) {
+        // A row that is in time is also not accepted if the sessions that it would merge are too large.
+        if (!input.accepted && time + window.grace() + (window.session() ? window.size() : 0) < streamTime) {
             task.rows().drop(DropReason.LATE, null, () -> "A row of group " + Examples.content(record.key()) + " has the time "
                     + Instant.ofEpochMilli(time) + ". Its window is closed at stream time " + Instant.ofEpochMilli(streamTime)
                     + ". Increase GRACE PERIOD to accept such rows.");
