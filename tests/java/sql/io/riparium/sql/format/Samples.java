@@ -39,7 +39,14 @@ final class Samples {
     }
 
     static Row row(String columns, String json) {
-        return JsonValues.readRow(columns(columns), Utils.utf8(json));
+        List<Column> declared = columns(columns);
+        return Json.parse(Utils.utf8(json), in -> {
+            Object[] values = new Object[declared.size()];
+            for (int i = 0; !in.nextToken().isStructEnd(); i++) {
+                values[i] = new JsonReader(declared.get(i).type()).read(in, new ValueBudget());
+            }
+            return new Row(values);
+        });
     }
 
     static byte[] bytes(String text) {

@@ -1,13 +1,9 @@
 package io.riparium.sql.format;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.riparium.sql.types.Column;
 import io.riparium.sql.types.Row;
-import io.riparium.sql.types.SqlType;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,36 +16,15 @@ import org.apache.kafka.common.utils.Utils;
 public final class JsonValues {
     private JsonValues() {}
 
-    public static void write(JsonGenerator out, SqlType type, Object value) throws IOException {
-        JsonWriter.DISPLAYED.write(out, type, value);
-    }
-
     /** Returns an array with one element for each column. */
     public static String toJson(List<Column> columns, Row row) {
         return Utils.utf8(Json.generate(out -> {
             out.writeStartArray();
             for (int i = 0; i < columns.size(); i++) {
-                write(out, columns.get(i).type(), row.get(i));
+                JsonWriter.DISPLAYED.write(out, columns.get(i).type(), row.get(i));
             }
             out.writeEndArray();
         }));
-    }
-
-    /** Reads what {@link #toJson} wrote. */
-    public static Row readRow(List<Column> columns, byte[] json) {
-        return Json.parse(json, in -> {
-            List<Object> values = new ArrayList<>();
-            ValueBudget budget = new ValueBudget();
-            if (in.isExpectedStartArrayToken()) {
-                while (in.nextToken() != JsonToken.END_ARRAY && values.size() < columns.size()) {
-                    values.add(read(in, columns.get(values.size()), budget));
-                }
-            }
-            if (!in.hasToken(JsonToken.END_ARRAY) || values.size() != columns.size()) {
-                throw new FormatException("Expected a JSON array of " + columns.size() + " values.");
-            }
-            return new Row(values.toArray());
-        });
     }
 
     /** Returns an object's values by column name. A field names a column in any case, with or without back-ticks. */
