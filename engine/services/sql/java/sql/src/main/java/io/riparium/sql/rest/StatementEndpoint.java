@@ -37,7 +37,7 @@ record StatementEndpoint(SqlEngine engine) {
                     entities.add(entity);
                     length += entity.toString().length();
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError | LinkageError e) {
                 exchange.response().sendError(Errors.statement(e, text).set("entities", entities));
                 return;
             }
