@@ -2,6 +2,7 @@
 import concurrent.futures
 import json
 import os
+import shutil
 import unittest
 
 import confluent_kafka
@@ -84,6 +85,77 @@ class SqlServerTest(unittest.TestCase):
             insert(sql, ('a', 3), ('a', 4))
             await_rows(sql, 'copy', [['a', 1], ['a', 2], ['a', 4]])
             eventually(lambda: not self.resources(sql, dropped) + self.resources(sql, 'transient'), 'ended queries are cleaned up')
+
+    def delete_group(self, group):
+        """Has the effect of offsets.retention.minutes."""
+        eventually(lambda: not any(found.members for found in self.admin.list_groups(group, timeout=60)), 'the group is empty')
+        ctl_output(self.data_dir, 'group', 'delete', '--yes', group)
+
+    def test_expired_offsets_repeat_no_rows(self):
+        with self.sql_server() as sql:
+            sql.execute(self.events)
+            query = start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'})
+            self.produce(self.topic, ['{"v": 1}'] * 2)
+            await_rows(sql, 'counts', [['k', 2]])
+            group = sql.queries()[query]['applicationId']
+            eventually(lambda: f'{group}-offset-backup-topic' in self.admin.list_topics(timeout=60).topics, 'a backup')
+            self.produce(self.topic, ['{"v": 1}'] * 3)
+            with sql.query(f"PRINT '{group}-offset-backup-topic' FROM BEGINNING;") as backups:
+                next(row for row in backups if '"offset":5' in row[4])
+            sql.stop()
+            self.delete_group(group)
+            self.produce(self.topic, ['{"v": 1}'])
+            sql.start()
+            eventually(lambda: sum(part['position'] for part in sql.rest(f'/riparium/queries/{query}')['inputs']) == 6, 'a commit')
+            self.assertEqual(sql.rows('SELECT * FROM counts;'), [['k', 6]])
+
+    def test_recreated_topic_is_read_from_its_beginning(self):
+        with self.sql_server() as sql:
+            sql.execute(self.events.replace('PARTITIONS=2', 'PARTITIONS=1'))
+            insert(sql, ('before', 0))
+            query = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;')
+            insert(sql, ('a', 1))
+            await_rows(sql, 'copy', [['a', 1]])
+            sql.stop()
+            self.admin.delete_topics([self.topic])[self.topic].result()
+            eventually(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
+            clients.create_topic(self.server, self.topic, 1)
+            self.produce(self.topic, (json.dumps({'v': value}) for value in range(3)))
+            sql.start()
+            await_rows(sql, 'copy', [['a', 1], ['k', 0], ['k', 1], ['k', 2]])
+            sql.execute(f'TERMINATE {query};')
+            eventually(lambda: not self.resources(sql, query), 'the backup is deleted')
+
+    def test_paused_table_serves_pulls_after_a_restart(self):
+        with self.sql_server() as sql:
+            sql.execute(f'{self.events} {COUNTS}')
+            insert(sql, ('a', 1))
+            await_rows(sql, 'counts', [['a', 1]])
+            sql.execute('PAUSE ALL;')
+            insert(sql, ('a', 2))
+            sql.stop()
+            shutil.rmtree(sql.state_dir)
+            sql.start()
+            self.assertEqual(sql.rows('SELECT * FROM counts;'), [['a', 1]])
+            sql.execute('RESUME ALL;')
+            await_rows(sql, 'counts', [['a', 2]])
+            sql.execute('PAUSE ALL;')
+            insert(sql, ('a', 3))
+            self.assertEqual(sql.rows('SELECT * FROM counts;'), [['a', 2]])
+            sql.execute('RESUME ALL;')
+            await_rows(sql, 'counts', [['a', 3]])
+
+    def test_crash_loop_leaves_time_to_terminate_a_query(self):
+        with self.sql_server() as sql:
+            sql.execute(self.events)
+            query = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;')
+            for _ in range(3):
+                self.assertNotIn('crashed', sql.queries()[query]['error'])
+                sql.kill()
+                sql.start()
+            self.assertIn('crashed', sql.queries()[query]['error'])
+            sql.execute(f'TERMINATE {query}; {COUNTS}')
+            self.assertEqual([entry['state'] for entry in sql.queries().values()], ['RUNNING'])
 
     def test_two_servers_agree_forward_pulls_and_take_over(self):
         with self.sql_server() as first, self.sql_server() as second, concurrent.futures.ThreadPoolExecutor() as pool:

@@ -49,6 +49,7 @@ public final class SqlEngine {
     private final String clusterId;
     private final CommandTopic commands;
     private final QueryContext context;
+    private final CrashCounter crashes;
     private final PersistentQueries persistentQueries;
     private final TransientQueries transientQueries;
     private final CommandWriter writer;
@@ -69,7 +70,8 @@ public final class SqlEngine {
         context = new QueryContext(cluster, new SerdeFactory(config.with(Map.of())),
                 new StreamsProperties(config, directory.serverId(), address.get(), replicas, topicConfig),
                 new QueryCleaner(config, cluster, directory, commands.log()));
-        persistentQueries = new PersistentQueries(context);
+        crashes = new CrashCounter(config.stateDirectory());
+        persistentQueries = new PersistentQueries(context, crashes.recordStart());
         transientQueries = new TransientQueries(context, persistentQueries);
         writer = new CommandWriter(context, commands, persistentQueries);
     }
@@ -85,6 +87,7 @@ public final class SqlEngine {
 
     /** Stops all queries. It gives up after a few seconds, which loses nothing: uncommitted input is read again. */
     public void stop() {
+        crashes.reset();
         CompletableFuture<Void> transients = CompletableFuture.runAsync(() -> transientQueries.close(STOP_TIMEOUT));
         CompletableFuture.allOf(persistentQueries.close(), transients.thenCompose(ignored -> context.cleaner().idle()))
                 .completeOnTimeout(null, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();

@@ -4,8 +4,10 @@ import io.riparium.sql.runtime.common.Threads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
@@ -33,21 +35,18 @@ public final class ConsumerGroups {
         return groups;
     }
 
-    public Map<TopicPartition, Long> committed(String group) {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        Threads.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()).forEach((partition, offset) -> {
-            if (offset != null) {
-                offsets.put(partition, offset.offset());
-            }
-        });
+    /** Stable offsets are those after all open transactions, for which the call then waits. */
+    public Map<TopicPartition, OffsetAndMetadata> committed(String group, boolean stable) {
+        ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions().requireStable(stable);
+        Map<TopicPartition, OffsetAndMetadata> offsets =
+                new HashMap<>(Threads.await(admin.listConsumerGroupOffsets(group, options).partitionsToOffsetAndMetadata()));
+        offsets.values().removeIf(Objects::isNull);
         return offsets;
     }
 
-    /** Commits the start offsets of a group that has never run. */
-    public void initialize(String group, Map<TopicPartition, Long> startOffsets) {
-        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        startOffsets.forEach((partition, offset) -> offsets.put(partition, new OffsetAndMetadata(offset)));
-        if (startOffsets.values().stream().allMatch(offset -> offset == 0) || !committed(group).isEmpty()) {
+    /** Commits offsets for a group that has none, unless it has members. */
+    public void initialize(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        if (offsets.values().stream().allMatch(offset -> offset.offset() == 0)) {
             return;
         }
         try {

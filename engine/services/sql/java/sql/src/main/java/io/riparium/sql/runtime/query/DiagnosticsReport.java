@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.state.HostInfo;
 
@@ -75,14 +76,15 @@ public final class DiagnosticsReport {
         Topics topics = cluster.topics();
         List<TopicPartition> partitions = topics.describe(query.definition().sourceTopics()).keySet().stream()
                 .flatMap(topic -> topics.partitions(topic).stream()).toList();
-        Map<TopicPartition, Long> committed = cluster.groups().committed(query.application().id());
+        Map<TopicPartition, OffsetAndMetadata> committed = cluster.groups().committed(query.application().id(), false);
         Map<TopicPartition, Long> logStarts = topics.offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = topics.offsets(partitions, OffsetSpec.latest());
         ArrayNode inputs = Json.array();
         for (TopicPartition partition : partitions) {
             long start = query.definition().startOffsets().getOrDefault(partition, 0L);
+            long position = committed.containsKey(partition) ? committed.get(partition).offset() : start;
             inputs.addObject().put("topic", partition.topic()).put("partition", partition.partition())
-                    .put("startOffset", start).put("position", committed.getOrDefault(partition, start))
+                    .put("startOffset", start).put("position", position)
                     .put("logStartOffset", logStarts.get(partition)).put("endOffset", ends.get(partition));
         }
         return inputs;

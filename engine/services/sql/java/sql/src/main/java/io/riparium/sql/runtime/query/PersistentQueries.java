@@ -13,10 +13,13 @@ public final class PersistentQueries {
     private final QueryContext context;
     private final Map<String, QuerySupervisor> supervisors = new TreeMap<>();
     private final Map<String, CompletableFuture<Void>> stopping = new ConcurrentHashMap<>();
+    private boolean inCrashLoop;
     private boolean closed;
 
-    public PersistentQueries(QueryContext context) {
+    /** In a crash loop, the queries of the first state start late. */
+    public PersistentQueries(QueryContext context, boolean inCrashLoop) {
         this.context = context;
+        this.inCrashLoop = inCrashLoop;
     }
 
     public synchronized void reconcile(ServiceState state) {
@@ -30,8 +33,9 @@ public final class PersistentQueries {
             if (supervisor.definition() != query) {
                 stopping.put(id, supervisor.stop());
             }
-            supervisor.update(query, state.paused().contains(id));
+            supervisor.update(query, state.paused().contains(id), inCrashLoop);
         });
+        inCrashLoop = false;
     }
 
     public synchronized List<RunningQuery> all() {
@@ -51,7 +55,7 @@ public final class PersistentQueries {
     public synchronized CompletableFuture<Void> close() {
         closed = true;
         return CompletableFuture.allOf(
-                supervisors.values().stream().map(QuerySupervisor::stop).toArray(CompletableFuture[]::new));
+                supervisors.values().stream().map(QuerySupervisor::suspend).toArray(CompletableFuture[]::new));
     }
 
     private void terminate(String id) {

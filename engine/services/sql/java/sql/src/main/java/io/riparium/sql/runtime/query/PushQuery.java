@@ -15,7 +15,8 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
         try {
             output.open();
             if (!output.isDone()) {
-                application.create(definition, context.streams().push(application.id(), definition.properties()),
+                context.cluster().groups().initialize(application.id(), definition.firstCommit());
+                application.create(context.streams().push(application.id(), definition.properties()),
                         config -> QueryTopology.push(definition.plan(), context.serdes(), application.diagnostics(), config,
                                 callback),
                         output::fail).start();

@@ -19,34 +19,43 @@ final class QuerySupervisor implements RunningQuery {
     private static final long MAX_BACKOFF_SECONDS = 30;
     /** A failure stays visible until the query has run for this long, so that the state does not flap. */
     private static final long RECOVERY_SECONDS = 10;
+    private static final long BACKUP_PERIOD_SECONDS = 10;
+    private static final long CRASH_LOOP_DELAY_SECONDS = 60;
 
     private final QueryContext context;
     private final StreamsApplication application;
+    private final OffsetBackup offsets;
     private final ScheduledExecutorService executor;
     /** Grows when an instance is abandoned, which cancels the tasks and callbacks of that instance. */
     private final AtomicLong generation = new AtomicLong();
     private volatile QueryDefinition definition;
-    private volatile boolean paused;
     private volatile Failure failure;
     private volatile long backoffSeconds;
 
     QuerySupervisor(QueryContext context, String queryId) {
         this.context = context;
         application = new StreamsApplication(context, context.config().applicationId(queryId), queryId);
+        offsets = new OffsetBackup(context.cluster(), application.id(), context.streams().replicas());
         executor = Threads.serialExecutor("sql-supervisor-" + queryId);
     }
 
     /** Starts the query, replaces its plan, or pauses or resumes it. */
-    void update(QueryDefinition next, boolean pause) {
-        if (paused != pause) {
-            paused = pause;
-            applyPause();
-        }
+    void update(QueryDefinition next, boolean pause, boolean inCrashLoop) {
+        application.setPaused(pause);
         if (definition != next) {
             definition = next;
+            if (inCrashLoop) {
+                failure = new Failure(System.currentTimeMillis(), "The server has crashed repeatedly, so its queries start after "
+                        + CRASH_LOOP_DELAY_SECONDS + " s. If one of them exhausts the memory, PAUSE or TERMINATE it now.");
+            }
             long run = generation.incrementAndGet();
-            schedule(run, 0, () -> start(run));
+            schedule(run, inCrashLoop ? CRASH_LOOP_DELAY_SECONDS : 0, () -> start(run));
         }
+    }
+
+    /** Stops a query that will continue when the server starts again. */
+    CompletableFuture<Void> suspend() {
+        return stop().thenRunAsync(offsets::saveFinal, executor);
     }
 
     CompletableFuture<Void> stop() {
@@ -71,7 +80,7 @@ final class QuerySupervisor implements RunningQuery {
 
     @Override
     public State state() {
-        if (paused) {
+        if (application.isPaused()) {
             return State.PAUSED;
         }
         return failure == null ? State.RUNNING : State.ERROR;
@@ -86,20 +95,24 @@ final class QuerySupervisor implements RunningQuery {
         QueryDefinition query = definition;
         try {
             application.stop();
-            KafkaStreams streams = application.create(query, context.streams().persistent(application.id(), query.properties()),
+            // This gives a clear error for a deleted topic.
+            query.sourceTopics().forEach(context.cluster().topics()::partitions);
+            offsets.restore(query.firstCommit());
+            KafkaStreams streams = application.create(context.streams().persistent(application.id(), query.properties()),
                     config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config,
                             context.sinkConfig(query.plan())),
                     error -> restart(run, ServerException.describe(error)));
             streams.setStateListener((state, previous) -> onStateChange(run, state));
-            applyPause();
             streams.start();
+            backUpOffsets(run);
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             restart(run, ServerException.describe(e));
         }
     }
 
-    private synchronized void applyPause() {
-        application.streams().ifPresent(paused ? KafkaStreams::pause : KafkaStreams::resume);
+    private void backUpOffsets(long run) {
+        offsets.save();
+        schedule(run, BACKUP_PERIOD_SECONDS, () -> backUpOffsets(run));
     }
 
     private void onStateChange(long run, KafkaStreams.State state) {

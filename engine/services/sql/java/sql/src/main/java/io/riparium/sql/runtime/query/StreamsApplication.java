@@ -1,6 +1,5 @@
 package io.riparium.sql.runtime.query;
 
-import io.riparium.sql.runtime.command.QueryDefinition;
 import io.riparium.sql.topology.QueryDiagnostics;
 import java.time.Duration;
 import java.util.Map;
@@ -29,6 +28,7 @@ public final class StreamsApplication {
     private final String id;
     private final QueryDiagnostics diagnostics;
     private volatile KafkaStreams streams;
+    private volatile boolean paused;
 
     StreamsApplication(QueryContext context, String id, String queryId) {
         this.context = context;
@@ -60,15 +60,20 @@ public final class StreamsApplication {
         return Optional.ofNullable(streams);
     }
 
+    boolean isPaused() {
+        return paused;
+    }
+
+    void setPaused(boolean paused) {
+        this.paused = paused;
+    }
+
     /** Creates an instance, which the caller starts. After a failure the caller must call stop(). */
-    KafkaStreams create(QueryDefinition query, Map<String, Object> properties, Function<StreamsConfig, Topology> builder,
+    KafkaStreams create(Map<String, Object> properties, Function<StreamsConfig, Topology> builder,
             Consumer<Throwable> onFailure) {
-        // This gives a clear error for a deleted topic.
-        query.sourceTopics().forEach(context.cluster().topics()::partitions);
-        context.cluster().groups().initialize(id, query.startOffsets());
         properties.putAll(diagnostics.streamsConfig());
         StreamsConfig config = new StreamsConfig(properties);
-        streams = new KafkaStreams(builder.apply(config), config);
+        streams = new KafkaStreams(builder.apply(config), config, PausableConsumer.supplier(this::isPaused));
         streams.setUncaughtExceptionHandler(error -> {
             onFailure.accept(error);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;

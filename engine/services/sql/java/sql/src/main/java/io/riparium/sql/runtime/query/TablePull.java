@@ -115,8 +115,8 @@ final class TablePull {
                 step.run();
                 return;
             } catch (InvalidStateStoreException | IllegalStateException | UncheckedIOException e) {
-                // A paused or failing query is unlikely to restore its state soon.
-                Duration timeout = query.state() == RunningQuery.State.RUNNING ? TIMEOUT : TIMEOUT.dividedBy(6);
+                // A failing query is unlikely to restore its state soon.
+                Duration timeout = query.state() == RunningQuery.State.ERROR ? TIMEOUT.dividedBy(6) : TIMEOUT;
                 if (output.rows() != rows || System.nanoTime() - start > timeout.toNanos()) {
                     throw unavailable(query.failure().map(RunningQuery.Failure::message).orElse(ServerException.describe(e)));
                 }
@@ -126,7 +126,6 @@ final class TablePull {
     }
 
     private ServerException unavailable(String cause) {
-        String nextStep = query.state() == RunningQuery.State.PAUSED ? "Run RESUME " + query.definition().id() : "Try again";
-        return ServerException.unavailable("The table " + plan.source().name() + " is unavailable. " + nextStep + ". " + cause);
+        return ServerException.unavailable("The table " + plan.source().name() + " is unavailable. Try again. " + cause);
     }
 }

@@ -1,0 +1,66 @@
+package io.riparium.sql.runtime.query;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.streams.KafkaClientSupplier;
+import org.apache.kafka.streams.processor.internals.DefaultKafkaClientSupplier;
+
+/** Implements PAUSE by withholding a query's input. KafkaStreams.pause() would also keep its stores from being restored. */
+final class PausableConsumer extends KafkaConsumer<byte[], byte[]> {
+    private final BooleanSupplier queryPaused;
+    /** The partitions to resume after the present poll. Kafka Streams has its own reasons to pause the others. */
+    private final Set<TopicPartition> withheld = new HashSet<>();
+
+    private PausableConsumer(Map<String, Object> config, BooleanSupplier queryPaused) {
+        super(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        this.queryPaused = queryPaused;
+    }
+
+    static KafkaClientSupplier supplier(BooleanSupplier queryPaused) {
+        return new DefaultKafkaClientSupplier() {
+            @Override
+            public KafkaConsumer<byte[], byte[]> getConsumer(Map<String, Object> config) {
+                return new PausableConsumer(config, queryPaused);
+            }
+        };
+    }
+
+    @Override
+    public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+        ConsumerRecords<byte[], byte[]> records = queryPaused.getAsBoolean() ? pollPaused(timeout) : super.poll(timeout);
+        if (!queryPaused.getAsBoolean()) {
+            return records;
+        }
+        // PAUSE may have arrived during the poll.
+        records.partitions().forEach(partition -> seek(partition, records.records(partition).get(0).offset()));
+        return ConsumerRecords.empty();
+    }
+
+    /** A rebalance calls this from within poll(). */
+    @Override
+    public void pause(Collection<TopicPartition> partitions) {
+        withheld.removeAll(partitions);
+        super.pause(partitions);
+    }
+
+    private ConsumerRecords<byte[], byte[]> pollPaused(Duration timeout) {
+        withheld.addAll(assignment());
+        withheld.removeAll(paused());
+        super.pause(withheld);
+        try {
+            return super.poll(timeout);
+        } finally {
+            withheld.retainAll(assignment());
+            resume(withheld);
+            withheld.clear();
+        }
+    }
+}
