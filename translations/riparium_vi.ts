@@ -18023,6 +18023,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 <context>
     <name>ui::SqlScriptPanel</name>
     <message>
+        <source>… and %1 more</source>
+        <translation>… và %1 câu lệnh khác</translation>
+    </message>
+    <message>
         <source>Run</source>
         <translation>Chạy</translation>
     </message>

@@ -174,9 +174,12 @@ private slots:
             SqlFixture f(true, &context);
             f.go({u"source"_s, u"ORDERS"_s});
             QVERIFY(!readOnly || !f.choose("sqlActions", u"Drop…"_s));
-            f.runAll(u"SHOW STREAMS;"_s);
-            f.runAll(u"DROP STREAM orders;"_s);
-            QCOMPARE(f.executed(), "SHOW STREAMS;");
+            f.script.sql.results["DEFINE a='orders';"].variables = {{"a", "orders"}};
+            f.runAll(u"DEFINE a='orders';"_s);
+            f.runAll(u"TERMINATE q;"_s.repeated(60) +
+                     u"DEFINE b='${a} DELETE'; DROP STREAM /* x */ ${b} TOPIC"_s);
+            QCOMPARE(f.executed(), "DEFINE a='orders';");
+            QVERIFY(readOnly || (f.says("DROP STREAM orders DELETE TOPIC;") && f.says("and 41 more")));
             QVERIFY(readOnly ? f.says("Line 1") : f.isShown("typedName"));
         }
     }

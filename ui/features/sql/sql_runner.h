@@ -19,6 +19,7 @@ public:
     void stop();
     bool isBusy() const { return !queue_.empty() || awaitsRows_; }
     SqlCursor& rows() { return cursor_; }
+    const api::SqlProperties& variables() const { return variables_; }
     /// The property auto.offset.reset.
     bool startsAtEarliest() const;
     void setStartsAtEarliest(bool earliest);

@@ -95,20 +95,20 @@ void SqlScriptPanel::refresh() {
 }
 
 void SqlScriptPanel::confirmAndRun(const std::vector<api::SqlStatement>& statements) {
+    constexpr int max_listed = 20;
     editor_->setFocus();
-    QStringList deletions;
-    for (const api::SqlStatement& it : statements) {
+    for (const api::SqlStatement& it : statements)
         if (cluster_.isReadOnly() && api::sql_may_write(it.text))
             return showOutcome(it, {.error = api::SqlError{readOnlyReason(cluster_).toStdString()}});
-        const api::SqlStatementKind kind = api::sql_statement_kind(it.text);
-        if (kind == api::SqlStatementKind::drop || kind == api::SqlStatementKind::terminate)
-            deletions << qt(it.text);
-    }
+    if (!cluster_.isProduction()) return run(statements);
+    const QStringList deletions = sqlDeletions(statements, runner_.variables());
     if (deletions.isEmpty()) return run(statements);
-    confirmDeletionInProduction(
-        cluster_, this,
-        {cluster_.name(), tr("Run DROP or TERMINATE?"), deletions.join(u'\n').left(600), tr("Run")},
-        [this, statements] { run(statements); });
+    QStringList lines = deletions.mid(0, max_listed);
+    if (deletions.size() > max_listed)
+        lines << tr("… and %1 more").arg(format::number(deletions.size() - max_listed));
+    confirmDeletion(cluster_, this,
+                    {cluster_.name(), tr("Run DROP or TERMINATE?"), lines.join(u'\n'), tr("Run")},
+                    [this, statements] { run(statements); });
 }
 
 void SqlScriptPanel::run(const std::vector<api::SqlStatement>& statements) {

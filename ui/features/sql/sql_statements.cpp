@@ -1,6 +1,6 @@
 #include "ui/features/sql/sql_statements.h"
 
-#include "api/analysis/sql_script.h"
+#include "api/analysis/sql_settings.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
@@ -35,7 +35,37 @@ const api::SqlSource* nextDerivedSqlSource(const api::SqlCatalogResponse& catalo
     return nullptr;
 }
 
+QString sqlDeletionLine(std::string_view statement) {
+    constexpr int max_words = 10, max_word_length = 100;
+    QStringList words;
+    for (const api::SqlToken& token : api::sql_tokens_without_comments(statement)) {
+        if (token.is(";") || words.size() == max_words) break;
+        const QString word = qt(token.text).simplified();
+        words << (word.size() > max_word_length ? word.left(max_word_length) + u'…' : word);
+    }
+    return words.join(u' ') + u';';
+}
+
 } // namespace
+
+QStringList sqlDeletions(const std::vector<api::SqlStatement>& script, api::SqlProperties variables) {
+    using Kind = api::SqlStatementKind;
+    QStringList withTopic, others;
+    api::SqlProperties properties;
+    for (const api::SqlStatement& it : script) {
+        const Kind kind = api::sql_statement_kind(it.text);
+        if (kind != Kind::setting && kind != Kind::drop && kind != Kind::terminate) continue;
+        const auto expanded = api::ExpandedSql::of(it.text, variables);
+        const std::string& text = expanded ? expanded->text() : it.text;
+        if (kind == Kind::setting) {
+            (void)api::apply_sql_setting(text, properties, variables); // Running it reports the error.
+            continue;
+        }
+        const QString line = sqlDeletionLine(text);
+        (line.endsWith("DELETE TOPIC;"_L1, Qt::CaseInsensitive) ? withTopic : others) << line;
+    }
+    return withTopic + others;
+}
 
 QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std::string& name) {
     const auto root = std::ranges::find(catalog.sources, name, &api::SqlSource::name);

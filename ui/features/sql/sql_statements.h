@@ -1,6 +1,7 @@
 #pragma once
-// Statements that the SQL page writes for the user. Pure; any thread.
+// Writes and describes statements for the SQL page. Pure; any thread.
 
+#include "api/analysis/sql_script.h"
 #include "api/commands/sql_commands.h"
 
 #include <QStringList>
@@ -10,6 +11,11 @@ namespace ui {
 /// Returns the statements that drop a stream or table and all that is derived from it, in an order that the
 /// server accepts. The target of an INSERT INTO query is kept, and so are all topics.
 QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std::string& name);
+
+/// Returns a script's DROP and TERMINATE statements for a confirmation: one line each, with variables
+/// replaced and without comments. Those that delete a topic come first. `variables` are those defined before
+/// the script.
+QStringList sqlDeletions(const std::vector<api::SqlStatement>& script, api::SqlProperties variables);
 
 struct SqlExample {
     QString title, script;
