@@ -7136,6 +7136,10 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::DestructiveDialog</name>
     <message>
+        <source>SQL servers store their statements or a query&apos;s state in this topic. Use DROP or TERMINATE instead, unless those servers are no longer used.</source>
+        <translation>Các máy chủ SQL lưu câu lệnh hoặc trạng thái của một truy vấn trong topic này. Hãy dùng DROP hoặc TERMINATE, trừ khi các máy chủ đó không còn được dùng.</translation>
+    </message>
+    <message>
         <source>Type “%1” to confirm:</source>
         <translation>Gõ “%1” để xác nhận:</translation>
     </message>

@@ -6,6 +6,7 @@
 #include "ui/features/sql/sql_editor.h"
 #include "ui/features/sql/sql_history.h"
 #include "ui/features/tables.h"
+#include "ui/features/topics/delete_topic_dialog.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
 
 #include <QClipboard>
@@ -182,6 +183,12 @@ private slots:
             QVERIFY(readOnly || (f.says("DROP STREAM orders DELETE TOPIC;") && f.says("and 41 more")));
             QVERIFY(readOnly ? f.says("Line 1") : f.isShown("typedName"));
         }
+    }
+    void deleting_the_command_topic_warns() {
+        SqlFixture f;
+        ui::DeleteTopicDialog dialog(f.cluster, {"_confluent-ksql-default__command_topic"}, &f.window());
+        dialog.show();
+        QVERIFY(f.says("SQL servers store their statements") && f.says("to confirm"));
     }
     void a_new_cluster_keeps_sql_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);

@@ -1,5 +1,6 @@
 #include "ui/features/topics/delete_topic_dialog.h"
 
+#include "api/analysis/sql_topics.h"
 #include "api/commands/topic_commands.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
@@ -43,7 +44,12 @@ void DestructiveDialog::build(const QString& title, const QString& message, cons
     what->setMinimumWidth(420);
     column_->insertWidget(0, head);
     column_->insertWidget(1, what);
-    if (const QString warning = schemasTopicWarning(topic_.name); !warning.isEmpty()) {
+    const QString warning =
+        api::is_sql_internal_topic(topic_.name)
+            ? tr("SQL servers store their statements or a query's state in this topic. Use DROP or TERMINATE "
+                 "instead, unless those servers are no longer used.")
+            : schemasTopicWarning(topic_.name);
+    if (!warning.isEmpty()) {
         what->setText(message + u"\n\n"_s + warning);
         style::setTone(what, style::Tone::bad);
         mustTypeName_ = true;

@@ -35,7 +35,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The topic of the schema registry can be deleted after a warning.
+/// The topics of the schema registry and of SQL servers can be deleted after a warning.
 bool isProtectedTopic(const api::TopicRow& topic) {
     return topic.internal && topic.name != api::schemas_topic && !api::is_sql_internal_topic(topic.name);
 }
