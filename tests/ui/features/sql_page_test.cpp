@@ -166,6 +166,10 @@ private slots:
         f.relaunch();
         f.openRunning().go(u"sql"_s);
         QCOMPARE(f.editor()->code(), u"DESCRIBE ENRICHED;\n\nDESCRIBE ENRICHED;"_s);
+        ui::SqlHistory history(u"other"_s);
+        const QString join = u"SELECT * FROM a JOIN b ON a.token = b.token;"_s;
+        history.setDraft(u"-- DEFINE password='x';\nSET 'aws.secret.key'='x';"_s + join);
+        QCOMPARE(history.draft().trimmed(), join);
     }
     void production_confirms_a_drop_and_read_only_refuses_it() {
         api::Context context = support::sample_context("payments");

@@ -14,8 +14,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 bool sqlHasCredential(const QString& statement) {
+    // The lookahead exempts a join condition, such as a.token = b.token.
     static const QRegularExpression assignment(
-        uR"((password|secret|token|jaas\.config|user\.info|[._]access[._]key|keystore\.key)['"`]?\s*=|://[^/\s:]+:[^/\s]+@)"_s,
+        uR"((password|passphrase|secret|token|jaas\.config|user\.info|)"
+        uR"((?:access|api|keystore|private|secret)[._]?key)['"`]?\s*=(?!\s*\w+\.\1\b)|)"
+        uR"(://[^/\s:]+:[^/\s]+@)"_s,
         QRegularExpression::CaseInsensitiveOption);
     return statement.contains(assignment);
 }
@@ -50,7 +53,12 @@ QString SqlHistory::draft() const {
 }
 
 void SqlHistory::setDraft(const QString& text) {
-    std::string script = text.toStdString();
+    const std::string typed = text.toStdString();
+    std::string script = typed;
+    const auto tokens = api::sql_tokens(typed);
+    for (auto it = tokens.rbegin(); it != tokens.rend(); ++it)
+        if (it->kind == api::SqlToken::Kind::comment && sqlHasCredential(qt(it->text)))
+            script.replace(it->offset, it->text.size(), " ");
     const auto all = api::split_sql(script);
     for (auto it = all.rbegin(); it != all.rend(); ++it)
         if (sqlHasCredential(qt(it->text))) script.erase(it->offset, it->text.size());

@@ -1,6 +1,6 @@
 #pragma once
-// Stores a cluster's SQL draft and recent statements in the application's settings. Statements that seem to
-// contain a credential are left out. UI thread.
+// Stores a cluster's SQL draft and recent statements in the application's settings. Statements and comments
+// that seem to contain a credential are left out. UI thread.
 
 #include <QStringList>
 
