@@ -79,6 +79,13 @@ private slots:
         query.state = "ERROR";
         QCOMPARE(cause(), Cause::failed);
     }
+    void a_value_cannot_add_cells_or_hide_a_formula() {
+        ui::SqlResultModel model;
+        model.start({{"K", "STRING"}, {"N", "DOUBLE"}});
+        model.append({{{"\"\\t=A1\"", "-0.0"}}, {{"\"\"", "null"}}});
+        QCOMPARE(model.csv(), "K,N\r\n'\t=A1,-0.0\r\n\"\",\r\n");
+        QCOMPARE(model.tabSeparated(0), u"\"\t=A1\"\t-0.0"_s);
+    }
     void a_cascade_terminates_an_insert_query_but_keeps_its_target() {
         support::ScriptedSql sql;
         sql.add_samples();

@@ -158,7 +158,10 @@ QByteArray csvField(const QString& text) {
 }
 
 QByteArray spreadsheetField(const QString& text) {
-    const bool isFormula = !text.isEmpty() && QStringView(u"=+-@").contains(text[0]) && text.toDouble() == 0;
+    const QStringView content = QStringView(text).trimmed(); // A spreadsheet may skip leading white space.
+    bool isNumber = false;
+    (void)content.toDouble(&isNumber);
+    const bool isFormula = !content.isEmpty() && QStringView(u"=+-@").contains(content[0]) && !isNumber;
     return csvField(isFormula ? u'\'' + text : text);
 }
 

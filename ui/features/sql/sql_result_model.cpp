@@ -23,6 +23,20 @@ std::size_t sqlRowBytes(const api::SqlResultRow& row) {
     return bytes;
 }
 
+/// As in PostgreSQL's CSV, NULL is an empty field and an empty string is quoted.
+QByteArray sqlCsvField(const std::string& json) {
+    if (json == "null") return {};
+    return json == R"("")" ? QByteArray::fromStdString(json)
+                           : spreadsheetField(qt(api::sql_value_text(json)));
+}
+
+QString sqlClipboardField(const std::string& json) {
+    QString text = qt(api::sql_value_text(json));
+    if (!text.startsWith(u'"') && !text.contains(u'\t') && !text.contains(u'\n') && !text.contains(u'\r'))
+        return text;
+    return u'"' + text.replace(u'"', u"\"\""_s) + u'"';
+}
+
 } // namespace
 
 bool isNumericSqlColumn(const api::SqlColumn& column) {
@@ -165,8 +179,7 @@ QByteArray SqlResultModel::csv() const {
     QByteArray all = cells.join(',') + "\r\n";
     for (const Row* row : displayed_) {
         cells.clear();
-        for (const std::string& value : row->values)
-            cells << (value == "null" ? QByteArray() : spreadsheetField(qt(api::sql_value_text(value))));
+        for (const std::string& value : row->values) cells << sqlCsvField(value);
         if (hasTombstones) cells << (row->tombstone ? "true" : "false");
         all += cells.join(',') + "\r\n";
     }
@@ -192,7 +205,7 @@ QByteArray SqlResultModel::jsonLines() const {
 QString SqlResultModel::tabSeparated(int row) const {
     QStringList cells;
     for (const std::string& value : displayed_[static_cast<std::size_t>(row)]->values)
-        cells << qt(api::sql_value_text(value));
+        cells << sqlClipboardField(value);
     return cells.join(u'\t');
 }
 
