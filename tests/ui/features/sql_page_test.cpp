@@ -194,6 +194,12 @@ private slots:
         dialog.show();
         QVERIFY(f.says("SQL servers store their statements") && f.says("to confirm"));
     }
+    void a_warning_has_its_position_in_the_editor() {
+        SqlFixture f;
+        f.script.sql.results["EXPLAIN\n${a} x;"] = {.warnings = {"line 2:3: Odd"}, .variables = {{"a", "1"}}};
+        f.runAll(u"SHOW TABLES;\n\nEXPLAIN\n${a} x;"_s);
+        QVERIFY(f.says("Line 4, column 6: Odd"));
+    }
     void a_new_cluster_keeps_sql_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);
         for (const QString& name : {u"preset.dev"_s, u"streamingSql"_s, u"undo"_s, u"preset.dev"_s})

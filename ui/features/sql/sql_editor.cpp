@@ -132,19 +132,24 @@ std::optional<std::size_t> SqlEditor::offsetOf(const api::SqlStatement& statemen
     return std::nullopt;
 }
 
-std::optional<api::SqlPosition> SqlEditor::showError(const api::SqlStatement& statement,
-                                                     const api::SqlError& error) {
+std::optional<api::SqlPosition> SqlEditor::positionOf(const api::SqlStatement& statement,
+                                                      const api::SqlError& error) const {
     const auto start = offsetOf(statement);
     if (!start) return std::nullopt;
-    const std::size_t offset =
-        *start + api::sql_offset_at(statement.text, {std::max(1, error.line), std::max(1, error.column)});
+    return api::sql_position_at(code().toStdString(),
+                                *start + api::sql_offset_at(statement.text, {error.line, error.column}));
+}
+
+void SqlEditor::showError(const api::SqlStatement& statement, const api::SqlError& error) {
+    const auto position = positionOf(statement, error);
+    if (!position) return;
+    const std::size_t offset = api::sql_offset_at(code().toStdString(), *position);
     const QTextCursor at = selectBytes(offset, offset);
     const QString before = at.block().text().left(at.positionInBlock());
     markError(at.blockNumber() + 1, static_cast<int>(before.toUtf8().size()) + 1);
     setTextCursor(at);
     // The error banner is about to make the editor shorter.
     QTimer::singleShot(0, this, &SqlEditor::ensureCursorVisible);
-    return api::SqlPosition{at.blockNumber() + 1, static_cast<int>(before.toUcs4().size()) + 1};
 }
 
 void SqlEditor::replaceStatement(const api::SqlStatement& statement, const QString& text) {

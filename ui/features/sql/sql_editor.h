@@ -20,8 +20,11 @@ public:
     std::vector<api::SqlStatement> currentStatements() const;
     /// Adds a paragraph at the end. It is selected if it has several statements, so that Run runs them all.
     void appendStatements(const QString& text);
-    /// Marks the error and returns its position, unless the statement is no longer in the editor.
-    std::optional<api::SqlPosition> showError(const api::SqlStatement& statement, const api::SqlError& error);
+    /// Returns where an error or warning is, unless the statement is no longer in the editor.
+    std::optional<api::SqlPosition> positionOf(const api::SqlStatement& statement,
+                                               const api::SqlError& error) const;
+    /// Marks that position and moves the cursor there.
+    void showError(const api::SqlStatement& statement, const api::SqlError& error);
     /// Appends `text` instead if the statement is no longer in the editor. Undo reverts it.
     void replaceStatement(const api::SqlStatement& statement, const QString& text);
 

@@ -8,6 +8,7 @@
 #include "ui/core/widgets/elided_label.h"
 #include "ui/features/connectors/tab_parts.h"
 #include "ui/features/sql/sql_chart.h"
+#include "ui/features/sql/sql_statements.h"
 
 #include <QMenu>
 #include <QScrollBar>
@@ -102,7 +103,8 @@ void SqlOutput::showDiagnostics(const QString& queryId) {
 void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
     QStringList lines{QTime::currentTime().toString() + u"  "_s + qt(statement.text).simplified().left(200),
                       qt(result.error ? result.error->message : result.message)};
-    for (const std::string& warning : result.warnings) lines << tr("Warning: %1").arg(qt(warning));
+    for (const api::SqlError& warning : sqlWarnings(statement, result))
+        lines << tr("Warning: %1").arg(qt(warning.message));
     lines.removeAll(QString());
     messages_->appendPlainText(lines.join(u'\n') + u'\n');
     messages_->moveCursor(QTextCursor::End);

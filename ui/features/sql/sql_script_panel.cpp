@@ -120,9 +120,15 @@ void SqlScriptPanel::run(const std::vector<api::SqlStatement>& statements) {
 
 void SqlScriptPanel::showOutcome(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
     history_.add(qt(statement.text));
-    warnings_ += toStringList(result.warnings);
+    const auto describe = [&](const api::SqlError& problem) {
+        const QString message = qt(problem.message).left(600);
+        const auto at = editor_->positionOf(statement, problem);
+        return at ? tr("Line %1, column %2: %3").arg(at->line).arg(at->column).arg(message) : message;
+    };
+    for (const api::SqlError& warning : sqlWarnings(statement, result))
+        if (warnings_.size() < 3) warnings_ << describe(warning);
     if (!result.warnings.empty())
-        banner_->showMessage(Banner::Kind::warning, warnings_.mid(0, 3).join(u'\n').left(600));
+        banner_->showMessage(Banner::Kind::warning, warnings_.join(u'\n').left(600));
     if (!result.error) {
         // Drop the selection, so that the next Run does not repeat a CREATE.
         QTextCursor unselected = editor_->textCursor();
@@ -131,11 +137,10 @@ void SqlScriptPanel::showOutcome(const api::SqlStatement& statement, const api::
             editor_->setTextCursor(unselected);
         return;
     }
-    QString message = qt(result.error->message).left(600);
-    if (const auto at = editor_->showError(statement, *result.error))
-        message = tr("Line %1, column %2: %3").arg(at->line).arg(at->column).arg(message);
+    editor_->showError(statement, *result.error);
     const QString corrected = qt(result.error->corrected_statement);
-    banner_->showMessage(Banner::Kind::bad, message, corrected.isEmpty() ? QString() : tr("Apply correction"),
+    banner_->showMessage(Banner::Kind::bad, describe(*result.error),
+                         corrected.isEmpty() ? QString() : tr("Apply correction"),
                          [this, statement, corrected] { editor_->replaceStatement(statement, corrected); });
 }
 

@@ -4,6 +4,7 @@
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <algorithm>
 #include <set>
 
@@ -89,6 +90,22 @@ QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std:
     }
     terminations.removeDuplicates();
     return terminations + drops;
+}
+
+std::vector<api::SqlError> sqlWarnings(const api::SqlStatement& statement,
+                                       const api::SqlResultResponse& result) {
+    constexpr std::size_t max_warnings = 20;
+    static const QRegularExpression prefix(uR"(^line (\d+):(\d+): )"_s);
+    std::vector<api::SqlError> warnings;
+    for (const std::string& text : result.warnings) {
+        const QRegularExpressionMatch at = prefix.match(qt(text));
+        warnings.push_back({text.substr(static_cast<std::size_t>(at.capturedLength())),
+                            at.captured(1).toInt(), at.captured(2).toInt()});
+        if (const auto sent = api::ExpandedSql::of(statement.text, result.variables))
+            sent->restore_position(warnings.back());
+        if (warnings.size() == max_warnings) break;
+    }
+    return warnings;
 }
 
 std::vector<SqlExample> sqlExamples() {

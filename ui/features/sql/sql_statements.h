@@ -17,6 +17,10 @@ QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std:
 /// the script.
 QStringList sqlDeletions(const std::vector<api::SqlStatement>& script, api::SqlProperties variables);
 
+/// Separates the prefix "line L:C: " from each warning. The positions refer to `statement` as it was typed.
+std::vector<api::SqlError> sqlWarnings(const api::SqlStatement& statement,
+                                       const api::SqlResultResponse& result);
+
 struct SqlExample {
     QString title, script;
 };
