@@ -5,6 +5,7 @@
 #include "ui/features/page_fixture.h"
 #include "ui/features/sql/sql_editor.h"
 #include "ui/features/sql/sql_history.h"
+#include "ui/features/sql/sql_runner.h"
 #include "ui/features/tables.h"
 #include "ui/features/topics/delete_topic_dialog.h"
 #include "ui/shell/new_cluster/new_cluster_dialog.h"
@@ -129,6 +130,10 @@ private slots:
         f.find<QPushButton>("sqlRunAll")->click();
         f.click("sqlStop"); // The response with the cursor has not arrived yet.
         QVERIFY(f.script.sql.cursors.empty() && f.executed().ends_with("CHANGES;"));
+        ui::SqlRunner(f.cluster, nullptr).run({{"SELECT * FROM orders EMIT CHANGES;"}});
+        QCOMPARE(f.script.sql.cursors.size(), 1u);
+        f.settle();
+        QVERIFY(f.script.sql.cursors.empty());
     }
     void a_query_that_started_at_the_end_can_run_from_the_beginning() {
         SqlFixture f;

@@ -46,17 +46,21 @@ void SqlRunner::stop() {
 void SqlRunner::sendNext() {
     emit stateChanged();
     if (queue_.empty() || awaitsRows_) return;
-    const auto received = [this, generation = generation_](const api::ResponseBody& response) {
+    // The callback belongs to the bridge, so that it also closes a cursor that arrives after the page is
+    // gone.
+    SessionBridge* bridge = &cluster_.bridge();
+    const auto received = [this, alive = QPointer(this), bridge,
+                           generation = generation_](const api::ResponseBody& response) {
         const auto* result = response.get_if<api::SqlResultResponse>();
-        if (generation != generation_) {
-            if (result && result->cursor) cluster_.bridge().submit(api::CloseSqlCursor{result->cursor});
+        if (!alive || generation != generation_) {
+            if (result && result->cursor) bridge->submit(api::CloseSqlCursor{result->cursor});
         } else if (result) {
             onResult(*result);
         } else if (const auto* failed = response.get_if<api::Failed>()) {
             onResult({.error = api::SqlError{failureMessage(*failed).toStdString()}});
         }
     };
-    cluster_.bridge().submit(api::ExecuteSql{queue_.front().text, properties_, variables_}, this, received);
+    bridge->submit(api::ExecuteSql{queue_.front().text, properties_, variables_}, bridge, received);
 }
 
 void SqlRunner::onResult(const api::SqlResultResponse& result) {
