@@ -152,6 +152,10 @@ private slots:
         SqlFixture f;
         f.go({u"query"_s, u"CTAS_REVENUE_2"_s});
         QVERIFY(f.says("Late row: 42") && f.says("&lt;html&gt; is not JSON"));
+        for (QLabel* details : f.window().findChildren<QLabel*>(u"sqlDetails"_s))
+            if (details->isVisible()) details->setSelection(0, 5);
+        f.go({u"query"_s, u"CTAS_REVENUE_2"_s});
+        QVERIFY(f.says("Late row: 42"));
         QVERIFY(f.choose("sqlActions", u"Pause"_s));
         f.go({u"source"_s, u"ENRICHED"_s});
         QVERIFY(f.choose("sqlActions", u"Drop…"_s) && f.says("DROP TABLE REVENUE"));

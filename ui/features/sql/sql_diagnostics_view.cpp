@@ -45,12 +45,14 @@ SqlDiagnosticsView::SqlDiagnosticsView(QWidget* parent) : QScrollArea(parent) {
     style::styleLabel(title_, style::Text::title);
     title_->setWordWrap(true);
     details_->setTextFormat(Qt::RichText);
+    details_->setTextInteractionFlags(Qt::TextSelectableByMouse);
 }
 
 void SqlDiagnosticsView::showNote(const QString& title, const QString& text) {
     title_->setText(title);
     style::setTone(title_, style::Tone::normal);
     setOptionalText(advice_, text);
+    details_->clear(); // A selection would keep the next query's details out.
     for (QWidget* part : QWidgetList{rerun_, counts_, details_}) part->hide();
 }
 
