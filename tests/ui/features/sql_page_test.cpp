@@ -209,6 +209,25 @@ private slots:
         f.runAll(u"SHOW TABLES;\n\nEXPLAIN\n${a} x;"_s);
         QVERIFY(f.says("Line 4, column 6: Odd"));
     }
+    void the_tree_describes_explains_resumes_and_terminates() {
+        SqlFixture f(false);
+        f.script.add_sample_sql();
+        f.script.sql.catalog.queries[0] = {.id = "CSAS_a`b_1", .state = "PAUSED"};
+        f.script.sql.results["DESCRIBE ORDERS EXTENDED;"] = {
+            .message = QByteArray("word ").repeated(20'000).toStdString(),
+            .columns = {{"FIELD", "STRING"}},
+            .rows = {{{"\"AMOUNT\""}}}};
+        f.go({u"source"_s, u"ORDERS"_s});
+        QVERIFY(f.choose("sqlActions", u"Describe"_s));
+        QCOMPARE(f.column(1), u"AMOUNT"_s);
+        QVERIFY(f.find<QPlainTextEdit>("sqlMessages")->toPlainText().endsWith(u"…\n"));
+        f.go({u"query"_s, u"CSAS_a`b_1"_s});
+        QVERIFY(f.choose("sqlActions", u"Explain"_s) && f.isShown("sqlMessages"));
+        QVERIFY(f.choose("sqlActions", u"Resume"_s) && f.choose("sqlActions", u"Terminate…"_s));
+        QVERIFY(f.executed().ends_with(";EXPLAIN `CSAS_a``b_1`;RESUME `CSAS_a``b_1`;"));
+        f.click("Terminate");
+        QCOMPARE(f.last<api::ExecuteSql>().statement, "TERMINATE `CSAS_a``b_1`;");
+    }
     void a_new_cluster_keeps_sql_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);
         for (const QString& name : {u"preset.dev"_s, u"streamingSql"_s, u"undo"_s, u"preset.dev"_s})

@@ -51,7 +51,7 @@ SqlDiagnosticsView::SqlDiagnosticsView(QWidget* parent) : QScrollArea(parent) {
 void SqlDiagnosticsView::showNote(const QString& title, const QString& text) {
     title_->setText(title);
     style::setTone(title_, style::Tone::normal);
-    setOptionalText(advice_, text);
+    setOptionalText(advice_, text.left(2000));
     details_->clear(); // A selection would keep the next query's details out.
     for (QWidget* part : QWidgetList{rerun_, counts_, details_}) part->hide();
 }

@@ -18,6 +18,16 @@ namespace ui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// A server can return megabytes in one line, and laying that out would freeze the window.
+QString sqlMessageParagraph(const QString& text) {
+    constexpr int max_message_length = 50'000;
+    return text.left(max_message_length) + (text.size() > max_message_length ? u"…\n"_s : u"\n"_s);
+}
+
+} // namespace
+
 SqlOutput::SqlOutput(ClusterContext& cluster, SqlRunner& runner, QWidget* parent)
     : Card(parent), cluster_(cluster), runner_(runner), model_(new SqlResultModel(this)) {
     body()->setContentsMargins(14, 6, 14, 8);
@@ -106,7 +116,7 @@ void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlRes
     for (const api::SqlError& warning : sqlWarnings(statement, result))
         lines << tr("Warning: %1").arg(qt(warning.message));
     lines.removeAll(QString());
-    messages_->appendPlainText(lines.join(u'\n') + u'\n');
+    messages_->appendPlainText(sqlMessageParagraph(lines.join(u'\n')));
     messages_->moveCursor(QTextCursor::End);
     if (result.error) return;
     if (result.cursor || !result.columns.empty())
@@ -131,9 +141,9 @@ void SqlOutput::startResult(const api::SqlStatement& statement, const api::SqlRe
 }
 
 void SqlOutput::onFinished(const QString& message, bool failed) {
-    endMessage_ = failed ? tr("Failed") : message.simplified();
+    endMessage_ = failed ? tr("Failed") : message.left(600).simplified();
     const QString skippedRecords = failed ? QString() : message.section(u'\n', 1);
-    if (failed || !skippedRecords.isEmpty()) messages_->appendPlainText(message + u'\n');
+    if (failed || !skippedRecords.isEmpty()) messages_->appendPlainText(sqlMessageParagraph(message));
     if (diagnosedId_ == pushQueryId_) diagnose({});
     pushQueryId_.clear();
     placeholderPoller_->restart();
@@ -157,7 +167,7 @@ void SqlOutput::refresh() {
         parts << tr("Rows: %1").arg(format::number(shown));
     parts.removeAll(QString());
     status_->setText(parts.join(u" · "_s));
-    status_->setToolTip(qt(statement_.text));
+    status_->setToolTip(qt(statement_.text).left(1000));
     resultTab_->setCurrentIndex(shown > 0 ? 1 : 0);
     pause_->setText(rows.isPaused() ? tr("Resume") : tr("Pause"));
     pause_->setVisible(rows.isOpen());

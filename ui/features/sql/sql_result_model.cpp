@@ -167,7 +167,7 @@ QVariant SqlResultModel::headerData(int section, Qt::Orientation orientation, in
     if (role == Qt::TextAlignmentRole) return alignment(section);
     if (section == 0) return role == Qt::DisplayRole ? u"#"_s : QVariant();
     const api::SqlColumn& column = columns_[static_cast<std::size_t>(section - 1)];
-    if (role == Qt::ToolTipRole) return qt(column.type);
+    if (role == Qt::ToolTipRole) return qt(column.type).left(1000);
     return role == Qt::DisplayRole ? qt(column.name) : QVariant();
 }
 

@@ -89,7 +89,8 @@ void SqlWorkspace::queryTopic(const QString& topic) {
         script_->editor().appendStatements(text);
         script_->banner().showMessage(
             warnings.isEmpty() ? Banner::Kind::info : Banner::Kind::warning,
-            (warnings.mid(0, 3) << tr("Review the SQL, then press Run.")).join(u'\n'));
+            (warnings.mid(0, 3).join(u'\n').left(600) + u'\n' + tr("Review the SQL, then press Run."))
+                .trimmed());
     };
     const QString select = u"SELECT * FROM %1 EMIT CHANGES;"_s;
     inference_.discard();
