@@ -12,6 +12,10 @@
 
 #include <QClipboard>
 #include <QComboBox>
+#include <QFileDialog>
+#include <QProgressBar>
+#include <QSpinBox>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -227,6 +231,53 @@ private slots:
         QVERIFY(f.executed().ends_with(";EXPLAIN `CSAS_a``b_1`;RESUME `CSAS_a``b_1`;"));
         f.click("Terminate");
         QCOMPARE(f.last<api::ExecuteSql>().statement, "TERMINATE `CSAS_a``b_1`;");
+    }
+    void an_installation_shows_progress_and_cancelling_leaves_sql_off() {
+        SqlFixture f(false);
+        f.script.publish_sql();
+        f.settle();
+        rig::button(f.window(), u"Download and install"_s)->click();
+        f.script.sql.row = {
+            .state = api::SqlRow::State::installing, .install_step = "Compiling", .install_fraction = 0.4};
+        f.script.publish_sql();
+        // The bridge announces the row before it delivers the response, so Cancel comes between them.
+        const auto cancel = [&f] {
+            QVERIFY(f.says("Compiling") && f.isShown("sqlProgress"));
+            QCOMPARE(f.find<QProgressBar>("sqlProgress")->value(), 40);
+            rig::button(f.window(), u"Cancel"_s)->click();
+        };
+        connect(&f.cluster.bridge(), &ui::SessionBridge::clusterChanged, this, cancel,
+                Qt::SingleShotConnection);
+        f.settle();
+        QVERIFY(f.script.count<api::CancelSqlInstall>() == 1 && f.script.count<api::EnableSql>() == 0);
+        QVERIFY(f.says("SQL is off") && !f.isShown("sqlProgress"));
+    }
+    void servers_can_be_added_and_turned_off() {
+        SqlFixture f;
+        f.go({u"servers"_s});
+        f.find<QSpinBox>("sqlServerCount")->setValue(3);
+        ++f.script.sql.row.memory_bytes; // An update must not reset the typed number.
+        f.script.publish_sql();
+        f.settle();
+        f.click("sqlScale");
+        QCOMPARE(f.script.sql.row.servers, 3);
+        f.click("enableSql");
+        QVERIFY(f.says("SQL is off") && !f.isShown("sqlScale"));
+    }
+    void export_writes_a_private_file() {
+        SqlFixture f;
+        f.script.sql.rows = {{{R"("eu")", "0", "1.5"}}};
+        f.runAll(u"SELECT * FROM revenue;"_s);
+        const QTemporaryDir folder;
+        for (const auto& [action, end] :
+             {std::pair(u"CSV…"_s, "eu,0,1.5\r\n"), {u"JSON Lines…"_s, ":1.5}\n"}}) {
+            QVERIFY(f.choose("sqlExport", action));
+            QFile file(folder.filePath(u"result"_s));
+            const std::unique_ptr<QFileDialog> dialog(f.window().findChild<QFileDialog*>());
+            emit dialog->fileSelected(file.fileName());
+            QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().endsWith(end));
+            QVERIFY(!file.permissions().testFlag(QFile::ReadOther));
+        }
     }
     void a_new_cluster_keeps_sql_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);

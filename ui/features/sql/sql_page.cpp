@@ -74,6 +74,7 @@ SqlPage::SqlPage(ClusterContext& cluster, QWidget* parent) : Page(parent), clust
     QVBoxLayout* column = beginPage(this, u"SQL"_s, {tabs_}, {enabled_, url_});
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(progress_ = new QProgressBar(this));
+    progress_->setObjectName(u"sqlProgress"_s);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Installation progress"));
     column->addWidget(state_ = new EmptyState(this), 1);
