@@ -74,6 +74,10 @@ base::Result<ExpandedSql> ExpandedSql::of(std::string_view statement, const SqlP
         return invalid_sql("A variable cannot start a statement. Use it for a name or a value.");
     sql.text_.resize(after[0].offset + after[0].text.size());
     if (!after[0].terminated) sql.text_ += ';';
+    // A server may read a comment on past a lone carriage return, and then find other statements than ours.
+    for (const SqlToken& token : sql_tokens(sql.text_))
+        if (token.text.starts_with("--") && sql.text_.compare(token.end(), 2, "\r\n") != 0)
+            sql.text_[token.end()] = '\n';
     return sql;
 }
 

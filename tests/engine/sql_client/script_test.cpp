@@ -76,6 +76,11 @@ private slots:
         QVERIFY(!api::ExpandedSql::of("/* ${x} */ SHOW STREAMS;", {{"x", "*/ DROP STREAM a; --"}}));
     }
 
+    void a_carriage_return_cannot_hide_a_statement() {
+        const std::string rest = "'\n; DROP STREAM a DELETE TOPIC; --\r' --\r\n;";
+        QCOMPARE(api::ExpandedSql::of("SHOW STREAMS --\r" + rest, {})->text(), "SHOW STREAMS --\n" + rest);
+    }
+
     void names_survive_quoting() {
         QCOMPARE(api::quote_sql_name("2ND_TRY"), "2ND_TRY");
         for (const char* name : {"lower", "A B", "A`B", "IF", "12", "É"})
