@@ -5,6 +5,8 @@
 #include "base/utf8.h"
 
 #include <algorithm>
+#include <clocale>
+#include <cwctype>
 
 namespace api {
 namespace {
@@ -33,6 +35,30 @@ constexpr bool is_sql_word_byte(char c) {
 std::size_t sql_skip(std::string_view text, std::size_t from, bool (*accepts)(char)) {
     while (from < text.size() && accepts(text[from])) ++from;
     return from;
+}
+
+/// For the letters outside ASCII, whatever the user's locale is.
+locale_t sql_locale() {
+    static const locale_t utf8 = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+    static const locale_t chosen = utf8 ? utf8 : ::newlocale(LC_CTYPE_MASK, "C", nullptr);
+    return chosen;
+}
+
+/// Returns the length in bytes of the longest prefix whose code points are all accepted.
+std::size_t sql_span(std::string_view text, bool (*accepts)(char32_t)) {
+    std::size_t length = 0;
+    for (std::string_view rest = text; !rest.empty() && accepts(base::take_utf8(rest));)
+        length = text.size() - rest.size();
+    return length;
+}
+
+// These two follow the server's Lexer.java. Text from a web page often has no-break spaces.
+bool is_sql_word_character(char32_t c) {
+    return c == '_' || c == '@' || ::iswalnum_l(c, sql_locale()) != 0;
+}
+bool is_sql_blank(char32_t c) {
+    return std::u32string_view(U"\u00A0\u2007\u202F\uFEFF").find(c) != std::u32string_view::npos ||
+           ::iswspace_l(c, sql_locale()) != 0;
 }
 
 /// Returns 0 if `text` does not start with a number.
@@ -66,7 +92,7 @@ SqlToken first_sql_token(std::string_view text) {
     if (text.starts_with("${"))
         if (const std::size_t last = sql_skip(text, 2, is_sql_word_byte); text.substr(last).starts_with('}'))
             return {Kind::variable, 0, text.substr(0, last + 1)};
-    const std::size_t number = sql_number_length(text), word = sql_skip(text, 0, is_sql_word_byte);
+    const std::size_t number = sql_number_length(text), word = sql_span(text, is_sql_word_character);
     if (word > number) { // A name may begin with a digit.
         SqlToken token{Kind::name, 0, text.substr(0, word)};
         const std::string entry = ' ' + token.value() + ' ';
@@ -95,8 +121,6 @@ std::string sql_quoted(std::string_view text, char quote) {
     return result + quote;
 }
 
-constexpr std::string_view sql_byte_order_mark = "\xEF\xBB\xBF";
-
 } // namespace
 
 bool SqlToken::is(std::string_view word) const {
@@ -109,14 +133,18 @@ std::string SqlToken::value() const {
         for (std::size_t i = 1; i + closed < text.size(); i += text[i] == text.front() ? 2U : 1U)
             result += text[i];
     else
-        for (const char c : text) result += sql_upper_case(c);
+        for (std::string_view rest = text; !rest.empty();) {
+            const char32_t c = base::take_utf8(rest);
+            // Java turns the sharp s into two letters.
+            c == U'\u00DF' ? void(result += "SS") : base::append_utf8(result, ::towupper_l(c, sql_locale()));
+        }
     return result;
 }
 
 std::vector<SqlToken> sql_tokens(std::string_view text) {
     std::vector<SqlToken> tokens;
-    std::size_t offset = text.starts_with(sql_byte_order_mark) ? sql_byte_order_mark.size() : 0;
-    while ((offset = text.find_first_not_of(" \t\r\n", offset)) != text.npos) {
+    std::size_t offset = 0;
+    while ((offset += sql_span(text.substr(offset), is_sql_blank)) < text.size()) {
         tokens.emplace_back(first_sql_token(text.substr(offset))).offset = offset;
         offset = tokens.back().end();
     }
@@ -214,7 +242,8 @@ std::string sql_target(std::string_view statement) {
 
 std::string quote_sql_name(std::string_view name) {
     const SqlToken token = name.empty() ? SqlToken() : first_sql_token(name);
-    const bool is_plain = token.kind == SqlToken::Kind::name && token.value() == name;
+    const bool is_plain = token.kind == SqlToken::Kind::name && token.value() == name &&
+                          std::ranges::all_of(name, is_sql_word_byte);
     return is_plain ? std::string(name) : sql_quoted(name, '`');
 }
 

@@ -87,6 +87,14 @@ private slots:
             QCOMPARE(api::sql_target("drop table if exists " + api::quote_sql_name(name)), name);
     }
 
+    void names_and_spaces_outside_ascii_are_read_as_the_server_does() {
+        QCOMPARE(api::sql_target("\uFEFFdrop\u00A0stream đơn_hàng@straße;"), "ĐƠN_HÀNG@STRASSE");
+        QVERIFY(declarations_of("CREATE STREAM bán; CREATE STREAM bàn;"));
+        sql_client::ServerState state;
+        state.catalog.sources = {{.name = "CAFÉ", .statement = "CREATE STREAM café;"}};
+        QVERIFY(!planned(state, "CREATE STREAM c AS SELECT * FROM café;", true).contains("DROP"));
+    }
+
     void completion_follows_the_clause_and_the_alias() {
         QCOMPARE(completed("show tables; sel|"), "SELECT");
         QCOMPARE(completed("select * from |"), "BIG WEB");
