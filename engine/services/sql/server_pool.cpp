@@ -4,11 +4,26 @@
 #include "services/sql/server_group.h"
 
 #include <algorithm>
+#include <future>
 
 namespace sql {
+namespace {
+
+/// A server that cannot reach its brokers takes seconds to stop, for which a window must not wait.
+void stop_in_background(std::shared_ptr<ServerGroup> group) {
+    static std::mutex mutex;
+    static std::vector<std::future<void>> stops; // Their destructors wait when the process exits.
+    const std::lock_guard lock(mutex);
+    std::erase_if(stops, [](const std::future<void>& stop) {
+        return stop.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+    });
+    stops.push_back(std::async(std::launch::async, [last = std::move(group)]() mutable { last.reset(); }));
+}
+
+} // namespace
 
 struct ServerPool::State {
-    ServerGroup group; ///< Only the pool's thread uses it.
+    std::shared_ptr<ServerGroup> group; ///< Only the pool's thread uses it.
     std::function<void()> on_status;
 
     std::mutex mutex{};
@@ -22,9 +37,9 @@ struct ServerPool::State {
     bool run_pass(const std::stop_token& stop) {
         std::unique_lock lock(mutex);
         const PoolPlan plan = latest_plan;
-        if (std::exchange(retry_requested, false)) group.retry();
+        if (std::exchange(retry_requested, false)) group->retry();
         lock.unlock();
-        ServerGroup::Snapshot next = group.reconcile(plan, stop);
+        ServerGroup::Snapshot next = group->reconcile(plan, stop);
         lock.lock();
         if (stop.stop_requested() || retry_requested || plan != latest_plan) return false;
         snapshot = std::move(next);
@@ -37,9 +52,13 @@ struct ServerPool::State {
 };
 
 ServerPool::ServerPool(std::filesystem::path cache, std::function<void()> on_status)
-    : state_(new State{ServerGroup(std::move(cache)), std::move(on_status)}) {}
+    : state_(new State{std::make_shared<ServerGroup>(std::move(cache)), std::move(on_status)}) {}
 
-ServerPool::~ServerPool() = default;
+ServerPool::~ServerPool() {
+    std::shared_ptr<ServerGroup> group = state_->group;
+    state_.reset();
+    stop_in_background(std::move(group));
+}
 
 void ServerPool::update(const PoolPlan& plan) {
     const std::lock_guard lock(state_->mutex);

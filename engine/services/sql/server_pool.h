@@ -1,6 +1,6 @@
 #pragma once
 // Runs the SQL servers of one cluster on its own thread, `sql`. The owner states a plan and reads the status.
-// All methods are thread-safe, and only the destructor blocks.
+// All methods are thread-safe, and none waits for a server.
 
 #include "services/sql/server_config.h"
 #include "services/sql/server_status.h"
@@ -15,7 +15,7 @@ public:
     /// `cache` has the components. `on_status` is called on the pool's thread whenever the status may have
     /// changed, and must not call the pool.
     ServerPool(std::filesystem::path cache, std::function<void()> on_status);
-    /// Stops the servers, waits for them, and deletes their state.
+    /// Stops the servers and deletes their state in the background. The process waits for that when it exits.
     ~ServerPool();
 
     /// From now on, the status lists every planned server, and no outdated one as running.
