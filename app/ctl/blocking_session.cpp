@@ -103,17 +103,24 @@ void BlockingSession::pause() {
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
 }
 
+void BlockingSession::follow_read_only() {
+    if (!session_ || !context_ || context_->name.empty() || context_->read_only) return;
+    if (const auto saved = find_context(context_->name); saved && saved->read_only) {
+        context_->read_only = true;
+        session_->submit(api::SetSafety{true, saved->production});
+    }
+}
+
 base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                                                           const std::function<void()>& on_update) {
     if (!session_) return base::Error(kafka::ErrorCode::broker_not_available, "The session is closed.");
+    const bool follows_safety =
+        command.is<api::ApplyResources>() || command.is<api::ExecuteSql>() || command.is<api::FetchSqlRows>();
+    if (follows_safety) follow_read_only();
     if (context_ && external::may_change_cluster(command)) {
-        // The SQL shell can be open for hours, and the context may have become read-only meanwhile.
-        if (command.is<api::ExecuteSql>() && !context_->name.empty())
-            if (const auto saved = find_context(context_->name)) context_->read_only |= saved->read_only;
         if (const auto writable = check_writable(*context_); !writable) return writable.error();
         if (call_) announce_context(*call_);
     }
-    const bool follows_safety = context_ && !context_->name.empty() && command.is<api::ApplyResources>();
     const auto start = std::chrono::steady_clock::now();
     for (const api::RequestId request_id = session_->submit(std::move(command));; wait_for_update()) {
         for (api::Response& response : drain()) {
@@ -126,12 +133,7 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
             return base::Error(kafka::ErrorCode::operation_not_attempted, "Interrupted.");
         if (timeout_ && std::chrono::steady_clock::now() - start > *timeout_)
             return base::Error(kafka::ErrorCode::request_timed_out, "The cluster did not respond in time.");
-        // The window or another command may make the context read-only meanwhile.
-        if (follows_safety && !context_->read_only)
-            if (const auto saved = find_context(context_->name); saved && saved->read_only) {
-                context_->read_only = true;
-                session_->submit(api::SetSafety{true, saved->production});
-            }
+        if (follows_safety) follow_read_only();
         if (on_update) on_update();
     }
 }

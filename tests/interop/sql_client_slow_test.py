@@ -10,6 +10,7 @@ import termios
 import unittest
 
 import streaming_sql
+from msk_connect import eventually
 from server import CTL, Folder, Server
 from streaming_sql import TIMEOUT_SECONDS
 
@@ -54,9 +55,9 @@ def rows(statement):
 class Shell:
     """The shell on a pseudo-terminal."""
 
-    def __init__(self, test):
+    def __init__(self, test, *options):
         self.terminal, other = os.openpty()
-        self.process = subprocess.Popen([CTL, 'sql'], stdin=other, stdout=other, stderr=other, start_new_session=True,
+        self.process = subprocess.Popen([CTL, 'sql', *options], stdin=other, stdout=other, stderr=other, start_new_session=True,
                                         env={**os.environ, 'TERM': 'xterm', 'INPUTRC': os.devnull},
                                         preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
         os.close(other)
@@ -132,6 +133,16 @@ class SqlCommand(unittest.TestCase):
         ctl('produce', 'clicks', stdin='{"page":"home"}\n')
         ctl('sql', stdin=ctl('sql', 'infer', 'clicks').stdout)
         self.assertEqual(rows('SELECT page FROM clicks; DROP STREAM clicks DELETE TOPIC'), [{'PAGE': 'home'}])
+
+    def test_an_idle_shell_stops_its_server_when_the_context_becomes_read_only(self):
+        ctl('context', 'add', 'own', '-b', self.server.bootstrap, '--sql-servers', '1', '--read-write')
+        self.addCleanup(ctl, 'context', 'remove', 'own', '--yes')
+        shell = Shell(self, '--context', 'own')
+        children = subprocess.check_output(['pgrep', '--parent', str(shell.process.pid)], text=True).split()
+        ctl('context', 'set', 'own', '--read-only')
+        eventually(lambda: not any(os.path.exists(f'/proc/{pid}/exe') for pid in children), 'the end of the server')
+        self.assertIn('read-only', shell.type('SHOW STREAMS;\n'))
+        self.assertEqual(shell.leave('exit\n'), 0)
 
     def test_contexts_protect_a_named_server(self):
         ctl('context', 'add', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--production')

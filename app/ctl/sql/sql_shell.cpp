@@ -80,6 +80,12 @@ private:
         return true;
     }
 
+    /// Runs while the prompt waits, and a context's servers run their queries. Returns true after Ctrl+C.
+    bool poll() {
+        session_.follow_read_only();
+        return sql_interrupt != 0;
+    }
+
     void load_names() {
         const auto catalog = session_.request<api::SqlCatalogResponse>(api::DescribeSqlCatalog{true});
         catalog_ = catalog ? *catalog : api::SqlCatalogResponse();
@@ -106,7 +112,7 @@ private:
     std::optional<api::SqlCatalogResponse> catalog_;
     std::vector<std::string> topics_;
     LineEditor editor_{sql_history_file(),
-                       {std::bind_front(&SqlShell::complete, this), [] { return sql_interrupt != 0; }}};
+                       {std::bind_front(&SqlShell::complete, this), std::bind_front(&SqlShell::poll, this)}};
 };
 
 } // namespace
