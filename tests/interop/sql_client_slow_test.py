@@ -115,7 +115,8 @@ class SqlCommand(unittest.TestCase):
         self.assertIn('error', shell.type('nonsense;\n'))
         shell.type('sel\tamo\t\n', until='-> ')
         self.assertIn('5.00', shell.type('FROM ord\t;\n'))
-        shell.type("DEFINE password = 'hunter2';\n")
+        for secret in "password = 'hunter2'", "token = 'hunter2'", "url = 'https://me:hunter2@host'":
+            shell.type(f'DEFINE {secret};\n')
         self.assertEqual(shell.leave('exit\n'), 0)
         history = pathlib.Path(os.environ['XDG_STATE_HOME'], 'riparium/sql_history')
         self.assertEqual(history.stat().st_mode & 0o777, 0o600)

@@ -36,8 +36,10 @@ std::filesystem::path sql_history_file() {
 
 bool may_hold_secret(const std::string& input) {
     const std::string text = base::lower_case(input);
-    const auto words = {"password", "secret", "jaas", "user.info", "credential"};
-    return text.starts_with(' ') ||
+    const auto words = {"password", "secret",     "jaas",       "user.info", "credential",
+                        "token",    "access.key", "access_key", "keystore",  "private key"};
+    const bool has_url_with_user = text.find('@', text.find("://")) != text.npos;
+    return text.starts_with(' ') || has_url_with_user ||
            std::ranges::any_of(words, [&](const char* word) { return text.find(word) != text.npos; });
 }
 
