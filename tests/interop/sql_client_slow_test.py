@@ -184,6 +184,14 @@ class SqlDocuments(unittest.TestCase):
             self.assertIn('LARGE', ctl('topic', 'list').stdout)
         self.assertIn('amount > 200', ctl('run', '-f', dump, '--', CTL, 'sql', '-e', 'SHOW QUERIES').stdout)
 
+    def test_enabling_after_a_late_installation_waits_for_the_statements(self):
+        folder, cache = self.enterContext(Folder()), self.enterContext(Folder())
+        with Server(write_document(folder), environment={**os.environ, 'XDG_CACHE_HOME': cache}) as server:
+            self.assertIn('not installed', server.ready['sql_problem'])
+            os.symlink(f'{streaming_sql.install()}/riparium', f'{cache}/riparium')
+            ctl('sql', 'enable')
+            self.assertEqual(len(rows('SHOW QUERIES')), 2)
+
     def test_a_sql_file_outside_the_folder_is_refused(self):
         folder, other = self.enterContext(Folder()), self.enterContext(Folder())
         document = write_document(folder)

@@ -22,7 +22,11 @@ bool scale_sql_servers(BlockingSession& session, std::int32_t servers) {
     };
     for (;; session.pause()) {
         const auto listed = session.send_request<api::SqlServersResponse>(api::ListSqlServers{});
-        if (!listed || std::ranges::none_of(listed->servers, is_pending)) return listed.has_value();
+        if (!listed) return false;
+        // The row also stays `starting` while the statements of the cluster file are applied.
+        if (std::ranges::none_of(listed->servers, is_pending) &&
+            (servers == 0 || session.rows().cluster.sql.state != api::SqlRow::State::starting))
+            return true;
     }
 }
 
