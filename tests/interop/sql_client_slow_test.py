@@ -10,7 +10,6 @@ import termios
 import unittest
 
 import streaming_sql
-from msk_connect import eventually
 from server import CTL, Folder, Server
 from streaming_sql import TIMEOUT_SECONDS
 
@@ -141,7 +140,7 @@ class SqlCommand(unittest.TestCase):
         shell = Shell(self, '--context', 'own')
         children = subprocess.check_output(['pgrep', '--parent', str(shell.process.pid)], text=True).split()
         ctl('context', 'set', 'own', '--read-only')
-        eventually(lambda: not any(os.path.exists(f'/proc/{pid}/exe') for pid in children), 'the end of the server')
+        streaming_sql.eventually(lambda: any(os.path.exists(f'/proc/{pid}/exe') for pid in children), False)
         self.assertIn('read-only', shell.type('SHOW STREAMS;\n'))
         self.assertEqual(shell.leave('exit\n'), 0)
 
