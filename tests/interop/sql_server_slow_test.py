@@ -10,7 +10,7 @@ import confluent_kafka
 import clients
 from msk_connect import eventually
 from raw_client import ctl_output
-from server import serve
+from server import Server, serve
 from streaming_sql import EARLIEST, SqlServer
 
 COUNTS = 'CREATE TABLE counts AS SELECT k, COUNT(*) AS n FROM events GROUP BY k;'
@@ -26,6 +26,10 @@ def insert(sql, *rows):
 
 def await_rows(sql, table, expected):
     eventually(lambda: sorted(sql.rows(f'SELECT * FROM {table};')) == expected, f'{table} has {expected}')
+
+
+def await_commit(sql, query, rows):
+    eventually(lambda: sum(part['position'] for part in sql.rest(f'/riparium/queries/{query}')['inputs']) == rows, 'a commit')
 
 
 class SqlServerTest(unittest.TestCase):
@@ -106,7 +110,7 @@ class SqlServerTest(unittest.TestCase):
             self.delete_group(group)
             self.produce(self.topic, ['{"v": 1}'])
             sql.start()
-            eventually(lambda: sum(part['position'] for part in sql.rest(f'/riparium/queries/{query}')['inputs']) == 6, 'a commit')
+            await_commit(sql, query, 6)
             self.assertEqual(sql.rows('SELECT * FROM counts;'), [['k', 6]])
 
     def test_recreated_topic_is_read_from_its_beginning(self):
@@ -126,11 +130,22 @@ class SqlServerTest(unittest.TestCase):
             sql.execute(f'TERMINATE {query};')
             eventually(lambda: not self.resources(sql, query), 'the backup is deleted')
 
+    def test_dropped_topic_is_not_created_automatically(self):
+        with Server('--preset', 'ha', '--config', 'auto.create.topics.enable=true') as server, \
+                SqlServer(server.bootstrap, {'metadata.max.age.ms': 100}) as sql:
+            sql.execute(self.events)
+            insert(sql, ('a', 1))
+            sql.execute("DROP STREAM events DELETE TOPIC; CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='s', FORMAT='JSON', PARTITIONS=1);")
+            sql.execute('INSERT INTO s VALUES (1);')
+            self.assertEqual(sql.rows('SELECT v FROM s EMIT CHANGES LIMIT 1;', EARLIEST), [[1]])
+            self.assertEqual([topic['name'] for topic in sql.execute('SHOW TOPICS;')[0]['topics']], ['s'])
+
     def test_paused_table_serves_pulls_after_a_restart(self):
         with self.sql_server() as sql:
-            sql.execute(f'{self.events} {COUNTS}')
+            sql.execute(self.events)
+            query = start_query(sql, COUNTS)
             insert(sql, ('a', 1))
-            await_rows(sql, 'counts', [['a', 1]])
+            await_commit(sql, query, 1)
             sql.execute('PAUSE ALL;')
             insert(sql, ('a', 2))
             sql.stop()
@@ -172,7 +187,7 @@ class SqlServerTest(unittest.TestCase):
                 await_rows(sql, 'counts', expected)
                 self.assertEqual([sql.rows(f"SELECT * FROM counts WHERE k = '{key}';")[0] for key, _ in expected], expected)
             self.assertEqual(first.rest(f'/riparium/queries/{query}')['rowsIn'], 8)
-            eventually(lambda: sum(part['position'] for part in first.rest(f'/riparium/queries/{query}')['inputs']) == 8, 'a commit')
+            await_commit(first, query, 8)
             second.kill()
             self.assertEqual(sorted(first.rows('SELECT * FROM counts;')), expected)
 

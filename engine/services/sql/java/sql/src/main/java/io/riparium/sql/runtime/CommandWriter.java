@@ -21,7 +21,6 @@ import io.riparium.sql.syntax.ParsedStatement;
 import io.riparium.sql.syntax.Statement;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -118,7 +117,7 @@ final class CommandWriter {
     private void deleteTopic(Source source) {
         String topic = source.topic().name();
         try {
-            context.cluster().topics().delete(List.of(topic));
+            context.cluster().deleteTopic(topic);
             context.serdes().deleteSubject(topic, true, source.encoding().key());
             context.serdes().deleteSubject(topic, false, source.encoding().value());
         } catch (RuntimeException e) {

@@ -3,6 +3,7 @@ package io.riparium.sql.runtime.cluster;
 import io.riparium.sql.runtime.common.Threads;
 import io.riparium.sql.runtime.config.ServerConfig;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
@@ -14,8 +15,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Utils;
 
 /** The Kafka clients that the server uses outside of Kafka Streams. They live as long as the process. */
 public final class KafkaCluster {
@@ -65,7 +68,27 @@ public final class KafkaCluster {
 
     /** The future completes when all in-sync replicas have the record. */
     public Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record) {
-        return producer().send(record);
+        KafkaProducer<byte[], byte[]> used = producer();
+        try {
+            return used.send(record);
+        } catch (IllegalStateException | KafkaException e) {
+            if (used == producer()) {
+                throw e;
+            }
+            return send(record); // deleteTopic() closed the producer before it took the record.
+        }
+    }
+
+    /** Also replaces the producer. With auto.create.topics.enable, its next metadata request would create the topic again. */
+    public void deleteTopic(String name) {
+        Utils.closeQuietly(takeProducer(), "producer");
+        topics().delete(List.of(name));
+    }
+
+    private synchronized KafkaProducer<byte[], byte[]> takeProducer() {
+        KafkaProducer<byte[], byte[]> taken = producer;
+        producer = null;
+        return taken;
     }
 
     private synchronized KafkaProducer<byte[], byte[]> producer() {
