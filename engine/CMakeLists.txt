@@ -35,7 +35,7 @@ riparium_precompile(asio LINKS riparium_asio HEADERS <boost/asio/as_tuple.hpp> <
 
 foreach(folder base api serde io/net io/http
                kafka/raft kafka/wire kafka/records kafka/storage kafka/metadata kafka/replica kafka/groups kafka/transactions
-               kafka/shares kafka/security kafka/client kafka/node kafka/controller kafka/broker
+               kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/client kafka/node kafka/controller kafka/broker
                services/metrics services/capture services/workload services/monitoring services/replication services/components
                services/schema_registry services/kafka_connect services/sql session/connectors session/sql_client
                session/ipc session/router session/admin session/schemas session/contexts session/external session/local aws/iam aws/sdk aws/msk aws/pipelines aws/gateway)

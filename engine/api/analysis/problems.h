@@ -12,35 +12,39 @@ enum class Severity { info, warning, bad };
 /// In display order for equal severity: causes before effects. The comments name the members of Problem that
 /// are set.
 enum class ProblemKind {
-    az_cut,                ///< `az`
-    link_impaired,         ///< `az` -> `to_az`: `link`
-    broker_lost,           ///< `node`, `condition`, `since_ms`
-    controller_lost,       ///< `node`, `condition`, `since_ms`
-    no_active_controller,  ///< Metadata cannot change; `alive` of `total` controllers run.
-    quorum_at_minimum,     ///< `alive` of `total` controllers run; one more failure loses the quorum.
-    disk_full,             ///< `node`
-    disk_nearly_full,      ///< `node`
-    disk_slow,             ///< `node`
-    partitions_offline,    ///< `partitions`, `causes`
-    writes_refused,        ///< Under min ISR, or a disk is full: `partitions`, `causes`
-    writes_wait,           ///< An ISR member is not fetching: `partitions`, `causes`
-    under_replicated,      ///< Writes are still accepted: `partitions`, `causes`
-    at_min_isr,            ///< `partitions`; losing `node` would reject writes.
-    records_lost,          ///< Committed records: `partitions`, `losses`, `records`
-    records_cut,           ///< Uncommitted records were truncated: `partitions`, `losses`, `records`
-    coordinator_damaged,   ///< The coordinator cannot load `partitions`, because their log is corrupt.
-    log_unreadable,        ///< Consumers are blocked by unreadable data in `partitions`.
-    hanging_transaction,   ///< read_committed consumers are blocked in `partitions`.
-    restart_due,           ///< A rolling change was interrupted; `total` nodes have the old settings.
-    key_disabled,          ///< A node with a file encrypted by key `total` could not restart.
-    certificate_expired,   ///< Expired at `since_ms`: the certificate imported for `node`, or else the CA.
-    certificate_misplaced, ///< The certificate imported for `node` lacks the node's address.
-    certificate_expires,   ///< Like certificate_expired, but in the near future.
-    connect_failed,        ///< The default workers cannot run; see ConnectRow::problem.
-    connectors_failing,    ///< `total` connectors; see ConnectRow::failing_connectors.
-    sql_failed,            ///< The SQL servers cannot run; see SqlRow::problem.
-    sql_queries_failing,   ///< `total` queries; see SqlRow::failing_queries.
-    machine_overloaded,    ///< Nodes were delayed for `total` percent of the last seconds.
+    az_cut,                 ///< `az`
+    link_impaired,          ///< `az` -> `to_az`: `link`
+    broker_lost,            ///< `node`, `condition`, `since_ms`
+    controller_lost,        ///< `node`, `condition`, `since_ms`
+    no_active_controller,   ///< Metadata cannot change; `alive` of `total` controllers run.
+    quorum_at_minimum,      ///< `alive` of `total` controllers run; one more failure loses the quorum.
+    disk_full,              ///< `node`
+    disk_nearly_full,       ///< `node`
+    disk_slow,              ///< `node`
+    volume_full,            ///< `node` has reached its enforced storage size.
+    remote_store_failing,   ///< `partitions`, `detail`
+    remote_store_slow,      ///< An injected delay of `total` milliseconds.
+    remote_segment_damaged, ///< A remote segment is missing or corrupt: `partitions`, `detail`
+    partitions_offline,     ///< `partitions`, `causes`
+    writes_refused,         ///< Under min ISR, or a disk is full: `partitions`, `causes`
+    writes_wait,            ///< An ISR member is not fetching: `partitions`, `causes`
+    under_replicated,       ///< Writes are still accepted: `partitions`, `causes`
+    at_min_isr,             ///< `partitions`; losing `node` would reject writes.
+    records_lost,           ///< Committed records: `partitions`, `losses`, `records`
+    records_cut,            ///< Uncommitted records were truncated: `partitions`, `losses`, `records`
+    coordinator_damaged,    ///< The coordinator cannot load `partitions`, because their log is corrupt.
+    log_unreadable,         ///< Consumers are blocked by unreadable data in `partitions`.
+    hanging_transaction,    ///< read_committed consumers are blocked in `partitions`.
+    restart_due,            ///< A rolling change was interrupted; `total` nodes have the old settings.
+    key_disabled,           ///< A node with a file encrypted by key `total` could not restart.
+    certificate_expired,    ///< Expired at `since_ms`: the certificate imported for `node`, or else the CA.
+    certificate_misplaced,  ///< The certificate imported for `node` lacks the node's address.
+    certificate_expires,    ///< Like certificate_expired, but in the near future.
+    connect_failed,         ///< The default workers cannot run; see ConnectRow::problem.
+    connectors_failing,     ///< `total` connectors; see ConnectRow::failing_connectors.
+    sql_failed,             ///< The SQL servers cannot run; see SqlRow::problem.
+    sql_queries_failing,    ///< `total` queries; see SqlRow::failing_queries.
+    machine_overloaded,     ///< Nodes were delayed for `total` percent of the last seconds.
 };
 
 /// Partitions that share a problem.
@@ -77,6 +81,7 @@ struct Problem {
     std::int32_t total = 0;
     std::int64_t records = 0;          ///< The total over all `partitions`.
     std::vector<PartitionLoss> losses; ///< Largest first; at most PartitionSet::max_named.
+    std::string detail;                ///< The engine's error message.
 };
 
 /// Returns the most severe first, and causes before effects. Empty unless the cluster is running.

@@ -17,6 +17,7 @@
 #include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/sql_commands.h"
+#include "api/commands/storage_commands.h"
 #include "api/commands/topic_commands.h"
 #include "api/commands/traffic_commands.h"
 #include "api/commands/transaction_commands.h"
@@ -29,7 +30,7 @@ using AllCommands =
              GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + SchemaCommands() +
-             WorkerCommands() + ConnectorCommands() + TrafficCommands() + SqlCommands());
+             WorkerCommands() + ConnectorCommands() + TrafficCommands() + SqlCommands() + StorageCommands());
 using AllResponses = decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
                               GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
                               TransactionResponses() + CaptureResponses() + MetadataResponses() +

@@ -167,6 +167,8 @@ struct ClientsResponse {
 struct SegmentFile {
     std::int64_t base_offset = 0;
     std::int64_t size = 0, modified_ms = 0;
+    bool local = true;           ///< The broker has the file.
+    std::string remote_location; ///< The path or URL of its copy in the remote tier, if it has one.
 };
 
 struct StoredBatch {
@@ -204,6 +206,7 @@ struct LogFilesResponse {
     std::int64_t next_position = -1;    ///< The position of the next batch, or -1 at the end of the segment.
     std::int64_t torn_at = -1;          ///< The position of an incomplete trailing batch, or -1.
     std::optional<Compacted> compacted; ///< The last compaction since the broker started.
+    std::string remote_error;           ///< Why remote segments could not be listed or read.
 };
 
 using FaultRuleCommands = base::TypeList<AddRule>;

@@ -17,10 +17,12 @@ enum class ApprovalKind {
     cluster,    ///< Let an account manage a cluster outside its folder. Value: the data folder.
     connectors, ///< Run the Kafka Connect connectors that a cluster stores. Value: their config topic.
     declared_connector, ///< Run a connector that a document declares. Value: its name and its configuration.
+    remote_store,       ///< Keep remote segments outside the data folder. Value: the store's settings.
 };
 /// The names of the kinds, in order. They are part of stored approvals and must not change.
-inline constexpr std::array<std::string_view, 8> approval_kind_names{
-    "command", "webhook", "log-folder", "reach", "symlink", "cluster", "connectors", "declared-connector"};
+inline constexpr std::array<std::string_view, 9> approval_kind_names{
+    "command", "webhook",    "log-folder",         "reach",       "symlink",
+    "cluster", "connectors", "declared-connector", "remote-store"};
 
 /// One action of one folder. An approval does not cover another folder or a changed value.
 struct Approval {

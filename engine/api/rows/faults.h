@@ -33,6 +33,7 @@ struct LinkState {
 };
 
 enum class DiskState { ok, slow, full };
+enum class RemoteStoreState { ok, slow, unavailable };
 
 /// Makes brokers delay or fail matching client requests. An empty filter field matches everything.
 struct FaultRule {
@@ -51,15 +52,17 @@ struct FaultRule {
 };
 
 enum class FaultKind {
-    node_killed,  ///< Sockets were reset and nothing was flushed. Lifted by starting the node.
-    node_stopped, ///< The user stopped the node cleanly. Lifted by starting it.
-    node_frozen,  ///< The node does no I/O and runs no timers. Lifted by thawing it.
-    az_cut,       ///< `az` is isolated from other AZs and from clients. Lifted by healing it.
-    link,         ///< `link` applies to traffic from `az` to `to_az`.
-    disk_slow,    ///< Each disk operation of the node takes `disk_delay_ms` longer.
-    disk_full,    ///< Writes to the node's disk fail.
-    power_lost,   ///< The node crashed and lost unsynced data. Lifted by starting it.
-    rule,         ///< The fault rule in `rule` is active.
+    node_killed,              ///< Sockets were reset and nothing was flushed. Lifted by starting the node.
+    node_stopped,             ///< The user stopped the node cleanly. Lifted by starting it.
+    node_frozen,              ///< The node does no I/O and runs no timers. Lifted by thawing it.
+    az_cut,                   ///< `az` is isolated from other AZs and from clients. Lifted by healing it.
+    link,                     ///< `link` applies to traffic from `az` to `to_az`.
+    disk_slow,                ///< Each disk operation of the node takes `disk_delay_ms` longer.
+    disk_full,                ///< Writes to the node's disk fail.
+    power_lost,               ///< The node crashed and lost unsynced data. Lifted by starting it.
+    rule,                     ///< The fault rule in `rule` is active.
+    remote_store_slow,        ///< Each operation of the remote store takes `disk_delay_ms` longer.
+    remote_store_unavailable, ///< Every operation of the remote store fails.
 };
 
 /// Identifies one fault. Never reused within a session.

@@ -3,6 +3,7 @@
 // document stores it as JSON (session/local/topology/document.h). Values only; any thread.
 
 #include "api/rows/listeners.h"
+#include "api/rows/tiered_storage.h"
 #include "base/result.h"
 
 #include <cstdint>
@@ -39,6 +40,9 @@ struct ClusterLayout {
     bool schema_registry = false;     ///< Serve Confluent's Schema Registry API while the cluster runs.
     std::int32_t connect_workers = 0; ///< The size of the default Kafka Connect group. 0 turns it off.
     std::int32_t sql_servers = 0;     ///< The number of streaming SQL servers. 0 turns SQL off.
+    std::optional<RemoteStoreConfig> tiered_storage; ///< Unset if tiered storage is off.
+    /// A broker takes no writes while its logs fill its `storage_bytes`, as on MSK.
+    bool enforce_volume_size = false;
 
     std::size_t broker_count() const;
     std::int64_t storage_bytes() const;

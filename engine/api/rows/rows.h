@@ -177,6 +177,7 @@ struct BrokerRow {
     std::optional<std::int64_t> state_since_ms; ///< wall time of the last change of `state`
     StateReason state_reason = StateReason::unknown;
     std::int32_t session_ms = 0; ///< For session_expired: the time without a heartbeat.
+    bool volume_full = false;    ///< The disk is full because of ClusterLayout::enforce_volume_size.
 };
 
 enum class QuorumRole { unknown, unattached, prospective, candidate, voted, follower, leader, resigned };
@@ -214,6 +215,10 @@ struct TopicRow {
     std::int32_t configs_overridden = 0;
     std::int64_t segment_bytes = 0; ///< effective segment.bytes
     std::int64_t segment_ms = 0;    ///< effective segment.ms
+    bool remote_storage = false;    ///< remote.storage.enable
+    std::int64_t remote_size = 0;   ///< The bytes in the remote tier, which has one copy of each segment.
+    std::int64_t local_retention_ms = -2;    ///< The effective local.retention.ms; -2 means retention.ms.
+    std::int64_t local_retention_bytes = -2; ///< Likewise, local.retention.bytes.
 };
 
 struct PartitionKey {
@@ -263,6 +268,7 @@ struct PartitionRow {
     bool damaged = false;     ///< The group or transaction coordinator cannot load this internal partition.
     bool unreadable = false;  ///< A fetch found unreadable data in the leader's log.
     double bytes_in_rate = 0; ///< Bytes per second produced. Every replica grows at this rate.
+    std::optional<RemoteLogState> remote; ///< Set if the topic is tiered. `size` is the local part only.
 };
 
 /// Row keys, also used to report removed rows.

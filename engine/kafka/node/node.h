@@ -21,6 +21,10 @@ class NetworkRules;
 class TlsContext;
 } // namespace net
 
+namespace remote_storage {
+class ObjectStore;
+}
+
 namespace storage {
 class Disk;
 }
@@ -72,6 +76,9 @@ struct Config {
     /// How long a broker holds a Metadata response for an imminent election (decision 0022). The default
     /// covers an election on a slow disk, and does not exceed a client's usual backoff.
     base::Duration max_metadata_delay = std::chrono::seconds(1);
+    /// The cluster's remote tier, shared by its brokers. Null if tiered storage is off.
+    std::shared_ptr<remote_storage::ObjectStore> remote_store;
+    bool enforce_volume_size = false; ///< The broker takes no writes while its logs fill `storage_bytes`.
 };
 
 /// Services that the nodes of a cluster share. They outlive the nodes.

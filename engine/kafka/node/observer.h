@@ -36,6 +36,7 @@ struct PartitionReport {
     std::vector<api::ReplicaProgress> progress; ///< The followers' positions.
     bool damaged = false;    ///< A coordinator could not load this partition, so its ids are not served.
     bool unreadable = false; ///< A fetch hit a part of the log that cannot be read.
+    std::optional<api::RemoteLogState> remote; ///< Set if the topic is tiered.
 };
 
 /// A group's state, reported by its coordinator. Compute lag from the end offsets in PartitionReport.
@@ -68,7 +69,8 @@ struct BrokerReport {
     std::int32_t leaders = 0;
     std::int32_t connections = 0;
     std::int64_t disk_used = 0;
-    bool disk_full = false; ///< Writes fail for lack of space, whatever filled the disk.
+    bool disk_full = false;   ///< Writes fail for lack of space, whatever filled the disk.
+    bool volume_full = false; ///< The logs have reached the enforced storage size.
     std::int64_t bytes_in_total = 0;
     std::int64_t bytes_out_total = 0;
     std::int64_t records_in_total = 0;
@@ -101,6 +103,9 @@ struct TopicReport {
     std::int32_t min_insync_replicas = 1;
     std::int64_t segment_bytes = 0;
     std::int64_t segment_ms = 0;
+    bool remote_storage = false;
+    std::int64_t local_retention_ms = -2;
+    std::int64_t local_retention_bytes = -2;
 };
 
 /// A broker as the controller sees it.

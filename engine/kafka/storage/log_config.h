@@ -23,6 +23,10 @@ struct LogConfig {
     double min_cleanable_dirty_ratio = 0.5;
     std::int64_t flush_messages = INT64_MAX; ///< A write syncs once this many records are unflushed.
     bool preallocate = false;                ///< Reserves a segment's full size when it is created.
+    bool remote_storage = false;             ///< remote.storage.enable (KIP-405)
+    bool remote_copy_disabled = false;       ///< remote.log.copy.disable (KIP-950)
+    /// With remote storage, the limits of the local tier. Kafka's -2 is resolved to the overall limit.
+    std::int64_t local_retention_ms = unlimited, local_retention_bytes = unlimited;
 };
 
 } // namespace storage

@@ -42,6 +42,14 @@ enum class Counter {
     sync_ns,
     cpu_user_us,
     cpu_system_us,
+    remote_copy_bytes,
+    remote_copies,
+    remote_copy_errors,
+    remote_fetch_bytes,
+    remote_fetches,
+    remote_fetch_errors,
+    remote_deletes,
+    remote_delete_errors,
     end,
 };
 
@@ -67,6 +75,19 @@ struct Throttling {
     std::int32_t clients = 0; ///< Clients that are currently throttled.
 };
 
+/// The remote tier of a partition that this broker leads. Counts are totals since the replica was created.
+struct RemoteLogSample {
+    std::int64_t size = 0, segments = 0, copy_lag_bytes = 0, copy_lag_segments = 0;
+    std::int64_t copy_bytes = 0, copies = 0, copy_errors = 0;
+    std::int64_t fetch_bytes = 0, fetches = 0, fetch_errors = 0;
+};
+
+/// The load of a broker's tiered storage threads.
+struct RemoteThreadsSample {
+    double tasks_idle = 1, readers_idle = 1; ///< Shares of the time, from 0 to 1.
+    std::int32_t queued_reads = 0;
+};
+
 /// The current state of one replica.
 struct ReplicaSample {
     bool leads = false;
@@ -75,6 +96,7 @@ struct ReplicaSample {
     std::int64_t log_start = 0, high_watermark = 0, log_end = 0;
     std::int64_t bytes_in = 0, records_in = 0, bytes_out = 0; ///< Since it was created on this broker.
     std::optional<api::Compacted> compacted;
+    std::optional<RemoteLogSample> remote;
 };
 
 /// What one client produced to one topic, or fetched from it.
@@ -109,6 +131,7 @@ struct Sample {
     std::int32_t connections = 0;
     std::int32_t fetch_sessions = 0, waiting_fetches = 0, waiting_produces = 0;
     bool log_dir_offline = false;
+    std::optional<RemoteThreadsSample> remote_threads; ///< Set if tiered storage is on.
     std::vector<std::pair<api::PartitionKey, std::optional<ReplicaSample>>>
         replicas; ///< Changed replicas only. nullopt means removed.
     std::vector<std::pair<api::ClientName, ClientSample>> clients;

@@ -119,6 +119,11 @@ struct EffectiveTopicConfig {
     std::int64_t max_compaction_lag_ms = INT64_MAX;
     double min_cleanable_dirty_ratio = 0.5;
     bool unclean_leader_election = true;
+    bool remote_storage_enable = false;
+    bool remote_log_copy_disable = false;
+    bool remote_log_delete_on_disable = false;
+    std::int64_t local_retention_ms = -2;    ///< -2 means retention_ms.
+    std::int64_t local_retention_bytes = -2; ///< -2 means retention_bytes.
 
     bool operator==(const EffectiveTopicConfig&) const = default;
 };

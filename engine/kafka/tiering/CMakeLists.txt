@@ -1,0 +1,1 @@
+riparium_library(tiering LINKS riparium_records)
