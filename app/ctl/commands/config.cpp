@@ -168,7 +168,7 @@ int config_set(const Invocation& call) {
     std::vector<std::string> names; // For brokers, the context's name is confirmed.
     if (target->owner.kind == ConfigResource::topic) names.push_back(target->owner.name);
     for (const auto& [key, value] : command.changes) {
-        if (!api::can_delete_records(key)) continue;
+        if (!api::can_delete_records(key, value.value_or(""))) continue;
         const std::string prompt =
             fmt::format("Change {} of {}? This can delete records.", key, target->label);
         if (!confirm_in_production(call, prompt, names)) return exit_failed;

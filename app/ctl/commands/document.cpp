@@ -107,7 +107,8 @@ bool can_delete_topic_records(const api::ResourceChange& change) {
     if (change.type != api::ResourceType::topic) return false;
     const auto is_retention = [](const api::FieldChange& field) {
         return field.field.starts_with(api::config_field_prefix) &&
-               api::can_delete_records(field.field.substr(api::config_field_prefix.size()));
+               api::can_delete_records(field.field.substr(api::config_field_prefix.size()),
+                                       field.after.value_or(""));
     };
     return change.action == ChangeKind::remove ||
            (change.action == ChangeKind::update && std::ranges::any_of(change.fields, is_retention));

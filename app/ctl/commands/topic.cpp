@@ -248,8 +248,9 @@ int topic_alter(const Invocation& call) {
         !confirm_in_production(
             call, fmt::format("Delete the configs {} of {}?", fmt::join(keys, ", "), subject), keys))
         return exit_failed;
-    if (std::ranges::any_of(*settings,
-                            [](const auto& setting) { return api::can_delete_records(setting.first); }) &&
+    if (std::ranges::any_of(
+            *settings,
+            [](const auto& setting) { return api::can_delete_records(setting.first, setting.second); }) &&
         !confirm_in_production(
             call, fmt::format("Change the retention of {}? This can delete records.", subject), {name}))
         return exit_failed;

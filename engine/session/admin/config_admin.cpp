@@ -1,6 +1,7 @@
 #include "session/admin/config_admin.h"
 
 #include "kafka/metadata/configs/config_definition.h"
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
@@ -103,7 +104,8 @@ Awaitable<base::Result<>> alter_config(client::ClusterClient& client, const api:
 bool is_setting(std::string_view key) {
     using Type = metadata::ConfigResourceType;
     return metadata::find_topic_config(key) || metadata::find_listener_config(key) ||
-           key == metadata::kafka_version_key || metadata::find_config_before_kafka_4(Type::topic, key) ||
+           key == metadata::kafka_version_key || key == metadata::msk_disable_policy_key ||
+           metadata::find_config_before_kafka_4(Type::topic, key) ||
            metadata::find_config_before_kafka_4(Type::broker, key);
 }
 

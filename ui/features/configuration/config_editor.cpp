@@ -332,7 +332,7 @@ void ConfigEditor::review() {
 void ConfigEditor::confirmIfDestructive(const ConfigModel::Changes& changes, std::function<void()> then) {
     QStringList destructiveKeys;
     for (const auto& [key, value] : changes)
-        if (api::can_delete_records(key)) destructiveKeys << qt(key);
+        if (api::can_delete_records(key, value.value_or(""))) destructiveKeys << qt(key);
     const bool deletesOverride = std::ranges::any_of(changes, [](const auto& it) { return !it.second; });
     if (destructiveKeys.isEmpty() && !deletesOverride) return then();
     const QString name = resource_.kind == api::ConfigResource::topic ? qt(resource_.name) : cluster_.name();

@@ -41,8 +41,9 @@ std::optional<api::ResourceChange> destructivePart(api::ResourceChange step, boo
     if (step.action != PlanAction::update) return std::nullopt;
     std::erase_if(step.fields, [withRetention](const api::FieldChange& change) {
         const std::string_view field = change.field;
-        const bool isRetention = field.starts_with(api::config_field_prefix) &&
-                                 api::can_delete_records(field.substr(api::config_field_prefix.size()));
+        const bool isRetention =
+            field.starts_with(api::config_field_prefix) &&
+            api::can_delete_records(field.substr(api::config_field_prefix.size()), change.after.value_or(""));
         return change.after && !(withRetention && isRetention);
     });
     if (step.fields.empty()) return std::nullopt;

@@ -1,6 +1,7 @@
 // Validates static and dynamic broker configs as Apache Kafka does: first each value, then the constraints
 // between values. The error messages are Kafka's.
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
@@ -200,6 +201,9 @@ base::Result<> validate_dynamic_broker_configs(const ClusterImage::Configs& want
     ConfigLayers after = before;
     (per_broker ? after.dynamic_broker : after.dynamic_default) = &wanted;
     if (auto why = check_all_constraints(after)) return refused(std::move(*why));
+    if (const auto ok = validate_default_local_retention(after);
+        !ok && validate_default_local_retention(before))
+        return refused(ok.error().detail);
     if (auto why = check_thread_counts(changed, before, after)) return refused(std::move(*why));
     return {};
 }
@@ -231,6 +235,8 @@ base::Result<> validate_static_broker_configs(const StaticConfig& values) {
     ConfigLayers layers;
     layers.static_broker = &values;
     if (auto why = check_all_constraints(layers)) return invalid(std::move(*why));
+    if (broker_boolean("remote.log.storage.system.enable", layers))
+        return validate_default_local_retention(layers);
     return {};
 }
 

@@ -1,6 +1,7 @@
 #include "kafka/metadata/configs/configs.h"
 
 #include "base/assert.h"
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
@@ -164,11 +165,6 @@ base::Result<> validate_topic_configs(const ClusterImage::Configs& overrides, co
         if (key == nullptr) return invalid(fmt::format("Unknown topic config name: {}", name));
         if (const auto ok = validate_value(*key, value); !ok) return ok;
     }
-    const auto enabled = overrides.find("remote.storage.enable");
-    if (enabled != overrides.end() && parse_boolean(enabled->second) == true)
-        return invalid(
-            "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with "
-            "remote log storage.");
     ConfigLayers layers = broker;
     layers.topic = &overrides;
     const auto number = [&](std::string_view key) {
@@ -180,7 +176,7 @@ base::Result<> validate_topic_configs(const ClusterImage::Configs& overrides, co
         return invalid(fmt::format(
             "conflict topic config setting min.compaction.lag.ms ({}) > max.compaction.lag.ms ({})", min_lag,
             max_lag));
-    return {};
+    return validate_tiered_topic(layers);
 }
 
 } // namespace metadata

@@ -77,7 +77,8 @@ private:
             return base::Error{ErrorCode::unknown_topic_or_partition, ""};
         const ConfigLayers layers = config_layers(image_, broker_id_, static_config_, resource.resource_name);
         for (const ConfigDefinition* key : topic_keys_)
-            if (wanted(key->name)) add(result, *key, resolve_topic_config(*key, layers), false);
+            if (wanted(key->name) && (!key->only_when_set || layers.topic->contains(key->name)))
+                add(result, *key, resolve_topic_config(*key, layers), false);
         return {};
     }
 

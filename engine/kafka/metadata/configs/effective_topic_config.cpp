@@ -1,6 +1,7 @@
 // The typed configuration of a topic.
 #include "base/assert.h"
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>
@@ -48,6 +49,17 @@ public:
         for (std::int64_t* limit : {&out.timestamp_before_max_ms, &out.timestamp_after_max_ms})
             if (is_before_4 && *limit == INT64_MAX) number("message.timestamp.difference.max.ms", *limit);
     }
+    void tiered_storage(EffectiveTopicConfig& out) const {
+        flag("remote.storage.enable", out.remote_storage_enable);
+        flag("remote.log.copy.disable", out.remote_log_copy_disable);
+        flag("remote.log.delete.on.disable", out.remote_log_delete_on_disable);
+        if (!release_.is_native() && text(msk_disable_policy_key) == "Delete")
+            out.remote_log_delete_on_disable = true;
+        number("local.retention.ms", out.local_retention_ms);
+        number("local.retention.bytes", out.local_retention_bytes);
+        // The brokers' default policy can change after the topic has been validated.
+        if (out.remote_storage_enable) out.cleanup_compact = false;
+    }
 
 private:
     const ConfigLayers& layers_;
@@ -94,6 +106,7 @@ EffectiveTopicConfig effective_topic_config(const ConfigLayers& layers) {
     if (const auto ratio = read.text("min.cleanable.dirty.ratio"))
         c.min_cleanable_dirty_ratio = parse_double(*ratio).value_or(c.min_cleanable_dirty_ratio);
     read.flag("unclean.leader.election.enable", c.unclean_leader_election);
+    read.tiered_storage(c);
     return c;
 }
 

@@ -1,4 +1,5 @@
 // IncrementalAlterConfigs and AlterConfigs. The checks run in Kafka's order.
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/record_versions.h"
@@ -201,7 +202,8 @@ base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
         if (image_.topic(resource.name) == nullptr)
             return base::Error{ErrorCode::unknown_topic_or_partition,
                                fmt::format("The topic '{}' does not exist.", resource.name)};
-        return {};
+        return validate_tiering_change(resource.name, &image_.configs_of(resource.type, resource.name),
+                                       layers(&wanted));
     }
     if (resource.type == ConfigResourceType::group) {
         if (resource.name.empty()) return invalid_request("Default group resources are not allowed.");
@@ -222,6 +224,7 @@ base::Result<ControllerCore::Records> ControllerCore::set_configs(const ConfigRe
         for (const auto& [key, value] : present)
             if (!find_config(release_of(settings_.static_config), resource.type, key)) wanted.erase(key);
     if (const auto ok = check_configs(resource, wanted); !ok) return ok.error();
+    if (resource.type == ConfigResourceType::topic) mark_disabled_tiering(present, layers(nullptr), wanted);
     Records records;
     const auto write = [&](const std::string& key, std::optional<std::string> value) {
         ConfigRecord r;

@@ -1,4 +1,5 @@
 // Handles CreateTopics and CreatePartitions. The checks run in Kafka's order.
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/controller/placement.h"
 #include "kafka/metadata/kafka_release.h"
@@ -24,6 +25,7 @@ ClusterImage::Configs configs_of(const wire::CreateTopicsRequest::CreatableTopic
 std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> describe(const ConfigLayers& layers) {
     std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> all;
     for (const ConfigDefinition* key : config_definitions(release_of(layers), ConfigResourceType::topic)) {
+        if (key->only_when_set && !layers.topic->contains(key->name)) continue;
         auto resolved = resolve_topic_config(*key, layers);
         auto& config = all.emplace_back();
         config.name = key->name;
@@ -119,7 +121,9 @@ base::Result<> ControllerCore::check_new_topic(const CreatableTopic& topic) cons
         return base::Error(
             ErrorCode::invalid_config,
             fmt::format("Null value not supported for topic configs: {}", fmt::join(without_value, ",")));
-    return validate_topic_configs(configs_of(topic), layers(nullptr));
+    const ClusterImage::Configs configs = configs_of(topic);
+    if (const auto ok = validate_topic_configs(configs, layers(nullptr)); !ok) return ok;
+    return validate_tiering_change(topic.name, nullptr, layers(&configs));
 }
 
 base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const CreatableTopic& topic,

@@ -1,5 +1,6 @@
 // The config keys of Kafka releases before 4.3. Sources: the KIPs that are named below, and the upgrade notes
 // of Apache Kafka 4.0.
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/keys/tables.h"
 
@@ -67,6 +68,12 @@ constexpr std::array topic_keys_before_4{
         old_timestamp_difference),
 };
 
+constexpr std::array<Words, 2> disable_policy_words{"Delete", "None"};
+constexpr ConfigDefinition msk_disable_policy = when_set(
+    key(msk_disable_policy_key, T::string, "None", one_of(disable_policy_words),
+        "With Delete, remote.storage.enable=false deletes the topic's tiered data and cannot be undone.",
+        S::cluster_wide));
+
 /// Each of these topic keys has a broker key that differs only in its name.
 std::vector<ConfigDefinition> broker_keys_before_4() {
     std::vector<ConfigDefinition> all(topic_keys_before_4.begin(), topic_keys_before_4.end());
@@ -114,13 +121,15 @@ const ConfigDefinition* find_config(KafkaRelease release, ConfigResourceType typ
     if (type == ConfigResourceType::broker) name = strip_listener_prefix(name).value_or(name);
     if (release.is_native()) return find_config(type, name);
     if (keys::was_added_later(release, type, name)) return nullptr;
+    if (type == ConfigResourceType::topic && name == msk_disable_policy_key) return &keys::msk_disable_policy;
     const ConfigDefinition* older = release.number < 400 ? find_config_before_kafka_4(type, name) : nullptr;
     return older ? older : find_config(type, name);
 }
 
 std::vector<const ConfigDefinition*> config_definitions(KafkaRelease release, ConfigResourceType type) {
     std::vector<const ConfigDefinition*> all;
-    for (const auto table : {config_definitions(type), keys::keys_before_4(type)})
+    for (const auto table :
+         {config_definitions(type), keys::keys_before_4(type), std::span(&keys::msk_disable_policy, 1)})
         for (const ConfigDefinition& key : table)
             if (find_config(release, type, key.name) == &key) all.push_back(&key);
     std::ranges::sort(all, {}, &ConfigDefinition::name);

@@ -67,6 +67,9 @@ constexpr std::array tier_table{
         "The prefix of the properties passed to the RemoteStorageManager.", S::read_only),
     key("remote.log.storage.system.enable", T::boolean, "false", {}, "Whether tiered storage is enabled.",
         S::read_only),
+    when_set(key("riparium.msk.tiered.limits.enable", T::boolean, "false", {},
+                 "Enforce Amazon MSK's minimum segment size, roll time and retention for tiered topics.",
+                 S::cluster_wide)),
 };
 
 } // namespace
