@@ -34,6 +34,9 @@ base::Result<> delete_segment(ObjectStore& store, const tiering::SegmentMetadata
 base::Result<std::vector<base::Byte>> fetch_index(ObjectStore& store, const tiering::SegmentMetadata& segment,
                                                   SegmentPart part, std::stop_token stop);
 
+/// Returns a CORRUPT_MESSAGE error that names the object.
+base::Error corrupt_object(const ObjectStore& store, const std::string& key, std::string_view reason);
+
 /// Whether an error means a missing or corrupt object, rather than a failing store.
 inline bool is_damage(const base::Error& error) {
     return error.code == kafka::ErrorCode::resource_not_found ||

@@ -29,7 +29,7 @@ public:
     explicit SegmentReader(std::shared_ptr<ObjectStore> store, std::size_t cache_bytes = default_cache_bytes);
     ~SegmentReader();
 
-    /// Reads from the batch that holds `from`: at least one batch, and more while they fit in `max_bytes`.
+    /// Reads from the batch that holds `from`: at least one batch, and otherwise at most `max_bytes`.
     /// Intact batches before a damaged place are returned, and the next read fails.
     base::Result<RemoteBatches> read(const Segment& segment, base::Offset from, std::size_t max_bytes,
                                      std::stop_token stop);
