@@ -21,7 +21,7 @@ namespace remote_storage {
 /// The content of an object to upload.
 struct ObjectSource {
     std::uint64_t size = 0;
-    /// Fills all of `into` from position `at`. A store may read a range more than once.
+    /// Fills all of `into` from position `at`. A store reads each range once, in order.
     std::function<base::Result<>(std::span<base::Byte> into, std::uint64_t at)> read;
 };
 

@@ -1,5 +1,7 @@
 #include "kafka/storage/disk/posix_disk.h"
 
+#include "kafka/storage/disk/posix_io.h"
+
 #include <algorithm>
 #include <array>
 #include <atomic>
@@ -39,27 +41,6 @@ std::string_view remedy(int code) {
         return "";
     }
 }
-
-Error io_error(std::string_view doing, const fs::path& path, int code) {
-    return {kafka::ErrorCode::kafka_storage_error,
-            fmt::format("cannot {} {}: {}{}", doing, path.string(), std::strerror(code), remedy(code))};
-}
-
-/// Owns a file descriptor and closes it on destruction.
-class Descriptor {
-public:
-    explicit Descriptor(int fd) : fd_(fd) {}
-    ~Descriptor() {
-        if (fd_ >= 0) ::close(fd_);
-    }
-    Descriptor(Descriptor&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
-    Descriptor(const Descriptor&) = delete;
-    Descriptor& operator=(const Descriptor&) = delete;
-    int get() const { return fd_; }
-
-private:
-    int fd_;
-};
 
 std::atomic<std::uint64_t> open_files{0};
 
@@ -147,6 +128,15 @@ constexpr mode_t file_mode = 0600; // ACLs do not protect records from a user wh
 
 } // namespace
 
+Error io_error(std::string_view doing, const fs::path& path, int code) {
+    return {kafka::ErrorCode::kafka_storage_error,
+            fmt::format("cannot {} {}: {}{}", doing, path.string(), std::strerror(code), remedy(code))};
+}
+
+std::shared_ptr<File> adopt_file(Descriptor fd, fs::path path) {
+    return std::make_shared<PosixFile>(std::move(fd), std::move(path));
+}
+
 Result<std::shared_ptr<File>> PosixDisk::open(const fs::path& path, OpenMode mode) {
     int flags = O_CLOEXEC;
     flags |= mode == OpenMode::read ? O_RDONLY : O_RDWR;
@@ -154,7 +144,7 @@ Result<std::shared_ptr<File>> PosixDisk::open(const fs::path& path, OpenMode mod
     if (mode == OpenMode::truncate) flags |= O_TRUNC;
     Descriptor fd(::open(path.c_str(), flags, file_mode));
     if (fd.get() < 0) return io_error("open", path, errno);
-    return std::shared_ptr<File>(std::make_shared<PosixFile>(std::move(fd), path));
+    return adopt_file(std::move(fd), path);
 }
 
 bool PosixDisk::near_open_file_limit() {

@@ -49,6 +49,8 @@ public:
 
     /// Enables encryption of the files below `data_dir`. REQUIRES: no file is open.
     void enable_encryption(std::shared_ptr<SharedKeyring> keys, std::filesystem::path data_dir);
+    /// Null if encryption is not enabled.
+    const std::shared_ptr<SharedKeyring>& keys() const { return keys_; }
 
     base::Duration injected_latency(const storage::fs::path& folder) override {
         return underlying_.injected_latency(folder);
