@@ -10,6 +10,18 @@ using base::Instant;
 using base::Offset;
 using kafka::ErrorCode;
 
+namespace {
+
+/// A log cannot be truncated inside its remote part, because the producer state there is unknown. Starting
+/// over at `offset`, as Kafka does, would raise the log start offset above records that are still valid.
+FollowerStep truncation_step(const LogView& log, Offset offset) {
+    if (offset > log.log_start() && offset < log.local_log_start())
+        return {FollowerStep::Do::restart_from_remote};
+    return {FollowerStep::Do::truncate, offset};
+}
+
+} // namespace
+
 Offset truncation_point(const LogView& log, EpochEnd diverging) {
     const EpochEnd own = log.end_of(diverging.epoch);
     // The local log has no epochs, so use the leader's end offset.
@@ -36,7 +48,8 @@ FollowerStep Follower::handle_response(const FetchState& requested, const Leader
     case ErrorCode::none:
         if (response.diverging.known() && RIPARIUM_PLANTED(never_truncates))
             return {Do::append, log.log_end()};
-        if (response.diverging.known()) return {Do::truncate, truncation_point(log, response.diverging)};
+        if (response.diverging.known())
+            return truncation_step(log, truncation_point(log, response.diverging));
         return {Do::append, log.log_end()};
     case ErrorCode::offset_out_of_range:
         // The leader's retention has deleted past our log end, so restart at its log start offset.
@@ -45,10 +58,12 @@ FollowerStep Follower::handle_response(const FetchState& requested, const Leader
         if (response.log_start.value >= 0 && response.high_watermark.value >= 0 &&
             response.high_watermark < log.log_end()) {
             if (response.high_watermark <= log.log_start()) return {Do::start_over, response.high_watermark};
-            return {Do::truncate, response.high_watermark};
+            return truncation_step(log, response.high_watermark);
         }
         failed(now);
         return {};
+    case ErrorCode::offset_moved_to_tiered_storage:
+        return {Do::restart_from_remote};
     case ErrorCode::fenced_leader_epoch:
         fetch_at_ = Instant::max(); // There is a newer leader, so wait for new metadata.
         return {};

@@ -1,6 +1,7 @@
 #pragma once
 // The follower of one partition: what it fetches next, and whether a response makes it append, truncate or
-// reset its log. No I/O: the caller owns the log. Thread: the node's loop. Source: KIP-101, KIP-279, KIP-595.
+// reset its log. No I/O: the caller owns the log. Thread: the node's loop.
+// Source: KIP-101, KIP-279, KIP-405, KIP-595.
 
 #include "kafka/replica/types.h"
 
@@ -32,6 +33,9 @@ struct FollowerStep {
         append,     ///< Append any records, then set the high watermark and log start offset.
         truncate,   ///< Truncate the log to `at`.
         start_over, ///< Delete the whole log and restart it at `at`.
+        /// Ask the leader for its local log start offset. Replace the log with the leader epochs and producer
+        /// state of the remote segment before that offset, or start over if the leader has no remote part.
+        restart_from_remote,
     };
     Do what = Do::nothing;
     base::Offset at{-1};

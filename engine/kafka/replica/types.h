@@ -50,6 +50,8 @@ class LogView {
 public:
     virtual ~LogView() = default;
     virtual base::Offset log_start() const = 0;
+    /// The records between the two start offsets exist only in the remote tier (KIP-405).
+    virtual base::Offset local_log_start() const { return log_start(); }
     virtual base::Offset log_end() const = 0;
     /// The epoch of the last record, or a newer epoch that has no records yet. -1 if the log has no epochs.
     virtual base::LeaderEpoch latest_epoch() const = 0;
