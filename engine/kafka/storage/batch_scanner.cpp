@@ -45,6 +45,14 @@ base::Buffer BatchScanner::buffer() const {
                          static_cast<std::size_t>(next_ - position_));
 }
 
+Result<std::optional<records::TransactionMarker>> BatchScanner::read_marker() const {
+    if (!header_.control() || !header_.has_producer()) return std::optional<records::TransactionMarker>();
+    base::Buffer control = base::Buffer::uninitialised(header_.total_size());
+    const auto got = file_->pread(control.writable(), position_);
+    if (!got) return got.error();
+    return records::marker_in(control.slice(0, *got));
+}
+
 Result<Bytes> BatchScanner::window(std::uint64_t at, std::size_t size) {
     const bool held = at >= buffer_at_ && at + size <= buffer_at_ + buffer_used_;
     if (!held) {

@@ -3,6 +3,7 @@
 // file: the scan stops at the first incomplete or malformed batch. Single-threaded.
 
 #include "kafka/records/batch.h"
+#include "kafka/records/control.h"
 #include "kafka/storage/disk/disk.h"
 
 namespace storage {
@@ -34,6 +35,8 @@ public:
     /// REQUIRES: Read::batches. Valid until the next step.
     Bytes batch() const { return buffer().bytes(); }
     base::Buffer buffer() const;
+    /// Reads the transaction marker of a control batch. The header does not distinguish commit from abort.
+    Result<std::optional<records::TransactionMarker>> read_marker() const;
 
 private:
     /// Returns the bytes [at, at + size) of the file, or fewer at the end of the file.

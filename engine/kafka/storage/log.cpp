@@ -1,6 +1,7 @@
 #include "kafka/storage/log.h"
 
 #include "kafka/storage/meta_properties.h"
+#include "kafka/storage/tiered/log_tiering.h"
 
 #include "base/assert.h"
 #include "base/log.h"
@@ -26,6 +27,16 @@ Log::Log(Disk& disk, const base::Clock& clock, fs::path folder, TopicPartition p
 }
 
 Log::~Log() = default;
+
+void Log::set_config(const LogConfig& config) {
+    config_ = config;
+    if (tiering_ && !config_.remote_storage) tiering_->set_deletable_below(Offset(0));
+}
+
+LogTiering& Log::tiering() {
+    if (!tiering_) tiering_ = std::make_unique<LogTiering>(*this);
+    return *tiering_;
+}
 
 Error Log::fail(const Error& error) {
     if (!failure_) failure_ = error;
@@ -93,6 +104,7 @@ AppendResult Log::stage(base::Buffer batch, const records::BatchHeader& header) 
     RIPARIUM_ASSERT(batch.size() == header.total_size(), "one batch is appended at a time");
     Staged staged{.batch = std::move(batch), .header = header, .roll_before = must_roll(header)};
     gap_staged_ = gap_staged_ || header.base_offset > next_offset_.value;
+    if (staged.roll_before && config_.remote_storage) tiering().on_roll_staged();
     if (staged.roll_before) tail_ = Tail{.base = next_offset_};
     if (tail_.size == 0) tail_.first_timestamp = header.max_timestamp;
     tail_.size += header.total_size();
@@ -209,6 +221,7 @@ void Log::drop_staged(std::size_t written) {
                                Offset(staged.header.base_offset));
     }
     aborted_.truncate_from_end(log_end_offset_);
+    if (tiering_) tiering_->staged_snapshots_.clear();
     next_offset_ = log_end_offset_;
     if (epochs_.truncate_from_end(log_end_offset_)) epochs_unwritten_ = true;
 }
@@ -259,6 +272,7 @@ void Log::roll() {
     write_aborted(segments_.size() - 1);
     segments_.push_back(std::make_unique<Segment>(disk_, folder_, log_end_offset_, 0, clock_.wall_ms()));
     snapshot_due_ = true;
+    if (tiering_) tiering_->on_rolled();
     // The old segment stays open until it is flushed. Rejoining the queue makes room for the new one.
     files_.leave();
     files_.used();
@@ -300,15 +314,24 @@ Result<> Log::write_epochs() {
 }
 
 void Log::write_snapshot() {
+    write_snapshot(producers_.encode_snapshot());
+}
+
+void Log::write_snapshot(Bytes snapshot) {
     if (!snapshots_.empty() && snapshots_.back() == log_end_offset_) return;
-    const auto bytes = producers_.encode_snapshot();
     const fs::path path = folder_ / offset_file_name(log_end_offset_, ".snapshot");
-    if (auto saved = replace_file(disk_, path, bytes, false); !saved) {
+    if (auto saved = replace_file(disk_, path, snapshot, false); !saved) {
         base::log::warn("storage", "{}", saved.error().detail);
         return;
     }
+    // A tiered log keeps the snapshot at the start of each segment, for the upload of the previous one.
+    if (config_.remote_storage && !snapshots_.empty() &&
+        segments_[segment_holding(snapshots_.back())]->base_offset() != snapshots_.back()) {
+        (void)disk_.remove(folder_ / offset_file_name(snapshots_.back(), ".snapshot"));
+        snapshots_.pop_back();
+    }
     snapshots_.push_back(log_end_offset_);
-    while (snapshots_.size() > snapshots_kept) {
+    while (!config_.remote_storage && snapshots_.size() > snapshots_kept) {
         // Crash recovery replays the active segment, so keep the snapshot from its start.
         const auto old = snapshots_.begin() + (snapshots_[1] > active().base_offset() ? 1 : 0);
         (void)disk_.remove(folder_ / offset_file_name(*old, ".snapshot"));

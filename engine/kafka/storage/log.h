@@ -33,6 +33,8 @@ namespace storage {
 using base::LeaderEpoch;
 using base::Offset;
 
+class LogTiering;
+
 class Log {
 public:
     /// Opens and recovers the log in `folder`. A missing folder is created by the first write or by
@@ -45,7 +47,7 @@ public:
 
     const TopicPartition& partition() const { return partition_; }
     const LogConfig& config() const { return config_; }
-    void set_config(const LogConfig& config) { config_ = config; }
+    void set_config(const LogConfig& config);
     const fs::path& folder() const { return folder_; }
     const Recovery& recovery() const { return recovery_; }
 
@@ -77,7 +79,7 @@ public:
 
     /// Reads whole batches from the one that contains `from`, up to `max_bytes` and below `limit`. With
     /// `at_least_one_batch`, the first may exceed `max_bytes`. With `for_sending`, large ranges may stay in
-    /// the file (Buffer::is_in_file). OFFSET_OUT_OF_RANGE outside [log_start_offset, log_end_offset].
+    /// the file (Buffer::is_in_file). OFFSET_OUT_OF_RANGE outside [local_log_start_offset, log_end_offset].
     Result<Fetched> read(Offset from, std::size_t max_bytes, Offset limit, bool at_least_one_batch,
                          bool for_sending = false);
 
@@ -93,7 +95,15 @@ public:
     /// The active segment's largest timestamp, or -1 if unknown. It does no I/O.
     base::TimestampMs newest_timestamp() const { return segments_.back()->newest_timestamp(); }
 
+    /// The first offset in either tier. The leader epochs reach back to it.
     Offset log_start_offset() const { return log_start_offset_; }
+    /// The first offset on this disk. Reads, searches, aborted() and size() cover only the local tier.
+    Offset local_log_start_offset() const {
+        return std::max(log_start_offset_, segments_.front()->base_offset());
+    }
+    bool has_remote_part() const { return log_start_offset_ < segments_.front()->base_offset(); }
+    /// Uploads and local retention; see tiered/log_tiering.h.
+    LogTiering& tiering();
     std::uint64_t size() const;
     std::size_t segment_count() const { return segments_.size(); }
 
@@ -124,13 +134,14 @@ public:
     // ---- retention and truncation
 
     /// Advances the log start offset (DeleteRecords); lower values are ignored. The next apply_retention()
-    /// deletes the segments below it. REQUIRES: at most the high watermark, nothing staged.
+    /// deletes the segments below it. REQUIRES: at most the high watermark.
     void set_log_start_offset(Offset offset);
     /// Deletes old segments by time and size and below the log start offset, never beyond `high_watermark`.
-    /// REQUIRES: nothing staged.
+    /// While segments are copied to a remote tier, time and size do not apply. REQUIRES: nothing staged.
     Result<RetentionResult> apply_retention(Offset high_watermark);
     /// Removes the batch that contains `offset` and all later ones. REQUIRES: nothing staged. Checkpoint the
-    /// recovery point afterwards, because the old one covers removed bytes.
+    /// recovery point afterwards, because the old one covers removed bytes. An offset in the remote part
+    /// empties the log at its start offset, because the producer state at that offset is unknown.
     Result<> truncate_to(Offset offset);
     /// Removes all records. The next batch gets `offset`. REQUIRES: nothing staged.
     Result<> truncate_fully_and_start_at(Offset offset);
@@ -173,6 +184,8 @@ public:
     Result<FlushJob::Mark> close_unsynced();
 
 private:
+    friend class LogTiering;
+
     struct Staged {
         base::Buffer batch;
         records::BatchHeader header;
@@ -221,6 +234,7 @@ private:
     void roll();
     Result<> write_epochs();
     void write_snapshot();
+    void write_snapshot(Bytes snapshot);
     /// These register files that the next flush must sync.
     void add_unsynced_file(fs::path path);
     void add_unsynced_indexes();
@@ -247,7 +261,10 @@ private:
     Result<> write_gaps_marker();
 
     // log_retention.cpp
-    Result<std::size_t> expired_segments(Offset high_watermark);
+    Result<std::size_t> expired_segments(Offset high_watermark, std::int64_t max_ms, std::int64_t max_bytes);
+    Result<> roll_for_retention();
+    Result<RetentionResult> delete_oldest(std::size_t count);
+    Result<> start_empty_at(Offset offset);
     Result<DiskWork> delete_segments(std::size_t first, std::size_t count);
 
     Disk& disk_;
@@ -288,6 +305,7 @@ private:
     bool snapshot_due_ = false;          ///< a segment was rolled
     bool closed_ = false;
     Recovery recovery_;
+    std::unique_ptr<LogTiering> tiering_; ///< Created on first use.
     std::optional<Error> failure_;
 };
 

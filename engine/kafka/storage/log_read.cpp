@@ -13,10 +13,10 @@ namespace storage {
 
 Result<Fetched> Log::read(Offset from, std::size_t max_bytes, Offset limit, bool at_least_one_batch,
                           bool for_sending) {
-    if (from < log_start_offset_ || from > log_end_offset_) {
+    if (from < local_log_start_offset() || from > log_end_offset_) {
         return Error(kafka::ErrorCode::offset_out_of_range,
                      fmt::format("{} holds offsets {} to {}, not {}", partition_.text(),
-                                 log_start_offset_.value, log_end_offset_.value, from.value));
+                                 local_log_start_offset().value, log_end_offset_.value, from.value));
     }
     limit = std::min(limit, log_end_offset_);
     Fetched fetched{.data = {}, .next_offset = from};

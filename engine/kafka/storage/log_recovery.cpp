@@ -5,25 +5,13 @@
 #include "kafka/storage/log.h"
 
 #include "kafka/storage/compaction/segment_swap.h"
+#include "kafka/storage/tiered/log_tiering.h"
 
 #include "base/log.h"
 
 #include <algorithm>
 
 namespace storage {
-namespace {
-
-/// Reads the transaction marker of a control batch. The header does not distinguish commit from abort.
-Result<std::optional<records::TransactionMarker>> marker_at(File& file, const BatchScanner& at) {
-    if (!at.header().control() || !at.header().has_producer())
-        return std::optional<records::TransactionMarker>();
-    base::Buffer batch = base::Buffer::uninitialised(at.header().total_size());
-    const auto got = file.pread(batch.writable(), at.position());
-    if (!got) return got.error();
-    return records::marker_in(batch.slice(0, *got));
-}
-
-} // namespace
 
 Result<std::unique_ptr<Log>> Log::open(Disk& disk, const base::Clock& clock, fs::path folder,
                                        TopicPartition partition, LogConfig config, OpenOptions options) {
@@ -44,6 +32,7 @@ Result<> Log::load(const OpenOptions& options) {
     log_end_offset_ = active().base_offset();
     if (folder_created_) {
         const bool epochs_known = load_epochs();
+        if (tiering_) tiering_->restore_epochs();
         if (auto recovered = recover(options.clean, epochs_known); !recovered) return recovered;
     }
     next_offset_ = log_end_offset_;
@@ -52,7 +41,7 @@ Result<> Log::load(const OpenOptions& options) {
                         partition_.text(), log_end_offset_.value, log_start_offset_.value);
         return truncate_fully_and_start_at(log_start_offset_);
     }
-    log_start_offset_ = std::max(log_start_offset_, segments_.front()->base_offset());
+    if (!tiering_) log_start_offset_ = std::max(log_start_offset_, segments_.front()->base_offset());
     // The compacted records may have been replaced.
     if (cleaned_to_ > log_end_offset_) cleaned_to_ = Offset(0);
     if (epochs_.truncate_from_end(log_end_offset_)) epochs_unwritten_ = true;
@@ -76,6 +65,9 @@ Result<> Log::load_folder() {
         if (auto finished = finish_swaps(disk_, folder_, *entries); !finished) return finished;
         entries = disk_.list_with_sizes(folder_, ".log");
         if (!entries) return entries.error();
+    }
+    if (std::ranges::count(*entries, tier_checkpoint_file, &DirectoryEntry::name) > 0) {
+        if (auto loaded = tiering().load(*entries); !loaded) return loaded;
     }
     for (const DirectoryEntry& entry : *entries) {
         const std::string_view name = entry.name;
@@ -256,6 +248,7 @@ Result<> Log::rebuild_producers(bool from_newest) {
         producers_ = std::move(*decoded);
         return from_newest && at == log_end_offset_ ? enrich_producers() : replay_producers(at);
     }
+    if (tiering_) tiering_->restore_producers();
     return replay_producers(segments_.front()->base_offset());
 }
 
@@ -294,7 +287,7 @@ Result<> Log::replay_producers(Offset from) {
             if (!step) return step.error();
             if (*step != BatchScanner::Step::batch) break;
             if (scanner.header().base_offset < from.value) continue;
-            const auto marker = marker_at(**file, scanner);
+            const auto marker = scanner.read_marker();
             if (!marker) return marker.error();
             index_if_aborted(producers_.record(scanner.header(), clock_.wall_ms(), *marker));
         }

@@ -2,6 +2,8 @@
 
 #include "kafka/storage/log.h"
 
+#include "kafka/storage/tiered/log_tiering.h"
+
 #include "base/assert.h"
 #include "base/log.h"
 
@@ -19,7 +21,6 @@ DiskWork deletion_job(Disk& disk, std::vector<fs::path> files) {
 }
 
 void Log::set_log_start_offset(Offset offset) {
-    RIPARIUM_ASSERT(staged_.empty(), "the start moves between turns");
     RIPARIUM_ASSERT(offset <= log_end_offset_, "a log cannot start behind its end");
     if (offset <= log_start_offset_) return;
     log_start_offset_ = offset;
@@ -27,26 +28,26 @@ void Log::set_log_start_offset(Offset offset) {
 }
 
 /// Returns how many of the oldest segments may be deleted. The count may include the active segment.
-Result<std::size_t> Log::expired_segments(Offset high_watermark) {
+Result<std::size_t> Log::expired_segments(Offset high_watermark, std::int64_t max_ms,
+                                          std::int64_t max_bytes) {
     std::size_t count = 0;
     while (count + 1 < segments_.size() && end_of(count) <= log_start_offset_) ++count;
-    if (!config_.delete_old) return count;
     const auto is_empty_end = [&](std::size_t i) {
         return i + 1 == segments_.size() && segments_[i]->size() == 0;
     };
-    if (config_.retention_ms >= 0) {
+    if (max_ms >= 0) {
         const base::TimestampMs now = clock_.wall_ms();
         for (; count < segments_.size() && end_of(count) <= high_watermark; ++count) {
             if (is_empty_end(count)) break;
             const auto age = segments_[count]->age_timestamp(config_);
             if (!age) return age.error();
-            if (now - *age <= config_.retention_ms) break;
+            if (now - *age <= max_ms) break;
         }
     }
-    if (config_.retention_bytes >= 0) {
+    if (max_bytes >= 0) {
         std::uint64_t kept = 0;
         for (std::size_t i = count; i < segments_.size(); ++i) kept += segments_[i]->size();
-        const auto wanted = static_cast<std::uint64_t>(config_.retention_bytes);
+        const auto wanted = static_cast<std::uint64_t>(max_bytes);
         for (; count < segments_.size() && end_of(count) <= high_watermark; ++count) {
             if (is_empty_end(count) || kept - segments_[count]->size() < wanted) break;
             kept -= segments_[count]->size();
@@ -57,29 +58,46 @@ Result<std::size_t> Log::expired_segments(Offset high_watermark) {
 
 Result<RetentionResult> Log::apply_retention(Offset high_watermark) {
     RIPARIUM_ASSERT(staged_.empty(), "retention runs between turns");
-    RetentionResult result;
-    if (compacting_) return result; // Wait until compaction ends.
-    const auto count = expired_segments(high_watermark);
+    if (compacting_) return RetentionResult(); // Wait until compaction ends.
+    if (tiering_ && tiering_->job_) return RetentionResult();
+    const bool limited = config_.delete_old && (!config_.remote_storage || config_.remote_copy_disabled);
+    const auto count = expired_segments(high_watermark, limited ? config_.retention_ms : unlimited,
+                                        limited ? config_.retention_bytes : unlimited);
     if (!count) return count.error();
-    if (*count == 0) return result;
+    if (*count == 0) return RetentionResult();
     if (*count == segments_.size()) {
-        roll();
-        // Create the new segment before deleting the others, because its name preserves the next offset.
-        if (const auto made = active().file(); !made) return made.error();
-        snapshot_due_ = false;
-        write_snapshot();
-        tail_ = current_tail();
+        if (auto rolled = roll_for_retention(); !rolled) return rolled.error();
     }
-    result.segments = *count;
-    for (std::size_t i = 0; i < *count; ++i) result.bytes += segments_[i]->size();
     set_log_start_offset(segments_[*count]->base_offset());
-    auto work = delete_segments(0, *count);
-    if (!work) return work.error();
-    result.work = std::move(*work);
-    aborted_.truncate_from_start(log_start_offset_);
-    if (epochs_unwritten_) {
+    if (tiering_) {
+        if (auto removed = tiering_->remove_checkpoint(); !removed) return removed.error();
+    }
+    auto result = delete_oldest(*count);
+    if (result && epochs_unwritten_) {
         if (auto saved = write_epochs(); !saved) base::log::warn("storage", "{}", saved.error().detail);
     }
+    return result;
+}
+
+Result<> Log::roll_for_retention() {
+    roll();
+    tail_ = current_tail();
+    // Create the new segment before deleting the others, because its name preserves the next offset.
+    if (const auto made = active().file(); !made) return made.error();
+    snapshot_due_ = false;
+    write_snapshot();
+    return {};
+}
+
+/// Deletes segments without moving the log start offset.
+Result<RetentionResult> Log::delete_oldest(std::size_t count) {
+    RetentionResult result;
+    result.segments = count;
+    for (std::size_t i = 0; i < count; ++i) result.bytes += segments_[i]->size();
+    auto work = delete_segments(0, count);
+    if (!work) return work.error();
+    result.work = std::move(*work);
+    aborted_.truncate_from_start(local_log_start_offset());
     return result;
 }
 
@@ -107,7 +125,10 @@ Result<> Log::truncate_to(Offset offset) {
         if (epochs_.truncate_from_end(log_end_offset_)) empty_epoch_unwritten_ = true;
         return {};
     }
-    if (offset <= segments_.front()->base_offset()) return truncate_fully_and_start_at(offset);
+    const Offset first = segments_.front()->base_offset();
+    if (offset < first || (offset == first && !has_remote_part()))
+        return truncate_fully_and_start_at(std::min(offset, log_start_offset_));
+    if (tiering_) tiering_->on_segments_changing();
     const std::size_t kept = segment_holding(offset);
     auto dropped = delete_segments(kept + 1, segments_.size() - kept - 1);
     if (!dropped) return dropped.error();
@@ -139,13 +160,19 @@ Result<> Log::truncate_to(Offset offset) {
 
 Result<> Log::truncate_fully_and_start_at(Offset offset) {
     RIPARIUM_ASSERT(staged_.empty(), "truncation happens between turns");
+    if (tiering_) tiering_->on_segments_changing();
     auto dropped = delete_segments(0, segments_.size());
     if (!dropped) return dropped.error();
     if (*dropped) (*dropped)();
-    for (const Offset snapshot : std::exchange(snapshots_, {})) {
-        if (auto removed = disk_.remove(folder_ / offset_file_name(snapshot, ".snapshot")); !removed)
-            return removed;
-    }
+    // The checkpoint goes after the segments. Without it, a remaining segment would pass for the log's start.
+    const auto removed = tiering_ ? tiering_->remove_checkpoint() : Result<>();
+    if (!removed) (void)fail(removed.error());
+    if (auto started = start_empty_at(offset); !started) return started;
+    return removed && folder_created_ ? write_epochs() : removed;
+}
+
+/// REQUIRES: all segments are deleted.
+Result<> Log::start_empty_at(Offset offset) {
     ++truncations_;
     if (cache_) cache_->clear();
     producers_.clear();
@@ -154,10 +181,14 @@ Result<> Log::truncate_fully_and_start_at(Offset offset) {
     segments_.push_back(std::make_unique<Segment>(disk_, folder_, offset, 0, clock_.wall_ms()));
     log_start_offset_ = log_end_offset_ = next_offset_ = recovery_point_ = cleaned_to_ = offset;
     tail_ = current_tail();
+    for (const Offset snapshot : std::exchange(snapshots_, {})) {
+        if (auto removed = disk_.remove(folder_ / offset_file_name(snapshot, ".snapshot")); !removed)
+            return removed;
+    }
     if (folder_created_) {
         if (const auto made = active().file(); !made) return made.error();
     }
-    return folder_created_ ? write_epochs() : Result<>();
+    return {};
 }
 
 } // namespace storage

@@ -3,6 +3,7 @@
 #include "kafka/storage/log.h"
 
 #include "kafka/storage/compaction/segment_swap.h"
+#include "kafka/storage/tiered/log_tiering.h"
 
 #include "base/assert.h"
 
@@ -22,6 +23,7 @@ Error truncated_during_compaction(const TopicPartition& partition) {
 Result<std::optional<CompactionPlan>> Log::compaction_plan(Offset high_watermark) {
     const std::optional<CompactionPlan> nothing;
     if (!config_.compact || compacting_ || failure_ || segments_.size() < 2) return nothing;
+    if (config_.remote_storage || has_remote_part()) return nothing;
     const Offset stable = last_stable_offset(high_watermark);
     CompactionPlan plan{.folder = folder_, .config = config_, .truncations = truncations_};
     plan.first_dirty = std::max(cleaned_to_, log_start_offset_);
@@ -72,6 +74,7 @@ Result<bool> Log::is_overdue(std::size_t first_dirty) {
 Result<DiskWork> Log::swap_in(const CleanedSegment& cleaned) {
     if (cleaned.truncations != truncations_) return truncated_during_compaction(partition_);
     if (auto noted = write_gaps_marker(); !noted) return noted.error();
+    if (tiering_) tiering_->on_segments_changing();
     const std::size_t first = segment_holding(cleaned.base);
     std::size_t last = first;
     while (last < segments_.size() && segments_[last]->base_offset() < cleaned.end) ++last;
