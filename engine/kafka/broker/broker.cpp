@@ -307,6 +307,7 @@ std::int32_t Broker::charge_quota(net::Connection& connection, const std::option
 void Broker::serve_early_requests() {
     if (caught_up_ || !channel_->caught_up()) return;
     caught_up_ = true;
+    log_manager_->on_metadata_caught_up();
     for (EarlyRequest& request : std::exchange(early_requests_, {}))
         serve(std::move(request.exchange), std::move(request.frame));
 }

@@ -98,6 +98,7 @@ void Broker::configure(const metadata::TopicInfo& topic) {
         Partition* replica = partition(topic.id, static_cast<std::int32_t>(i));
         if (!replica) continue;
         apply_effects(*replica, replica->configure(config));
+        if (replica->log() && replica->log()->has_remote_part()) log_manager_->apply_retention(*replica);
         throttle_.configure(replica->key(), own, config_.id);
     }
 }

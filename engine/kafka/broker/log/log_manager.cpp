@@ -5,6 +5,7 @@
 #include "kafka/broker/log/checkpoints.h"
 #include "kafka/broker/replication/partition.h"
 #include "kafka/node/disk_pool.h"
+#include "kafka/storage/tiered/log_tiering.h"
 
 #include <utility>
 
@@ -18,6 +19,10 @@ constexpr base::Duration checkpoint_interval =
 constexpr std::size_t sync_all_threshold = 256;
 /// Each queued flush holds a file open. Further dirty logs accumulate, possibly up to sync_all_threshold.
 constexpr std::size_t max_concurrent_flushes = 32;
+
+void warn_of_retention_error(const Partition& partition, const base::Error& error) {
+    base::log::warn("storage", "retention of {}: {}", partition.name().text(), error.detail);
+}
 
 } // namespace
 
@@ -187,20 +192,66 @@ void LogManager::apply_retention() {
     for_each_log_([this](Partition& partition) { apply_retention(partition); });
 }
 
+void LogManager::on_metadata_caught_up() {
+    metadata_caught_up_ = true;
+    for_each_log_([this](Partition& partition) {
+        if (partition.log()->has_remote_part() && !partition.config().remote_storage_enable)
+            apply_retention(partition);
+    });
+}
+
 void LogManager::apply_retention(Partition& partition) {
+    storage::Log* log = partition.log();
+    if (!log || !metadata_caught_up_) return;
+    if (!log->config().remote_storage && log->has_remote_part()) {
+        partition.advance_log_start(partition.local_log_start());
+        checkpoint_now([] {});
+        on_segments_deleted_(partition);
+    }
     if (partition.has_staged()) {
         retention_due_.insert(&partition);
         return;
     }
-    auto result = partition.log()->apply_retention(partition.high_watermark());
-    if (!result) {
-        base::log::warn("storage", "retention of {}: {}", partition.name().text(), result.error().detail);
-        return;
-    }
-    if (result->segments == 0) return;
-    base::log::info("storage", "{}: retention deleted {} segments, {} bytes", partition.name().text(),
-                    result->segments, result->bytes);
-    if (result->work) services_.disk_pool.run(std::move(result->work));
+    auto result = log->apply_retention(partition.high_watermark());
+    if (!result) return warn_of_retention_error(partition, result.error());
+    on_deleted(partition, std::move(*result));
+    if (log->config().remote_storage) apply_local_retention(partition);
+}
+
+void LogManager::apply_local_retention(Partition& partition) {
+    const std::size_t segments = partition.log()->segment_count();
+    auto job = partition.log()->tiering().begin_local_retention(partition.high_watermark());
+    if (partition.log()->segment_count() != segments) on_appended(partition); // It has rolled.
+    if (!job) return warn_of_retention_error(partition, job.error());
+    if (!*job) return;
+    run_tier_job(partition, std::move(*job), [this, &partition](const base::Result<>& result) {
+        if (!result) return warn_of_retention_error(partition, result.error());
+        apply_retention(partition); // More segments may have been copied meanwhile.
+    });
+}
+
+void LogManager::run_tier_job(Partition& partition, std::shared_ptr<storage::TierCheckpointJob> job,
+                              std::function<void(const base::Result<>&)> done) {
+    auto finish = [this, &partition, job, done = std::move(done), alive = std::weak_ptr(alive_)] {
+        if (alive.expired() || job->cancelled()) return; // Removing the partition cancels the job.
+        auto result = partition.log()->tiering().finish();
+        if (const auto& failure = partition.log()->failure()) on_disk_error_(*failure);
+        if (!result) return done(result.error());
+        on_deleted(partition, std::move(*result));
+        done({});
+    };
+    services_.disk_pool.run([job, finish = std::move(finish), &loop = services_.loop]() mutable {
+        job->run();
+        loop.post(std::move(finish));
+    });
+}
+
+void LogManager::on_deleted(Partition& partition, storage::RetentionResult deleted) {
+    if (deleted.segments == 0) return;
+    if (!partition.log()->has_remote_part())
+        base::log::info("storage", "{}: retention deleted {} segments, {} bytes", partition.name().text(),
+                        deleted.segments, deleted.bytes);
+    if (deleted.work) services_.disk_pool.run(std::move(deleted.work));
     on_appended(partition);
     on_segments_deleted_(partition);
 }

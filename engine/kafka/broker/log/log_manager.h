@@ -9,6 +9,10 @@
 #include <functional>
 #include <unordered_set>
 
+namespace storage {
+class TierCheckpointJob;
+}
+
 namespace broker {
 
 class Partition;
@@ -36,6 +40,15 @@ public:
     void forget(Partition& partition);
     /// Applies retention now, as the timer does.
     void apply_retention();
+    /// Applies retention to one partition, including the local retention of a tiered topic. If tiering was
+    /// turned off, the log start offset moves to the local one (KIP-950).
+    void apply_retention(Partition& partition);
+    /// Retention waits for this call, because the metadata replay passes through outdated topic configs.
+    void on_metadata_caught_up();
+    /// Runs and finishes a job of the partition's storage::LogTiering. `done` runs on the loop, unless the
+    /// job is cancelled or the broker stops.
+    void run_tier_job(Partition& partition, std::shared_ptr<storage::TierCheckpointJob> job,
+                      std::function<void(const base::Result<>&)> done);
     /// Checkpoints all logs now. `done` runs on the loop afterwards, even if writing failed (which is
     /// logged).
     void checkpoint_now(std::function<void()> done);
@@ -48,7 +61,8 @@ private:
     };
 
     void serve_flush_waiters();
-    void apply_retention(Partition& partition);
+    void apply_local_retention(Partition& partition);
+    void on_deleted(Partition& partition, storage::RetentionResult deleted);
     void expire_producers(Partition& partition);
     void flush();
     void flush_later();
@@ -70,6 +84,7 @@ private:
     std::unordered_set<Partition*> retention_due_, expiry_due_;
     bool syncing_all_ = false; ///< Whether a file-system-wide sync is running.
     bool checkpointing_ = false;
+    bool metadata_caught_up_ = false;
     std::vector<std::function<void()>> after_this_checkpoint_;
     std::vector<std::function<void()>> after_next_checkpoint_;
     base::Duration retention_interval_{};

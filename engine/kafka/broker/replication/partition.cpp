@@ -32,6 +32,13 @@ storage::LogConfig log_config(const metadata::EffectiveTopicConfig& config) {
     log.min_cleanable_dirty_ratio = config.min_cleanable_dirty_ratio;
     log.flush_messages = config.flush_messages;
     log.preallocate = config.preallocate;
+    log.remote_storage = config.remote_storage_enable;
+    log.remote_copy_disabled = config.remote_log_copy_disable;
+    const auto resolve = [](std::int64_t local, std::int64_t overall) {
+        return local == -2 ? overall : local;
+    };
+    log.local_retention_ms = resolve(config.local_retention_ms, config.retention_ms);
+    log.local_retention_bytes = resolve(config.local_retention_bytes, config.retention_bytes);
     return log;
 }
 
@@ -88,7 +95,7 @@ void Partition::adopt(std::unique_ptr<storage::Log> log) {
     log_ = std::move(log);
     last_record_ms_ = log_->newest_timestamp();
     const Offset known = context_.dir.checkpointed_high_watermark(name_);
-    high_watermark_ = std::clamp(known, log_start(), log_end());
+    high_watermark_ = std::clamp(known, local_log_start(), log_end());
 }
 
 Partition::Effects Partition::configure(const metadata::EffectiveTopicConfig& config) {
@@ -428,12 +435,16 @@ base::Result<Offset> Partition::delete_records(std::int64_t offset) {
         return base::Error(
             ErrorCode::offset_out_of_range,
             fmt::format("offset {} is beyond the high watermark {}", offset, high_watermark().value));
-    if (log_) log_->set_log_start_offset(target);
-    if (leader_) leader_->log_start_moved(log_start());
+    advance_log_start(target);
     return log_start();
 }
 
 // ---- the log
+
+void Partition::advance_log_start(Offset offset) {
+    if (log_) log_->set_log_start_offset(std::min(offset, high_watermark()));
+    if (leader_) leader_->log_start_moved(log_start());
+}
 
 base::LeaderEpoch Partition::View::latest_epoch() const {
     if (partition_.leader_) return partition_.leader_->epoch();

@@ -158,19 +158,28 @@ public:
         base::Offset truncated_to{-1};
         bool high_watermark_moved = false;
         std::int64_t readable_bytes = 0;
-        bool awaits_folder = false; ///< Nothing was applied: fetch again once the folder exists.
+        bool awaits_folder = false;       ///< Nothing was applied: fetch again once the folder exists.
+        bool restart_from_remote = false; ///< Nothing was applied: the TierStateMachine must take over.
     };
     /// Applies the leader's response to the fetch `sent`: truncates, or validates and appends, then adopts
     /// the log start offset and high watermark. Stale responses are ignored. An error pauses only this
     /// partition, until follower()->fetch_at().
     Replicated append_fetched(const replica::FetchState& sent,
                               const wire::FetchResponse::PartitionData& response);
+    /// Call this after the TierStateMachine has replaced the log, or has failed to, which starts a backoff.
+    void on_restart_ended(bool succeeded);
 
     // ---- the log
 
     /// The end offsets of this log's epochs. The current epoch ends at the log end.
     const replica::LogView& view() const { return view_; }
+    /// The first offset in either tier.
     base::Offset log_start() const;
+    /// The first offset that log() can read. Earlier records are in the remote tier (KIP-405).
+    base::Offset local_log_start() const { return log_ ? log_->local_log_start_offset() : base::Offset(0); }
+    /// Raises the log start offset, at most to the high watermark, in any role and even with staged batches.
+    /// It is durable after the next checkpoint of the LogManager.
+    void advance_log_start(base::Offset offset);
     base::Offset log_end() const;
     /// The offset up to which consumers may read.
     base::Offset high_watermark() const { return leader_ ? leader_->high_watermark() : high_watermark_; }
@@ -210,6 +219,7 @@ private:
     public:
         explicit View(const Partition& partition) : partition_(partition) {}
         base::Offset log_start() const override { return partition_.log_start(); }
+        base::Offset local_log_start() const override { return partition_.local_log_start(); }
         base::Offset log_end() const override { return partition_.log_end(); }
         base::LeaderEpoch latest_epoch() const override;
         replica::EpochEnd end_of(base::LeaderEpoch requested) const override;

@@ -56,21 +56,33 @@ Partition::Replicated Partition::append_fetched(const replica::FetchState& sent,
         follower_->failed(now);
         return done;
     }
-    if (done.awaits_folder) return done;
+    if (done.awaits_folder || done.restart_from_remote) return done;
     follower_->succeeded();
     if (step.what == Do::append) adopt_leader_offsets(response, done);
     return done;
 }
 
+void Partition::on_restart_ended(bool succeeded) {
+    high_watermark_ = std::clamp(high_watermark_, local_log_start(), log_end());
+    if (!succeeded) return follower_->failed(context_.clock.now());
+    uncommitted_.clear();
+    follower_->succeeded();
+}
+
 base::Result<> Partition::truncate_log(const replica::FollowerStep& step, Replicated& done) {
     auto log = writable_log();
     if (!log) return log.error();
+    if (step.what == replica::FollowerStep::Do::restart_from_remote) {
+        done.awaits_folder = create_folder(base::no_epoch);
+        done.restart_from_remote = !done.awaits_folder;
+        return {};
+    }
     const auto result = step.what == replica::FollowerStep::Do::start_over
                             ? (*log)->truncate_fully_and_start_at(step.at)
                             : (*log)->truncate_to(step.at);
     done.truncated = true;
     done.truncated_to = log_end();
-    high_watermark_ = std::clamp(high_watermark_, log_start(), log_end());
+    high_watermark_ = std::clamp(high_watermark_, local_log_start(), log_end());
     uncommitted_.clear();
     return result;
 }
@@ -139,8 +151,7 @@ void Partition::adopt_leader_offsets(const wire::FetchResponse::PartitionData& r
         done.high_watermark_moved = true;
         done.readable_bytes = take_readable_bytes();
     }
-    const Offset start = std::min(Offset(response.log_start_offset), high_watermark_);
-    if (log_ && start > log_->log_start_offset()) log_->set_log_start_offset(start);
+    advance_log_start(Offset(response.log_start_offset));
 }
 
 } // namespace broker

@@ -8,6 +8,8 @@
 
 namespace broker {
 
+class TierStateMachine;
+
 class ReplicaFetchers {
 public:
     explicit ReplicaFetchers(BrokerContext& broker) : broker_(broker) {}
@@ -16,6 +18,8 @@ public:
     /// Starts or restarts fetching the partition from `leader`. With `no_broker`, stops fetching it.
     void follow(const Partition& partition, base::BrokerId leader);
     void unfollow(const replica::TopicPartitionId& partition);
+    /// Replaces the log with state from the remote tier, then resumes fetching.
+    void restart_from_remote(const Partition& partition);
     void leader_changed(base::BrokerId leader);
     /// Stops all fetchers. Idempotent.
     void stop();
@@ -24,6 +28,8 @@ private:
     BrokerContext& broker_;
     std::unordered_map<replica::TopicPartitionId, base::BrokerId, replica::TopicPartitionIdHash> leaders_;
     std::unordered_map<base::BrokerId, std::shared_ptr<ReplicaFetcher>> fetchers_;
+    /// One per leader, created on first use.
+    std::unordered_map<base::BrokerId, std::shared_ptr<TierStateMachine>> tier_state_machines_;
 };
 
 } // namespace broker
