@@ -331,6 +331,10 @@ void Broker::on_close(net::Connection& connection) {
     if (reporter_) reporter_->mark_dirty();
 }
 
+RemoteTier* Broker::remote_tier() {
+    return nullptr;
+}
+
 std::size_t Broker::connections() const {
     return listeners_.connections();
 }

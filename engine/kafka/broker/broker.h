@@ -88,6 +88,7 @@ public:
     BackgroundWork& background() override { return *background_; }
     Logins& logins() override { return *logins_; }
     ProducerIds& producer_ids() override { return producer_ids_; }
+    RemoteTier* remote_tier() override;
     ProduceHandler& produce() override { return *produce_; }
     FetchHandler& fetch() override { return *fetch_; }
     ShareFetchHandler& share_fetch() override { return *share_fetch_; }

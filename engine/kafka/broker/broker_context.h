@@ -22,6 +22,7 @@ class FetchHandler;
 class Logins;
 class ProduceHandler;
 class ProducerIds;
+class RemoteTier;
 class ReplicaManager;
 class ShareFetchHandler;
 
@@ -50,6 +51,8 @@ public:
     virtual BackgroundWork& background() = 0;
     virtual Logins& logins() = 0;
     virtual ProducerIds& producer_ids() = 0;
+    /// Null if tiered storage is off, or if the broker has stopped.
+    virtual RemoteTier* remote_tier() = 0;
 
     // The handlers that keep requests waiting.
     virtual ProduceHandler& produce() = 0;
