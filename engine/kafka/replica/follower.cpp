@@ -16,7 +16,7 @@ namespace {
 /// over at `offset`, as Kafka does, would raise the log start offset above records that are still valid.
 FollowerStep truncation_step(const LogView& log, Offset offset) {
     if (offset > log.log_start() && offset < log.local_log_start())
-        return {FollowerStep::Do::restart_from_remote};
+        return {FollowerStep::Do::restart_from_remote, offset};
     return {FollowerStep::Do::truncate, offset};
 }
 
@@ -63,7 +63,7 @@ FollowerStep Follower::handle_response(const FetchState& requested, const Leader
         failed(now);
         return {};
     case ErrorCode::offset_moved_to_tiered_storage:
-        return {Do::restart_from_remote};
+        return {Do::restart_from_remote, log.log_end()};
     case ErrorCode::fenced_leader_epoch:
         fetch_at_ = Instant::max(); // There is a newer leader, so wait for new metadata.
         return {};

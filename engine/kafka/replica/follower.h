@@ -35,6 +35,7 @@ struct FollowerStep {
         start_over, ///< Delete the whole log and restart it at `at`.
         /// Ask the leader for its local log start offset. Replace the log with the leader epochs and producer
         /// state of the remote segment before that offset, or start over if the leader has no remote part.
+        /// The leader lacks the records from `at` on.
         restart_from_remote,
     };
     Do what = Do::nothing;

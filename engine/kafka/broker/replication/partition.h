@@ -166,8 +166,8 @@ public:
     /// partition, until follower()->fetch_at().
     Replicated append_fetched(const replica::FetchState& sent,
                               const wire::FetchResponse::PartitionData& response);
-    /// Call this after the TierStateMachine has replaced the log, or has failed to, which starts a backoff.
-    void on_restart_ended(bool succeeded);
+    /// Call this after the TierStateMachine has replaced the log.
+    void on_log_replaced();
 
     // ---- the log
 

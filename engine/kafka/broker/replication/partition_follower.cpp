@@ -56,17 +56,15 @@ Partition::Replicated Partition::append_fetched(const replica::FetchState& sent,
         follower_->failed(now);
         return done;
     }
-    if (done.awaits_folder || done.restart_from_remote) return done;
+    if (done.awaits_folder) return done;
     follower_->succeeded();
     if (step.what == Do::append) adopt_leader_offsets(response, done);
     return done;
 }
 
-void Partition::on_restart_ended(bool succeeded) {
+void Partition::on_log_replaced() {
     high_watermark_ = std::clamp(high_watermark_, local_log_start(), log_end());
-    if (!succeeded) return follower_->failed(context_.clock.now());
     uncommitted_.clear();
-    follower_->succeeded();
 }
 
 base::Result<> Partition::truncate_log(const replica::FollowerStep& step, Replicated& done) {
@@ -75,6 +73,7 @@ base::Result<> Partition::truncate_log(const replica::FollowerStep& step, Replic
     if (step.what == replica::FollowerStep::Do::restart_from_remote) {
         done.awaits_folder = create_folder(base::no_epoch);
         done.restart_from_remote = !done.awaits_folder;
+        done.truncated_to = step.at;
         return {};
     }
     const auto result = step.what == replica::FollowerStep::Do::start_over
@@ -82,8 +81,7 @@ base::Result<> Partition::truncate_log(const replica::FollowerStep& step, Replic
                             : (*log)->truncate_to(step.at);
     done.truncated = true;
     done.truncated_to = log_end();
-    high_watermark_ = std::clamp(high_watermark_, local_log_start(), log_end());
-    uncommitted_.clear();
+    on_log_replaced();
     return result;
 }
 

@@ -8,6 +8,7 @@
 
 namespace broker {
 
+class BrokerCalls;
 class TierStateMachine;
 
 class ReplicaFetchers {
@@ -19,17 +20,21 @@ public:
     void follow(const Partition& partition, base::BrokerId leader);
     void unfollow(const replica::TopicPartitionId& partition);
     /// Replaces the log with state from the remote tier, then resumes fetching.
-    void restart_from_remote(const Partition& partition);
+    void restart_from_remote(const Partition& partition, base::Offset diverges_at);
     void leader_changed(base::BrokerId leader);
     /// Stops all fetchers. Idempotent.
     void stop();
 
 private:
+    void cancel_restart(const replica::TopicPartitionId& partition);
+
     BrokerContext& broker_;
     std::unordered_map<replica::TopicPartitionId, base::BrokerId, replica::TopicPartitionIdHash> leaders_;
     std::unordered_map<base::BrokerId, std::shared_ptr<ReplicaFetcher>> fetchers_;
-    /// One per leader, created on first use.
-    std::unordered_map<base::BrokerId, std::shared_ptr<TierStateMachine>> tier_state_machines_;
+    std::unordered_map<replica::TopicPartitionId, std::shared_ptr<TierStateMachine>,
+                       replica::TopicPartitionIdHash>
+        restarts_;
+    std::shared_ptr<BrokerCalls> calls_; ///< Shared by the restarts; created on first use.
 };
 
 } // namespace broker
