@@ -38,6 +38,6 @@ foreach(folder base api serde io/net io/http
                kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/client kafka/node kafka/controller kafka/broker
                services/metrics services/capture services/workload services/monitoring services/replication services/components
                services/schema_registry services/kafka_connect services/sql session/connectors session/sql_client
-               session/ipc session/router session/admin session/schemas session/contexts session/external session/local aws/iam aws/sdk aws/msk aws/pipelines aws/gateway)
+               session/ipc session/router session/admin session/schemas session/contexts session/external session/local aws/iam aws/sdk aws/s3 aws/msk aws/pipelines aws/gateway)
     add_subdirectory(${folder})
 endforeach()

@@ -29,9 +29,11 @@ std::string proxy_for(std::string_view host) {
 
 std::string next_step_for(std::string_view error, const std::string& action) {
     if (error.starts_with("ExpiredToken")) return " The credentials have expired. Renew them and try again.";
-    if (error.starts_with("InvalidClientTokenId") || error.starts_with("UnrecognizedClient"))
+    if (error.starts_with("InvalidClientTokenId") || error.starts_with("UnrecognizedClient") ||
+        error.starts_with("InvalidAccessKeyId"))
         return " Check the access key ID and the session token.";
-    if (error.starts_with("SignatureDoesNotMatch") || error.starts_with("InvalidSignature"))
+    if (error.starts_with("SignatureDoesNotMatch") || error.starts_with("InvalidSignature") ||
+        error.starts_with("RequestTimeTooSkewed"))
         return " Check the secret access key and this computer's clock.";
     if (error.starts_with("AccessDenied") || error.starts_with("Forbidden"))
         return fmt::format(" Ask for a policy that allows {}.", action);
@@ -95,8 +97,12 @@ http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const Ser
     if (!request.method.empty()) out.headers.emplace_back("content-type", "application/json");
     if (!request.target.empty())
         out.headers = {{"content-type", "application/x-amz-json-1.1"}, {"x-amz-target", request.target}};
-    if (!credentials) return out;
+    if (credentials) sign_request(out, endpoint, request, *credentials, now_ms);
+    return out;
+}
 
+void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                  const Credentials& credentials, std::int64_t now_ms) {
     const std::size_t scheme_end = endpoint.url.find("://");
     const std::string address = endpoint.url.substr(scheme_end == std::string::npos ? 0 : scheme_end + 3);
     const std::size_t slash = std::min(address.find('/'), address.size());
@@ -106,17 +112,17 @@ http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const Ser
     signed_part.query = request.query;
     signed_part.payload_hash = iam::sha256_hex(out.body);
     signed_part.time = iam::amz_time(now_ms);
-    signed_part.scope = {credentials->access_key_id, signed_part.time.substr(0, 8), endpoint.region,
+    signed_part.scope = {credentials.access_key_id, signed_part.time.substr(0, 8), endpoint.region,
                          endpoint.service};
     out.headers.emplace_back("host", address.substr(0, slash));
     out.headers.emplace_back("x-amz-date", signed_part.time);
-    if (!credentials->session_token.empty())
-        out.headers.emplace_back("x-amz-security-token", credentials->session_token);
+    if (endpoint.service == "s3") out.headers.emplace_back("x-amz-content-sha256", signed_part.payload_hash);
+    if (!credentials.session_token.empty())
+        out.headers.emplace_back("x-amz-security-token", credentials.session_token);
     signed_part.headers = out.headers;
     std::ranges::sort(signed_part.headers);
     out.headers.emplace_back("authorization",
-                             iam::authorization_header(signed_part, credentials->secret_access_key));
-    return out;
+                             iam::authorization_header(signed_part, credentials.secret_access_key));
 }
 
 base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const ServiceRequest& request,
@@ -145,7 +151,8 @@ std::string xml_text(std::string_view xml, std::string_view name) {
     xml.remove_prefix(begin + tag.size());
     xml = base::trimmed(xml.substr(0, xml.find('<')));
     constexpr std::pair<std::string_view, char> entities[] = {
-        {"&amp;", '&'}, {"&lt;", '<'}, {"&gt;", '>'}, {"&quot;", '"'}, {"&apos;", '\''}};
+        {"&amp;", '&'},   {"&lt;", '<'},  {"&gt;", '>'},  {"&quot;", '"'},
+        {"&apos;", '\''}, {"&#34;", '"'}, {"&#39;", '\''}};
     std::string text;
     while (!xml.empty()) {
         const auto* entity =

@@ -33,6 +33,9 @@ struct ServiceRequest {
 /// Without `credentials`, the request is not signed. Pure.
 http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
                                       const Credentials* credentials, std::int64_t now_ms);
+/// Signs an unsigned result of make_http_request() with its present headers and body. Pure.
+void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                  const Credentials& credentials, std::int64_t now_ms);
 
 /// Describes an error response, with AWS's error name and the next step. Pure.
 base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,

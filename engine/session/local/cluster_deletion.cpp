@@ -9,6 +9,7 @@
 #include "session/local/faults/loss_list.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
+#include "session/local/tiered/remote_store_factory.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/kafka_export.h"
 #include "session/local/topology/node_list.h"
@@ -53,14 +54,14 @@ bool belongs_to_cluster(const fs::path& entry) {
     // "kafka" is also a common name for an installation of Apache Kafka, which has a "bin" folder.
     if (exact == kafka_export_folder)
         return !fs::exists(entry / "bin", error) && fs::exists(entry / "controller-101.properties", error);
-    if (exact == "security" || exact == kafka_connect::workers_folder || is_numbered_name(exact, "broker-") ||
-        is_numbered_name(exact, "controller-"))
+    if (exact == "security" || exact == remote_storage_folder || exact == kafka_connect::workers_folder ||
+        is_numbered_name(exact, "broker-") || is_numbered_name(exact, "controller-"))
         return !is_regular_file(fs::symlink_status(entry, error));
     if (is_real_folder(entry)) return false;
     const std::string name = name_without_temporary_suffix(entry);
     for (const std::string_view known :
          {node_list_name, loss_list_name, event_history_name, control_socket_name, account_file,
-          monitoring::store_name, monitoring::settings_name, "audit.jsonl"})
+          remote_folder_marker, monitoring::store_name, monitoring::settings_name, "audit.jsonl"})
         if (name == known) return true;
     return is_numbered_name(name, "audit.", ".jsonl");
 }
