@@ -1,5 +1,6 @@
 #pragma once
 // Removes the remote segments of deleted topics, including topics that were deleted while brokers were down.
+// It also removes late uploads of aborted copies, whose partition may no longer have a PartitionTask.
 // It is driven like PartitionTask. One broker of the cluster should run it, but several do no harm. A stale
 // image is safe, because a segment's id says how recent an image must be to know its topic. Single-threaded.
 
@@ -28,7 +29,7 @@ private:
     enum class Activity { none, deletion, sweep, orphan_removal };
 
     std::vector<SegmentPtr> recorded_segments(const KnownTopics& topics, const MetadataCache& cache);
-    std::vector<SegmentPtr> listed_segments(const KnownTopics& topics);
+    std::vector<SegmentPtr> listed_segments(const KnownTopics& topics, const MetadataCache& cache);
 
     TaskOptions options_;
     SegmentDeleter deleter_;

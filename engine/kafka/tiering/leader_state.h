@@ -7,14 +7,14 @@
 namespace tiering {
 
 struct TopicPolicy {
-    bool enabled = true;               ///< remote.storage.enable
+    /// remote.storage.enable. Turning it off deletes the remote tier: the controller has checked that
+    /// remote.log.delete.on.disable was set at that time.
+    bool enabled = true;
     bool copy_disabled = false;        ///< remote.log.copy.disable
-    bool delete_on_disable = false;    ///< remote.log.delete.on.disable
     std::int64_t retention_ms = -1;    ///< Of both tiers. A negative value means unlimited.
     std::int64_t retention_bytes = -1; ///< Likewise.
 
     bool copies() const { return enabled && !copy_disabled; }
-    bool deletes_all() const { return !enabled && delete_on_disable; }
 };
 
 struct LocalSegment {

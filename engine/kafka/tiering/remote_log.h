@@ -27,6 +27,8 @@ public:
 
     /// Returns null if the segment is unknown or its deletion has finished.
     SegmentPtr segment(const base::Uuid& id) const;
+    /// True if the segment was deleted before its copy finished. Its upload may have continued.
+    bool aborted(const base::Uuid& id) const { return aborted_.contains(id); }
     const Segments& copying() const { return copying_; }
     const Segments& finished() const { return finished_; }
     const Segments& deleting() const { return deleting_; }
@@ -34,8 +36,10 @@ public:
     /// The bytes that the finished segments occupy in the store.
     std::int64_t size() const { return size_; }
 
-    /// Returns a finished segment that holds `offset` in `epoch`, or null. Readers use RemoteView instead,
-    /// because the rest of the segment may belong to another lineage.
+    /// All finished segments before the returned one end below `offset`.
+    Segments::const_iterator search_start(base::Offset offset) const;
+    /// Returns the latest finished segment that holds `offset` in `epoch`, or null. Readers use RemoteView
+    /// instead, because the rest of the segment may belong to another lineage.
     SegmentPtr find(base::LeaderEpoch epoch, base::Offset offset) const;
     /// Returns the segment whose leader epochs and producer snapshot a follower restores before it fetches
     /// from the segment's end, or null if it must try again later. `previous_epoch` is the leader's epoch of

@@ -56,7 +56,9 @@ private:
 
     Ranges ranges_;
     std::vector<OffsetRange> gaps_; ///< Between the log start offset and the last range.
-    base::Offset log_start_, known_start_;
+    base::Offset log_start_, known_start_, log_end_;
+    EpochEntry last_epoch_;
+    bool behind_ = false; ///< A segment reaches past the log end offset, so appends may extend the view.
     std::uint64_t version_ = 0;
     std::int64_t size_ = 0;
 };

@@ -40,8 +40,9 @@ struct TaskOptions {
     std::int32_t broker_id = -1;
     base::Duration first_backoff = std::chrono::milliseconds(500); ///< Doubles with each failure.
     base::Duration max_backoff = std::chrono::seconds(5);
-    base::Duration sweep_interval = std::chrono::minutes(10); ///< Between listings that look for orphans.
-    std::size_t max_deletions = 64;                           ///< Segments per step.
+    base::Duration sweep_interval = std::chrono::minutes(10);    ///< Between listings that look for orphans.
+    base::Duration late_upload_delay = std::chrono::seconds(30); ///< From an aborted copy to a listing.
+    std::size_t max_deletions = 64;                              ///< Segments per step.
 };
 
 /// The current time.
