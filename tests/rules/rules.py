@@ -97,6 +97,8 @@ def check_includes(root, path, text, table):
 
 
 def check_coroutines(code):
+    if 'co_await' not in code:
+        return
     for awaits, marks in source.awaiting_statements(code):
         for offset in awaits[:1] if marks else []:
             yield (source.line_of(code, offset),

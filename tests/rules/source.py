@@ -7,6 +7,8 @@ LITERALS = re.compile(
     r'|"(?:\\.|[^"\\\n])*"'
     r"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'",
     re.S)
+BRACE = re.compile('[{}]')
+DELIMITER = re.compile('[{};]')
 JAVA_LITERALS = re.compile(r'"""(?:\\.|[^\\])*?"""|' + LITERALS.pattern, re.S)
 
 
@@ -117,8 +119,8 @@ def functions(code):
     """(first line, lines) of each function body that is not inside another."""
     code = re.sub(r'^[ \t]*#(?:[^\n]*\\\n)*[^\n]*', lambda m: re.sub(r'[^\n]', ' ', m.group(0)), code, flags=re.M)
     scopes, head, offset = 0, 0, 0
-    while offset < len(code):
-        char = code[offset]
+    while found := DELIMITER.search(code, offset):
+        offset, char = found.start(), found[0]
         if char == ';':
             head = offset + 1
         elif char == '}':
@@ -151,13 +153,10 @@ def java_methods(code):
 
 def closing(code, open_at):
     depth = 0
-    for offset in range(open_at, len(code)):
-        if code[offset] == '{':
-            depth += 1
-        elif code[offset] == '}':
-            depth -= 1
-            if depth == 0:
-                return offset
+    for brace in BRACE.finditer(code, open_at):
+        depth += 1 if brace[0] == '{' else -1
+        if depth == 0:
+            return brace.start()
     return len(code) - 1
 
 
