@@ -12,7 +12,9 @@ from server import Folder, die_with_parent
 
 KRAFT_3 = 'server-3.9.2'
 ZOOKEEPER_2 = 'server-2.8.2'
+TIERED = f'tiered-{apache_kafka.VERSION}'
 apache_kafka.OPTIONAL_ARTIFACTS.update({
+    TIERED: [f'org.apache.kafka:kafka_2.13:{apache_kafka.VERSION}', f'org.apache.kafka:kafka-storage:{apache_kafka.VERSION}:test'],
     KRAFT_3: ['org.apache.kafka:kafka_2.13:3.9.2'],
     ZOOKEEPER_2: ['org.apache.kafka:kafka_2.13:2.8.2']})
 
@@ -28,6 +30,8 @@ def write_properties(path, settings):
 
 class ApacheCluster:
     """`with ApacheCluster(version, racks) as cluster:` starts one broker per rack and waits until all of them listen."""
+
+    java_options = ('-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1')
 
     def __init__(self, version=apache_kafka.VERSION, racks=('use1-az1', 'use1-az2', 'use1-az4'), network='127.202.0', settings=None):
         self.version, self.settings = version, settings or {}
@@ -138,7 +142,7 @@ class ApacheCluster:
     def spawn(self, name, *arguments):
         with open(self.folder / f'{name}.log', 'ab') as log:
             self.processes[name] = subprocess.Popen(
-                ['java', '-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.FOLDER / self.version}/*', *arguments],
+                ['java', *self.java_options, '-cp', f'{apache_kafka.FOLDER / self.version}/*', *arguments],
                 stdout=log, stderr=log, preexec_fn=die_with_parent)
 
     def await_port(self, name, address):
@@ -150,3 +154,18 @@ class ApacheCluster:
 
     def log(self, name):
         return (self.folder / f'{name}.log').read_text()[-3000:]
+
+
+class TieredApacheCluster(ApacheCluster):
+    """Uses LocalTieredStorage, the remote store in a folder that Apache Kafka's own tests use. Call apache_kafka.missing(TIERED) first."""
+
+    def __init__(self, **options):
+        super().__init__(TIERED, **options)
+
+    def node_settings(self, node):
+        return {'remote.log.storage.system.enable': 'true', 'rsm.config.dir': self.folder / 'remote',
+                'remote.log.storage.manager.class.name': 'org.apache.kafka.server.log.remote.storage.LocalTieredStorage',
+                'remote.log.metadata.manager.listener.name': 'PLAINTEXT', 'rlmm.config.remote.log.metadata.topic.num.partitions': 3,
+                'rlmm.config.remote.log.metadata.topic.replication.factor': 1, 'rlmm.config.remote.log.metadata.topic.min.isr': 1,
+                'remote.log.manager.task.interval.ms': 500, 'log.retention.check.interval.ms': 500, 'log.initial.task.delay.ms': 500,
+                'log.segment.delete.delay.ms': 0, **super().node_settings(node)}

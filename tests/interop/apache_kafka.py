@@ -36,8 +36,10 @@ HOSTS = []
 
 
 def pom(folder):
-    parts = ''.join('<dependency><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version></dependency>\n'.format(*part.split(':'))
-                    for part in {**ARTIFACTS, **OPTIONAL_ARTIFACTS}[folder])
+    def elements(artifact):
+        return ''.join(f'<{tag}>{value}</{tag}>' for tag, value in zip(('groupId', 'artifactId', 'version', 'classifier'), artifact.split(':')))
+
+    parts = ''.join(f'<dependency>{elements(part)}</dependency>\n' for part in {**ARTIFACTS, **OPTIONAL_ARTIFACTS}[folder])
     return f'''<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion><groupId>riparium</groupId><artifactId>kafka</artifactId><version>1</version>
   <dependencies>{parts}</dependencies>

@@ -123,8 +123,8 @@ class Broker:
 class Comparison:
     """One run of one scenario. Its methods return Kafka's normalized response, and raise a Difference unless `tolerated` accepts it."""
 
-    def __init__(self, addresses, draw, tolerated):
-        self.brokers, self.draw, self.tolerated = [Broker(address) for address in addresses], draw, tolerated
+    def __init__(self, addresses, draw, tolerated, broker_class=Broker):
+        self.brokers, self.draw, self.tolerated = [broker_class(address) for address in addresses], draw, tolerated
         self.history, self.pending = [], []
         self.prefix = f'run{time.time_ns() // 1000}-'
         self.served = [{row['api_key']: range(row['min_version'], row['max_version'] + 1) for row in broker.call('ApiVersions', 0, {})['api_keys']}

@@ -111,8 +111,8 @@ class Connection:
         self.socket.close()
 
 
-def record_batch(count, producer_id=-1, epoch=-1, sequence=-1, transactional=False):
+def record_batch(count, producer_id=-1, epoch=-1, sequence=-1, transactional=False, timestamp=None, value_bytes=5):
     builder = DefaultRecordBatchBuilder(2, 0, transactional, producer_id, epoch, sequence, 1 << 20)
     for offset in range(count):
-        builder.append(offset, None, b'key', b'value', [])
+        builder.append(offset, timestamp and timestamp + offset, b'key', b'value'.ljust(value_bytes), [])
     return bytes(builder.build())
