@@ -105,7 +105,10 @@ Result<RetentionResult> Log::delete_oldest(std::size_t count) {
 Result<DiskWork> Log::delete_segments(std::size_t first, std::size_t count) {
     if (count == 0) return DiskWork();
     std::vector<fs::path> marked;
-    for (std::size_t i = first; i < first + count; ++i) {
+    // A tail is deleted from its end, so that a crash leaves no gap and does not move the log's start.
+    const bool tail = first + count == segments_.size();
+    for (std::size_t n = 0; n < count; ++n) {
+        const std::size_t i = tail ? segments_.size() - 1 - n : first + n;
         auto names = segments_[i]->mark_deleted();
         if (!names) return names.error();
         marked.insert(marked.end(), names->begin(), names->end());

@@ -84,6 +84,22 @@ private slots:
         QCOMPARE(done.what, Do::truncate);
         QCOMPARE(done.at.value, 2);
     }
+    void an_offset_that_moved_to_the_remote_tier_restarts_the_log_without_backoff() {
+        Follower follower(BrokerId(2), LeaderEpoch(5));
+        QCOMPARE(step(log_of({1}), {.code = ErrorCode::offset_moved_to_tiered_storage}, follower).what,
+                 Do::restart_from_remote);
+        QVERIFY(follower.fetch_at() <= follower_start);
+    }
+    void a_log_is_never_truncated_inside_its_remote_part() {
+        struct OffloadedLog final : ListLog {
+            OffloadedLog() : ListLog(log_of({1, 1, 1, 1})) {}
+            Offset local_log_start() const override { return Offset(2); }
+        } const log;
+        Follower follower(BrokerId(2), LeaderEpoch(5));
+        QCOMPARE(step(log, {.diverging = end(1, 2)}, follower).what, Do::truncate);
+        QCOMPARE(step(log, {.diverging = end(1, 1)}, follower).what, Do::restart_from_remote);
+        QCOMPARE(step(log, {.diverging = end(1, 0)}, follower).what, Do::truncate);
+    }
     void a_stale_response_is_ignored() {
         ListLog log = log_of({1});
         Follower follower(BrokerId(2), LeaderEpoch(5));

@@ -15,7 +15,7 @@
 namespace scenarios {
 
 /// A log whose records consist of an epoch and a serial number.
-class ListLog final : public replica::LogView {
+class ListLog : public replica::LogView {
 public:
     struct Record {
         std::int32_t epoch;
