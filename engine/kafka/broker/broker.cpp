@@ -47,7 +47,9 @@ Broker::Broker(node::Config config, node::Services services)
       producer_ids_([this](ProducerIds::OnBlock done) { channel_->allocate_producer_ids(std::move(done)); }) {
 }
 
-Broker::~Broker() = default;
+Broker::~Broker() {
+    fetchers_.reset(); // They refer to partitions.
+}
 
 // ---- lifecycle
 

@@ -33,6 +33,10 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
     const bool held_records = partition.log_start() < end;
     const Partition::Replicated done = partition.append_fetched(fetch_state, response);
     if (done.awaits_folder) return base::Instant::max(); // on_directory_created() resumes fetching.
+    if (done.restart_from_remote) {
+        fetchers_->restart_from_remote(partition, done.truncated_to);
+        return base::Instant::max();
+    }
     meter_->count(metrics::Counter::replication_in, done.bytes);
     if (done.bytes > 0) on_appended(partition);
     if (done.high_watermark_moved) fetch_->on_committed(partition.key(), done.readable_bytes);

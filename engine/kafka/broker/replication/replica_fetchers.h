@@ -20,14 +20,12 @@ public:
     void follow(const Partition& partition, base::BrokerId leader);
     void unfollow(const replica::TopicPartitionId& partition);
     /// Replaces the log with state from the remote tier, then resumes fetching.
-    void restart_from_remote(const Partition& partition, base::Offset diverges_at);
+    void restart_from_remote(Partition& partition, base::Offset diverges_at);
     void leader_changed(base::BrokerId leader);
     /// Stops all fetchers. Idempotent.
     void stop();
 
 private:
-    void cancel_restart(const replica::TopicPartitionId& partition);
-
     BrokerContext& broker_;
     std::unordered_map<replica::TopicPartitionId, base::BrokerId, replica::TopicPartitionIdHash> leaders_;
     std::unordered_map<base::BrokerId, std::shared_ptr<ReplicaFetcher>> fetchers_;

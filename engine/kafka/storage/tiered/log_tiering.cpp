@@ -231,6 +231,10 @@ Result<RetentionResult> LogTiering::finish_restart() {
     return result;
 }
 
+void LogTiering::cancel_restart() {
+    if (restarting_) cancel();
+}
+
 void LogTiering::cancel() {
     const Job job = std::exchange(job_, nullptr);
     if (!job || job->cancel()) return;

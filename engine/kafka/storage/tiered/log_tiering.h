@@ -43,14 +43,14 @@ public:
     /// delete or a job is running. REQUIRES: nothing staged.
     Result<Job> begin_local_retention(Offset high_watermark);
     /// Begins to replace the log with an empty local tier at `state.local_start`. CORRUPT_MESSAGE if the
-    /// state is invalid. REQUIRES: the folder exists; no append until finish() or cancel().
+    /// state is invalid. REQUIRES: the folder exists; no append until finish() or cancel_restart().
     Result<Job> begin_restart(TierCheckpoint state);
     /// Completes the move. After a restart, checkpoint the log directory, as after a truncation.
     /// REQUIRES: the job has run and is not cancelled.
     Result<RetentionResult> finish();
-    /// Abandons the move, if there is one. If the job has already replaced the checkpoint, this blocks to
+    /// Abandons the restart, if there is one. If the job has already replaced the checkpoint, this blocks to
     /// restore it; see Log::failure().
-    void cancel();
+    void cancel_restart();
 
 private:
     friend class Log;
@@ -67,6 +67,7 @@ private:
     SegmentFiles files_up_to(std::size_t segment_count);
     EpochCache epochs_below(Offset end) const;
     Result<RetentionResult> finish_restart();
+    void cancel();
 
     Log& log_;
     std::shared_ptr<const TierCheckpoint> checkpoint_; ///< Null if there is no checkpoint file.
