@@ -182,6 +182,10 @@ std::string problem_text(const json::object& problem) {
     if (kind == "sql_queries_failing")
         return fmt::format("Failing SQL queries: {}. Find them with: ripariumctl sql -e 'SHOW QUERIES'\n",
                            text(problem, "queries"));
+    if (kind == "volume_full")
+        return fmt::format("The volume of broker {0} is full, so its partitions refuse writes. Run 'broker "
+                           "resize {0} --storage-gib N', shorten the retention, or delete records.\n",
+                           text(problem.at("node").as_object(), "id"));
     if (kind == "key_disabled")
         return fmt::format("Key {} is disabled: nodes with files encrypted by it cannot restart.\n",
                            text(problem, "key"));

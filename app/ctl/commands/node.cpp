@@ -2,6 +2,7 @@
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/security_commands.h"
+#include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/listeners.h"
 #include "app/ctl/option_values.h"
@@ -74,6 +75,15 @@ int broker_resize(const Invocation& call) {
     if (!values.ok()) return exit_usage;
     return BlockingSession(call).execute(command, fmt::format("Broker {} now has {} GiB of storage.",
                                                               command.broker, command.storage_bytes >> 30));
+}
+
+int broker_enforce_volume_size(const Invocation& call) {
+    const std::string& state = call.arguments[0];
+    if (state != "on" && state != "off") return usage_error("broker enforce-volume-size requires on or off.");
+    return BlockingSession(call).execute(api::EnforceVolumeSize{state == "on"},
+                                         state == "on"
+                                             ? "Brokers now refuse writes while their volume is full."
+                                             : "Brokers now accept writes beyond their volume size.");
 }
 
 int maintenance_start(const Invocation& call) {
@@ -182,6 +192,8 @@ Commands node_commands() {
         {section::nodes, "broker resize", "ID", "Increase a broker's disk size", Target::local_cluster, broker_resize,
          {{"--storage-gib", "N", "New disk size in GiB"}},
          "  ripariumctl broker resize 1 --storage-gib 2000"},
+        {section::nodes, "broker enforce-volume-size", "on|off", "Refuse writes while a broker's volume is full", Target::local_cluster, broker_enforce_volume_size, {},
+         "Producers get KAFKA_STORAGE_ERROR until the storage grows or space is freed. The setting is saved with the cluster.\n  ripariumctl broker enforce-volume-size on"},
         {section::nodes, "maintenance", "", "Start a rolling restart of the brokers, as MSK does", Target::local_cluster, maintenance_start,
          {{"--hold", "TIME", "Keep each broker down for this long, e.g. 5min"}}, "Waits for a healthy cluster before each restart.\n  ripariumctl maintenance --hold 30s"},
         {section::nodes, "maintenance stop", "", "Cancel the rolling restart after the current broker", Target::local_cluster, maintenance_stop, {},

@@ -69,7 +69,7 @@ DiskForecast forecast_disks(const RowStore& rows) {
     }
     double soonest = HUGE_VAL;
     for (const auto& [key, broker] : rows.brokers) {
-        if (broker.disk == DiskState::full) return {Outcome::full};
+        if (broker.disk == DiskState::full || broker.volume_full) return {Outcome::full};
         if (broker.disk_size <= 0) continue;
         const auto free = static_cast<double>(broker.disk_size - broker.disk_used);
         if (free <= 0) return {Outcome::full};

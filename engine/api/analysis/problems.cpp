@@ -145,7 +145,9 @@ void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
         const double used =
             row.disk_size > 0 ? static_cast<double>(row.disk_used) / static_cast<double>(row.disk_size) : 0;
         add_node(rows, node, ProblemKind::broker_lost, problems);
-        add_disk_problem(rows, node, row.disk, used, problems);
+        if (row.volume_full)
+            problems.push_back({.kind = ProblemKind::volume_full, .severity = Severity::bad, .node = node});
+        add_disk_problem(rows, node, row.disk, row.volume_full ? 0 : used, problems);
     }
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};

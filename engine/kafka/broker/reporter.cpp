@@ -84,9 +84,13 @@ api::IsrChangeReason isr_shrink_reason(const metadata::ClusterImage& image, base
 } // namespace
 
 Reporter::Reporter(Broker& broker, node::Observer& observer)
-    : broker_(broker), observer_(observer), timer_(broker.loop()) {}
+    : broker_(broker), observer_(observer),
+      volume_(broker.config(), broker.loop(),
+              {[this] { mark_dirty(); }, [this] { broker_.log_manager().apply_retention(); }}),
+      timer_(broker.loop()) {}
 
 void Reporter::mark_dirty(Partition& partition) {
+    if (volume_.enforced()) volume_.measure(partition); // Producers would overfill it before the next report.
     if (changed_.insert(&partition).second) broker_.meter().mark_dirty(partition);
     mark_dirty();
 }
@@ -134,7 +138,7 @@ void Reporter::forget(Partition& partition) {
     changed_.erase(&partition);
     active_partitions_.erase(&partition);
     last_leader_and_isr_.erase(&partition);
-    if (const auto node = sizes_.extract(&partition)) disk_used_ -= node.mapped();
+    volume_.forget(partition);
     mark_dirty();
 }
 
@@ -171,7 +175,8 @@ void Reporter::report() {
     active_partitions_.clear();
     for (Partition* partition : changed_) report_partition(*partition, now, report);
     changed_.clear();
-    report.disk_used = disk_used_;
+    report.disk_used = volume_.used_bytes();
+    report.volume_full = volume_.full();
     report.disk_full = broker_.disk_full();
     observer_.broker(report);
     const bool waits = std::ranges::any_of(
@@ -183,9 +188,7 @@ void Reporter::report() {
 
 void Reporter::report_partition(Partition& partition, base::Instant now, node::BrokerReport& report) {
     broker_.meter().mark_dirty(partition); // The meter may have sampled it since the first of these changes.
-    std::int64_t& size = sizes_[&partition];
-    disk_used_ += partition.size() - size;
-    size = partition.size();
+    volume_.measure(partition);
     if (!partition.leads()) return; // Only the leader reports a partition.
     node::PartitionReport& row =
         report.partitions.emplace_back(describe(partition, now, broker_.loop().liveness_time()));

@@ -4,6 +4,7 @@
 // fall to zero and lag visibly shrinks. A leader publishes leader and ISR changes as events, with their
 // reason. Thread: the node's loop.
 
+#include "kafka/broker/log/volume_watch.h"
 #include "kafka/metadata/image.h"
 #include "kafka/node/node.h"
 #include "kafka/node/observer.h"
@@ -50,8 +51,7 @@ private:
     std::unordered_set<Partition*> changed_;
     std::unordered_set<Partition*> active_partitions_; ///< Those with traffic or a lagging follower.
     std::unordered_map<Partition*, LeaderAndIsr> last_leader_and_isr_;
-    std::unordered_map<Partition*, std::int64_t> sizes_; ///< as last reported; their sum is disk_used_
-    std::int64_t disk_used_ = 0;
+    VolumeWatch volume_;
     base::Instant next_group_report_at_{}; ///< The earliest time of the next group report.
     net::Timer timer_;
 };

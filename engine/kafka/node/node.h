@@ -9,6 +9,7 @@
 #include "io/net/faults/links.h"
 #include "io/net/loop.h"
 #include "kafka/node/account.h"
+#include "kafka/node/volumes.h"
 #include "kafka/security/caller.h"
 
 #include <filesystem>
@@ -78,7 +79,8 @@ struct Config {
     base::Duration max_metadata_delay = std::chrono::seconds(1);
     /// The cluster's remote tier, shared by its brokers. Null if tiered storage is off.
     std::shared_ptr<remote_storage::ObjectStore> remote_store;
-    bool enforce_volume_size = false; ///< The broker takes no writes while its logs fill `storage_bytes`.
+    bool enforce_volume_size = false; ///< The initial value of Volumes::enforced().
+    std::shared_ptr<Volumes> volumes = std::make_shared<Volumes>(); ///< Shared by all brokers.
 };
 
 /// Services that the nodes of a cluster share. They outlive the nodes.

@@ -128,7 +128,7 @@ public:
             return 100 * static_cast<double>(part) / static_cast<double>(std::max<std::int64_t>(1, whole));
         };
         add("KafkaDataLogsDiskUsed",
-            row.disk == api::DiskState::full
+            row.disk == api::DiskState::full || row.volume_full
                 ? 100
                 : percent(broker_.size, std::min(row.disk_size, broker_.size + machine.disk_free / brokers)));
         add("RootDiskUsed", percent(machine.disk_used, machine.disk_used + machine.disk_free));

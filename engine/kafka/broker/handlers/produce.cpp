@@ -8,6 +8,7 @@
 #include "kafka/broker/coordinators/coordinators.h"
 #include "kafka/broker/coordinators/internal_topics.h"
 #include "kafka/broker/handlers/fetch.h"
+#include "kafka/broker/log/volume_watch.h"
 #include "kafka/broker/meter.h"
 #include "kafka/broker/quotas/capacity.h"
 #include "kafka/broker/quotas/client_accounting.h"
@@ -257,6 +258,8 @@ bool ProduceHandler::produce_partition(Job& job) {
         return refuse(code, "Injected by a Riparium fault rule.");
     if (is_internal_topic(partition.name().topic) && pending.request.header().client_id != admin_client_id)
         return refuse(ErrorCode::invalid_topic_exception, {});
+    if (const auto space = check_volumes(*broker_.config().volumes, partition); !space)
+        return refuse(space.error().code, space.error().detail);
 
     const auto deadline =
         broker_.loop().turn_time() + std::chrono::milliseconds(std::max(0, request.timeout_ms));

@@ -243,6 +243,7 @@ json::object row_json(const api::BrokerRow& row) {
                         {"bytes_out_rate", row.bytes_out_rate}};
     json::array& clients = object["clients"].emplace_array();
     for (const api::ClientTraffic& client : row.clients) clients.push_back(client_json(client));
+    if (row.volume_full) object["volume_full"] = true;
     if (row.state_since_ms) object["state_since_ms"] = *row.state_since_ms;
     return object;
 }

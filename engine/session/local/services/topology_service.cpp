@@ -1,8 +1,20 @@
 #include "session/local/services/topology_service.h"
 
+#include "api/commands/storage_commands.h"
 #include "session/local/topology/kafka_export.h"
 
 namespace local {
+namespace {
+
+base::Result<> enforce_volume_size(ClusterContext& cluster, bool enabled) {
+    const auto change = [enabled](api::ClusterLayout& layout) { layout.enforce_volume_size = enabled; };
+    if (auto saved = cluster.change_layout(change); !saved) return saved;
+    cluster.fleet->volumes().set_enforced(enabled);
+    cluster.publish_row();
+    return {};
+}
+
+} // namespace
 
 void TopologyService::register_commands(router::CommandRouter& router) {
     const router::Precondition running = cluster_.when_running();
@@ -15,6 +27,9 @@ void TopologyService::register_commands(router::CommandRouter& router) {
                                   });
     router.add<api::GrowStorage>(running, [this](api::RequestId request_id, const api::GrowStorage& command) {
         membership_->grow_storage(request_id, command);
+    });
+    router.add_immediate<api::EnforceVolumeSize>(running, [this](const api::EnforceVolumeSize& command) {
+        return enforce_volume_size(cluster_, command.enabled);
     });
     router.decorate<api::ReassignPartitions>(running, [this](api::RequestId request_id,
                                                              api::ReassignPartitions command,

@@ -28,6 +28,7 @@ Fleet::Fleet(Services services, int loops, std::vector<std::string> azs,
             "loop-" + std::to_string(i), services_.control.liveness_clock(), net::LivenessRole::participant));
     // The extra thread serves the controllers' votes while every broker is syncing its disk.
     disk_pool_ = std::make_unique<node::DiskPool>(brokers.size() + 1);
+    volumes_->set_enforced(std::ranges::any_of(brokers, &node::Config::enforce_volume_size));
     for (const auto& config : controllers) add(api::NodeKind::controller, config);
     for (const auto& config : brokers) add(api::NodeKind::broker, config);
     for (const auto& loop : loops_) loop->start();
@@ -43,6 +44,8 @@ NodeHost& Fleet::add(api::NodeKind kind, node::Config config) {
     net::Loop& loop = *loops_[next_loop_++ % loops_.size()];
     const api::NodeRef ref{kind, config.id.value};
     register_endpoints(config);
+    config.volumes = volumes_;
+    volumes_->set_size(config.id, config.storage_bytes);
     const NodeHost::Services services{
         services_.control, loop, *disk_pool_, services_.disk, *links_, services_.clock, services_.observer};
     return *nodes_.emplace_back(std::make_unique<NodeHost>(ref, std::move(config), services));
@@ -57,7 +60,8 @@ void Fleet::register_endpoints(const node::Config& config) {
         links_->place(entry.endpoint, az(config.rack).value_or(net::outside));
 }
 
-void Fleet::reconfigure(const node::Config& config) {
+void Fleet::reconfigure(node::Config config) {
+    config.volumes = volumes_;
     register_endpoints(config);
     for (const auto& entry : nodes_)
         if (entry->config().id == config.id) entry->reconfigure(config);

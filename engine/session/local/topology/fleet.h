@@ -42,6 +42,7 @@ public:
     net::Links& links() { return *links_; }
     /// For callers that may outlive the fleet.
     const std::shared_ptr<net::Links>& shared_links() const { return links_; }
+    node::Volumes& volumes() { return *volumes_; }
     net::Loop& control() { return services_.control; }
     storage::FaultDisk& disk() { return services_.disk; }
     node::DiskPool& disk_pool() { return *disk_pool_; }
@@ -53,7 +54,7 @@ public:
 
     NodeHost& add_broker(node::Config config);
     /// Sets a node's configuration for its next start. REQUIRES: the node exists.
-    void reconfigure(const node::Config& config);
+    void reconfigure(node::Config config);
     /// REQUIRES: the node is down.
     void remove(api::NodeRef ref);
 
@@ -70,6 +71,7 @@ private:
     Services services_;
     std::vector<std::string> azs_;
     std::shared_ptr<net::Links> links_ = std::make_shared<net::Links>();
+    std::shared_ptr<node::Volumes> volumes_ = std::make_shared<node::Volumes>();
     std::vector<std::unique_ptr<net::Loop>> loops_;
     std::unique_ptr<node::DiskPool> disk_pool_;
     std::vector<std::unique_ptr<NodeHost>> nodes_;

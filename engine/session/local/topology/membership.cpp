@@ -262,6 +262,7 @@ void Membership::grow_storage(api::RequestId request_id, const api::GrowStorage&
         return cluster_.responder.respond(request_id, kept);
     }
     config->storage_bytes = command.storage_bytes;
+    cluster_.fleet.volumes().set_size(config->id, command.storage_bytes);
     cluster_.aggregator.set_storage_size(config->id, command.storage_bytes);
     cluster_.on_brokers_changed();
     cluster_.responder.respond(request_id, api::Done{});
