@@ -4,6 +4,7 @@
 #include "io/net/liveness_clock.h"
 #include "kafka/broker/api_handlers.h"
 #include "kafka/broker/log/checkpoints.h"
+#include "kafka/broker/tiered/remote_log_manager.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/topic_names.h"
@@ -84,6 +85,10 @@ base::Result<> Broker::start() {
                              dispatch(std::move(exchange), std::move(frame));
                          });
     background_ = std::make_unique<BackgroundWork>(services_.loop);
+    if (config_.remote_store) {
+        remote_pools_ = std::make_unique<RemoteThreadPools>(services_);
+        remote_log_manager_ = std::make_unique<RemoteLogManager>(*this, *remote_pools_);
+    }
     produce_ = std::make_unique<ProduceHandler>(*this);
     fetch_ = std::make_unique<FetchHandler>(*this);
     share_fetch_ = std::make_unique<ShareFetchHandler>(*this);
@@ -181,6 +186,7 @@ void Broker::destroy_components() {
     stop_timer_.cancel();
     early_requests_.clear();
     background_.reset();
+    remote_log_manager_.reset();
     if (fetchers_) fetchers_->stop();
     reporter_.reset();
     alter_partition_manager_.reset();
@@ -310,6 +316,7 @@ void Broker::serve_early_requests() {
     if (caught_up_ || !channel_->caught_up()) return;
     caught_up_ = true;
     log_manager_->on_metadata_caught_up();
+    if (remote_log_manager_) remote_log_manager_->start();
     for (EarlyRequest& request : std::exchange(early_requests_, {}))
         serve(std::move(request.exchange), std::move(request.frame));
 }
@@ -334,7 +341,7 @@ void Broker::on_close(net::Connection& connection) {
 }
 
 RemoteTier* Broker::remote_tier() {
-    return nullptr;
+    return remote_log_manager_.get();
 }
 
 std::size_t Broker::connections() const {
@@ -385,9 +392,11 @@ void Broker::forward(node::Request request) {
 void Broker::on_appended(Partition& partition) {
     reporter_->mark_dirty(partition);
     log_manager_->on_appended(partition);
+    if (partition.awaits_sync()) sync_before_commit(partition);
 }
 
 void Broker::record_produced(const node::Request& request, std::int64_t bytes, std::int64_t records) {
+    if (request.connection().az() != net::outside) return; // Remote log metadata is not client traffic.
     const base::Instant now = services_.loop.turn_time();
     bytes_in_.add(bytes, now);
     records_in_.add(records, now);
@@ -400,6 +409,7 @@ void Broker::record_produced(const node::Request& request, std::int64_t bytes, s
 }
 
 void Broker::record_fetched(const node::Request& request, std::int64_t bytes) {
+    if (request.connection().az() != net::outside) return;
     const base::Instant now = services_.loop.turn_time();
     bytes_out_.add(bytes, now);
     if (Clients::Client* client = clients_.client_for(request.connection(), request.header())) {

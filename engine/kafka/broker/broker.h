@@ -48,6 +48,9 @@
 
 namespace broker {
 
+class RemoteLogManager;
+struct RemoteThreadPools;
+
 class Broker final : public net::FrameHandler,
                      public BrokerContext,
                      public ReplicaManager,
@@ -131,6 +134,8 @@ public:
     // For authentication, metrics and state reports.
     node::Refusals& refusals() { return refusals_; }
     node::Grants& grants() { return grants_; }
+    /// Null if tiered storage is off.
+    RemoteLogManager* remote_log_manager() { return remote_log_manager_.get(); }
     api::NodeState state() const { return state_; }
     bool disk_full() const { return disk_watch_ && disk_watch_->full(); }
     const replica::ActiveBrokers& active_brokers() const { return active_brokers_; }
@@ -191,6 +196,7 @@ private:
     void lead(Partition& partition, const replica::Assignment& assignment);
     void follow(Partition& partition, const replica::Assignment& assignment);
     void checkpoint_truncated();
+    void sync_before_commit(Partition& partition);
     void on_directory_created(Partition& partition);
     base::Instant throttled_until(const Partition& partition, std::int64_t bytes);
     void serve_early_requests();
@@ -266,6 +272,8 @@ private:
     Capacity capacity_{*config_.account};
     bool opened_ = false; ///< Whether all logs found at startup were opened.
     std::unique_ptr<Logins> logins_;
+    std::unique_ptr<RemoteThreadPools> remote_pools_;
+    std::unique_ptr<RemoteLogManager> remote_log_manager_;
 };
 
 } // namespace broker

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "kafka/broker/broker.h"
+#include "kafka/broker/tiered/remote_log_manager.h"
 #include "kafka/node/disk_pool.h"
 
 #include <algorithm>
@@ -48,6 +49,7 @@ void Broker::metadata_changed(const metadata::ImageDelta& delta) {
     topic_configs_.clear();
     delayed_metadata_->metadata_changed();
     coordinators_->metadata_changed();
+    if (remote_log_manager_) remote_log_manager_->on_metadata_changed(delta);
     reporter_->mark_dirty();
     serve_early_requests();
 }
@@ -86,6 +88,7 @@ void Broker::apply_config(const metadata::ConfigResource& resource) {
         apply_producer_settings();
         apply_cordon();
         logins_->configure();
+        if (remote_log_manager_) remote_log_manager_->configure();
         for (const auto& [key, partition] : partitions_)
             apply_effects(*partition, partition->configure(config_of(partition->name().topic)));
     }
@@ -100,6 +103,7 @@ void Broker::configure(const metadata::TopicInfo& topic) {
         apply_effects(*replica, replica->configure(config));
         if (replica->log() && replica->log()->has_remote_part()) log_manager_->apply_retention(*replica);
         throttle_.configure(replica->key(), own, config_.id);
+        if (remote_log_manager_) remote_log_manager_->on_replica_changed(*replica);
     }
 }
 
@@ -157,6 +161,7 @@ void Broker::apply_partition(const metadata::TopicInfo& topic, std::int32_t inde
     else
         follow(partition, assignment);
     reporter_->on_assignment(partition, info);
+    if (remote_log_manager_) remote_log_manager_->on_replica_changed(partition);
     if (metadata::needs_log_info(info)) {
         leaderless_.insert(key);
         channel_->send_heartbeat_now();
@@ -188,7 +193,7 @@ Partition& Broker::ensure_replica(const metadata::TopicInfo& topic, std::int32_t
     // Data that a killed broker had not synced is still only in the page cache. Sync it even if no write
     // follows.
     if (const auto* log = slot->log(); log && log->recovery_point() < log->log_end_offset())
-        log_manager_->on_appended(*slot);
+        on_appended(*slot);
     throttle_.configure(slot->key(), image().configs_of(metadata::ConfigResourceType::topic, topic.name),
                         config_.id);
     return *slot;
@@ -259,6 +264,7 @@ void Broker::drop_partition(Partitions::iterator at) {
     produce_->forget(partition);
     log_manager_->forget(partition);
     cleaner_->forget(partition);
+    if (remote_log_manager_) remote_log_manager_->forget(partition);
     meter_->forget(partition);
     reporter_->forget(partition);
     if (partition.log()) {

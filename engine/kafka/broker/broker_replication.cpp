@@ -47,6 +47,7 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
     if (!done.detail.empty())
         base::log::warn("broker", "{} from broker {}: {}", partition.name().text(),
                         partition.assignment().leader.value, done.detail);
+    if (partition.awaits_sync() && !done.truncated) return base::Instant::max(); // See sync_before_commit().
     const base::Instant throttled = throttled_until(partition, done.bytes);
     // The truncation may have removed only an empty epoch, in which case no records were lost.
     if (!done.truncated || done.truncated_to == end)
@@ -62,6 +63,15 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
         });
     truncated_partitions_.push_back(partition.key());
     return base::Instant::max();
+}
+
+/// Syncs the log on the disk pool. Then a leader commits the records, and a follower acknowledges them.
+void Broker::sync_before_commit(Partition& replica) {
+    log_manager_->flush_now(replica, [this, key = replica.key()](bool durable) {
+        Partition* synced = durable ? partition(key.topic, key.partition) : nullptr;
+        if (synced && synced->leads()) apply_effects(*synced, synced->on_synced());
+        if (synced && synced->follower()) fetchers_->follow(*synced, synced->assignment().leader);
+    });
 }
 
 void Broker::on_write_failed(const storage::Log* log, const base::Error& error) {

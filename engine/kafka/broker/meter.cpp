@@ -3,6 +3,7 @@
 #include "kafka/broker/broker.h"
 #include "kafka/broker/handlers/fetch.h"
 #include "kafka/broker/handlers/produce.h"
+#include "kafka/broker/tiered/remote_log_manager.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/wire/api_table.h"
 
@@ -23,7 +24,7 @@ api::PartitionKey row_key(const Partition& partition) {
     return {partition.name().topic, partition.name().partition.value};
 }
 
-metrics::ReplicaSample replica_sample_of(Partition& partition) {
+metrics::ReplicaSample replica_sample_of(Partition& partition, RemoteLogManager* remote) {
     return {.leads = partition.leads(),
             .replicas = static_cast<std::int32_t>(partition.assignment().replicas.size()),
             .in_sync = static_cast<std::int32_t>(partition.assignment().isr.size()),
@@ -36,7 +37,8 @@ metrics::ReplicaSample replica_sample_of(Partition& partition) {
             .bytes_in = partition.bytes_in().total(),
             .records_in = partition.records_in().total(),
             .bytes_out = partition.bytes_out,
-            .compacted = partition.compacted};
+            .compacted = partition.compacted,
+            .remote = remote ? remote->sample(partition) : std::nullopt};
 }
 
 } // namespace
@@ -58,6 +60,8 @@ Meter::Meter(Broker& broker, storage::MeteredDisk::Uses& disk, std::function<voi
 void Meter::on_request_done(const net::Connection& connection, const net::RequestTiming& timing) {
     const bool of_client = connection.az() == net::outside,
                fetches = timing.kind == wire::FetchRequest::api.key;
+    // Writes of remote log metadata wait for disk syncs, and would pass for the latency of producers.
+    if (!of_client && timing.kind == wire::ProduceRequest::api.key) return;
     metrics::RequestTimes*& times = fetches && !of_client
                                         ? request_times_.back()
                                         : request_times_.at(static_cast<std::size_t>(timing.kind));
@@ -128,8 +132,10 @@ void Meter::read() {
     sample_.waiting_produces = static_cast<std::int32_t>(broker_.produce().waiting());
     sample_.log_dir_offline = static_cast<bool>(broker_.log_dir().offline());
     read_resources();
+    RemoteLogManager* remote = broker_.remote_log_manager();
+    if (remote) sample_.remote_threads = remote->sample_threads();
     for (Partition* partition : std::exchange(changed_, {}))
-        sample_.replicas.emplace_back(row_key(*partition), replica_sample_of(*partition));
+        sample_.replicas.emplace_back(row_key(*partition), replica_sample_of(*partition, remote));
     broker_.clients().read(now, [this](const Clients::Client& client) {
         sample_.clients.emplace_back(client.name, client.reading);
         if (client.reading.throttle_ms > 0)

@@ -1,6 +1,7 @@
 #include "kafka/broker/reporter.h"
 
 #include "kafka/broker/broker.h"
+#include "kafka/broker/tiered/remote_log_manager.h"
 
 #include <algorithm>
 #include <chrono>
@@ -193,7 +194,9 @@ void Reporter::report_partition(Partition& partition, base::Instant now, node::B
     node::PartitionReport& row =
         report.partitions.emplace_back(describe(partition, now, broker_.loop().liveness_time()));
     row.damaged = broker_.coordinators().is_damaged(partition.key());
-    if (row.bytes_in_rate > 0 || has_lagging_active_follower(row, broker_.active_brokers()))
+    if (RemoteLogManager* remote = broker_.remote_log_manager()) row.remote = remote->report(partition);
+    if (row.bytes_in_rate > 0 || (row.remote && row.remote->fetch_bytes_rate > 0) ||
+        has_lagging_active_follower(row, broker_.active_brokers()))
         active_partitions_.insert(&partition);
 }
 

@@ -61,6 +61,9 @@ struct DiskPool::Share {
         }
         job();
         job = nullptr; // Release the job's captures before notifying waiters.
+        end_job();
+    }
+    void end_job() {
         std::vector<std::function<void()>> waited;
         {
             const std::lock_guard lock(mutex);
@@ -165,6 +168,12 @@ void DiskPool::drop(std::function<void()> dropped) {
     }
     unrun.clear();
     if (dropped) dropped();
+}
+
+std::shared_ptr<void> DiskPool::hold() {
+    const std::lock_guard lock(share_->mutex);
+    ++share_->running;
+    return {nullptr, [share = share_](void*) { share->end_job(); }};
 }
 
 void DiskPool::work() {

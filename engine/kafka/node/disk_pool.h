@@ -41,6 +41,8 @@ public:
     /// For a share only: discards its queued and future jobs. `dropped` is called once none of its jobs is
     /// running, either inside this call or on a pool thread.
     void drop(std::function<void()> dropped);
+    /// For a share only: makes drop() wait for work on another thread, until the result is destroyed.
+    std::shared_ptr<void> hold();
 
 private:
     struct Share;

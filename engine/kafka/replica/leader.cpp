@@ -41,7 +41,7 @@ Leader::Leader(BrokerId self, const Assignment& assignment, const ActiveBrokers&
       log_end_(start.log_end), epoch_start_(start.log_end),
       // Recovery may have truncated the log below the checkpointed high watermark.
       high_watermark_(std::min(std::max(start.high_watermark, start.log_start), start.log_end)),
-      lag_max_(start.lag_max), min_isr_(start.min_insync_replicas) {
+      commit_limit_(start.commit_limit), lag_max_(start.lag_max), min_isr_(start.min_insync_replicas) {
     set_peers(start.now, true);
     Effects none;
     advance(none, start.now);
@@ -134,6 +134,13 @@ Effects Leader::written(Offset log_end, Instant now) {
     return effects;
 }
 
+Effects Leader::set_commit_limit(Offset limit, Instant now) {
+    Effects effects;
+    commit_limit_ = limit;
+    advance(effects, now);
+    return effects;
+}
+
 Effects Leader::fetched(const FollowerFetch& fetch, Instant now) {
     Effects effects;
     Peer* from = peer(fetch.id);
@@ -178,7 +185,7 @@ bool Leader::may_join(const Peer& peer) const {
 void Leader::advance(Effects& effects, Instant now) {
     // The high watermark does not advance while the ISR is below min ISR (KIP-966).
     if (accepts_acks_all() || RIPARIUM_PLANTED(commit_below_min_isr)) {
-        Offset lowest = log_end_;
+        Offset lowest = std::min(log_end_, commit_limit_);
         for (const Peer& peer : peers_) {
             // Replicas about to join also count, or they would be behind as soon as they joined.
             const bool member =

@@ -66,6 +66,7 @@ public:
         std::int32_t min_insync_replicas = 1;
         base::Duration lag_max = std::chrono::seconds(30); ///< replica.lag.time.max.ms
         base::Instant now{};
+        base::Offset commit_limit{INT64_MAX}; ///< See set_commit_limit().
     };
 
     /// REQUIRES: `self` is the leader of `assignment` and is in its ISR. `active` must outlive this object.
@@ -104,6 +105,8 @@ public:
 
     /// Reports that the local log was written up to `log_end`.
     Effects written(base::Offset log_end, base::Instant now);
+    /// Keeps the high watermark from passing `limit`, for a log that commits only what is synced to disk.
+    Effects set_commit_limit(base::Offset limit, base::Instant now);
     /// Reports a new log start offset (retention, DeleteRecords).
     void log_start_moved(base::Offset log_start) { log_start_ = std::max(log_start_, log_start); }
 
@@ -194,6 +197,7 @@ private:
     base::Offset log_end_;
     base::Offset epoch_start_;
     base::Offset high_watermark_;
+    base::Offset commit_limit_;
     base::Duration lag_max_;
     std::int32_t min_isr_ = 1;
     std::uint64_t next_proposal_ = 1;

@@ -5,6 +5,7 @@
 #include "kafka/broker/handlers/fetch.h"
 #include "kafka/broker/handlers/produce.h"
 #include "kafka/broker/replication/replica_manager.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 #include "kafka/node/codes.h"
 
 #include <algorithm>
@@ -18,7 +19,8 @@ DeleteRecordsHandler::DeleteRecordsHandler(BrokerContext& broker) : broker_(brok
 
 base::Result<Partition*> DeleteRecordsHandler::delete_records(const std::string& topic, std::int32_t index,
                                                               std::int64_t offset) {
-    if (is_internal_topic(topic)) return base::Error(ErrorCode::invalid_topic_exception);
+    if (is_internal_topic(topic) || topic == metadata::remote_log_metadata_topic)
+        return base::Error(ErrorCode::invalid_topic_exception);
     const auto found = broker_.replicas().leader_of(topic, index);
     if (!found) return found.error();
     Partition& partition = **found;

@@ -15,6 +15,7 @@
 #include "kafka/broker/replication/leader_hint.h"
 #include "kafka/broker/replication/replica_manager.h"
 #include "kafka/metadata/client_quotas.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 #include "kafka/node/codes.h"
 
 #include <algorithm>
@@ -260,6 +261,9 @@ bool ProduceHandler::produce_partition(Job& job) {
         return refuse(ErrorCode::invalid_topic_exception, {});
     if (const auto space = check_volumes(*broker_.config().volumes, partition); !space)
         return refuse(space.error().code, space.error().detail);
+    if (const auto allowed = metadata::protect_remote_log_metadata(partition.name().topic, "produce to");
+        !allowed && pending.request.connection().az() == net::outside)
+        return refuse(allowed.error().code, allowed.error().detail);
 
     const auto deadline =
         broker_.loop().turn_time() + std::chrono::milliseconds(std::max(0, request.timeout_ms));

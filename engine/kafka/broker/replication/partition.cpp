@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "kafka/broker/log/log_creator.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -88,7 +89,8 @@ replica::Assignment assignment_of(const metadata::PartitionInfo& info) {
 }
 
 Partition::Partition(storage::TopicPartition name, base::TopicId id, const PartitionContext& context)
-    : name_(std::move(name)), id_(id), context_(context) {}
+    : name_(std::move(name)), id_(id), context_(context),
+      syncs_before_commit_(name_.topic == metadata::remote_log_metadata_topic) {}
 Partition::~Partition() = default;
 
 void Partition::adopt(std::unique_ptr<storage::Log> log) {
@@ -129,7 +131,8 @@ Partition::Effects Partition::lead(const replica::Assignment& assignment) {
                                            .high_watermark = high_watermark_,
                                            .min_insync_replicas = config_.min_insync_replicas,
                                            .lag_max = context_.lag_max,
-                                           .now = now});
+                                           .now = now,
+                                           .commit_limit = commit_limit()});
     if (leader_->high_watermark() > before) {
         effects.high_watermark_moved = true;
         effects.readable_bytes += take_readable_bytes();
@@ -390,6 +393,8 @@ Partition::Effects Partition::write_staged() {
             effects.completed.push_back({entry.options.waiter, ErrorCode::none});
     }
     if (bytes > 0) track_uncommitted(log_end(), bytes);
+    if (syncs_before_commit_) // flush.messages may have synced the log already.
+        add(effects, leader_->set_commit_limit(commit_limit(), context_.lag_clock.now()));
     add(effects, leader_->written(log_end(), context_.lag_clock.now()));
     return effects;
 }
@@ -398,6 +403,17 @@ Partition::Effects Partition::fetched_by(const replica::Leader::FollowerFetch& f
     Effects effects;
     leader_->log_start_moved(log_start());
     add(effects, leader_->fetched(fetch, context_.lag_clock.now()));
+    return effects;
+}
+
+Offset Partition::commit_limit() const {
+    if (!syncs_before_commit_) return Offset(INT64_MAX);
+    return log_ ? log_->recovery_point() : Offset(0);
+}
+
+Partition::Effects Partition::on_synced() {
+    Effects effects;
+    add(effects, leader_->set_commit_limit(commit_limit(), context_.lag_clock.now()));
     return effects;
 }
 

@@ -135,6 +135,8 @@ public:
     /// do not diverge, and the offset is within the log.
     Effects fetched_by(const replica::Leader::FollowerFetch& fetch);
     Effects check_isr();
+    /// Commits what awaits_sync() has held back.
+    Effects on_synced();
     Effects proposal_accepted(std::uint64_t id, const replica::Assignment& committed);
     Effects proposal_failed(std::uint64_t id, kafka::ErrorCode code);
     Effects expire_produces(base::Instant now);
@@ -188,6 +190,9 @@ public:
         return log_ ? log_->last_stable_offset(high_watermark()) : high_watermark();
     }
     std::int64_t size() const;
+    /// Whether written records must be synced to disk before this replica commits or acknowledges them. Only
+    /// `__remote_log_metadata` requires that (decision 0102).
+    bool awaits_sync() const { return syncs_before_commit_ && commit_limit() < log_end(); }
     /// Null until the first write.
     storage::Log* log() { return log_.get(); }
     const storage::Log* log() const { return log_.get(); }
@@ -239,6 +244,7 @@ private:
     void abort_hanging_transaction(base::ProducerId producer, std::int16_t epoch);
     bool create_folder(base::LeaderEpoch first);
     bool is_creating_folder() const;
+    base::Offset commit_limit() const;
     void add(Effects& effects, replica::Effects core);
     void track_uncommitted(base::Offset end, std::int64_t bytes);
     std::int64_t take_readable_bytes();
@@ -252,6 +258,7 @@ private:
     storage::TopicPartition name_;
     base::TopicId id_;
     const PartitionContext& context_;
+    const bool syncs_before_commit_;
     metadata::EffectiveTopicConfig config_;
     std::unique_ptr<storage::Log> log_;
     View view_{*this};

@@ -85,6 +85,8 @@ void ReplicaFetcher::leader_changed() {
 // ---- partitions
 
 void ReplicaFetcher::follow(const Partition& partition) {
+    // A fetch acknowledges everything below its offset. The broker calls this again after the sync.
+    if (partition.awaits_sync()) return pause(partition.key(), base::Instant::max());
     paused_.erase(partition.key());
     plan_.set(partition.key(), partition.fetch_state(), broker_.replicas().replication().max_bytes);
     if (!connection_) timers_->connection.cancel();

@@ -20,6 +20,11 @@ public:
     static constexpr std::int64_t unlimited = std::numeric_limits<std::int64_t>::max();
 
     void set_rate(std::int64_t bytes_per_second) { rate_ = bytes_per_second; }
+    /// Like set_rate(), but a different rate also cancels the debt, which a tiny rate can make last for days.
+    void change_rate(std::int64_t bytes_per_second) {
+        if (rate_ != bytes_per_second) paid_until_ = {};
+        rate_ = bytes_per_second;
+    }
     void take(std::int64_t bytes, base::Instant now);
     /// When the next bytes may be taken. A result up to `now` means immediately.
     base::Instant available_at(base::Instant now) const;

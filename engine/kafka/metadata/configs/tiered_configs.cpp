@@ -1,6 +1,7 @@
 #include "kafka/metadata/configs/tiered_configs.h"
 
 #include "kafka/metadata/kafka_release.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 #include "kafka/metadata/topic_names.h"
 
 #include <array>
@@ -137,8 +138,9 @@ base::Result<> validate_tiered_topic(const ConfigLayers& layers) {
 base::Result<> validate_tiering_change(std::string_view topic, const ClusterImage::Configs* present,
                                        const ConfigLayers& wanted) {
     const bool enabled = enables_tiering(*wanted.topic);
-    if (enabled && (is_internal_topic(topic) || topic == "__remote_log_metadata"))
+    if (enabled && (is_internal_topic(topic) || topic == remote_log_metadata_topic))
         return invalid_tiering(fmt::format("The internal topic {} cannot use remote log storage.", topic));
+    if (auto ok = check_remote_log_metadata_configs(topic, *wanted.topic); !ok) return ok;
     if (!present) return {};
     if (!enabled && enables_tiering(*present))
         if (auto ok = check_disabling_tiering(wanted); !ok) return ok;

@@ -1,6 +1,7 @@
 // Handles DeleteTopics. A topic is identified by name or by id; giving both is an error.
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/record_versions.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 
 namespace metadata {
 namespace {
@@ -94,8 +95,10 @@ Decision<wire::DeleteTopicsResponse> ControllerCore::delete_topics(const wire::D
                 invalid_delete("The provided topic name maps to an ID that was already supplied."));
         }
     }
+    const bool tiered = broker_boolean("remote.log.storage.system.enable", layers(nullptr));
     for (const auto& [id, name] : targets) {
-        const auto allowed = quota ? quota(image_.topic(id)->partitions.size()) : base::Result<>();
+        auto allowed = tiered ? protect_remote_log_metadata(name, "delete") : base::Result<>();
+        if (allowed && quota) allowed = quota(image_.topic(id)->partitions.size());
         if (!allowed) {
             add_delete_topic_result(response, name, id, allowed);
             continue;

@@ -2,6 +2,7 @@
 // min.insync.replicas change on the ELR.
 #include "kafka/metadata/controller/controller.h"
 #include "kafka/metadata/record_versions.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -35,6 +36,9 @@ base::Result<> ControllerCore::elect(const TopicInfo& topic, PartitionIndex inde
     const PartitionInfo& p = topic.partitions[static_cast<std::size_t>(index.value)];
     if (preferred ? p.leader == p.replicas.front() : p.leader != base::no_broker)
         return base::Error(ErrorCode::election_not_needed);
+    if (const auto ok = protect_remote_log_metadata(topic.name, "elect an unclean leader of");
+        !ok && !preferred)
+        return base::Error(ErrorCode::eligible_leaders_not_available, ok.error().detail);
     PartitionTarget target(p);
     if (preferred)
         target.election = Election::preferred;

@@ -4,6 +4,7 @@
 #include "kafka/metadata/controller/placement.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/record_versions.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 #include "kafka/metadata/topic_names.h"
 
 #include <algorithm>
@@ -344,6 +345,7 @@ base::Result<> ControllerCore::add_partitions(const AddPartitions& topic, const 
                                               Records& records) {
     const TopicInfo* info = image_.topic(topic.name);
     if (info == nullptr) return base::Error(ErrorCode::unknown_topic_or_partition);
+    if (const auto ok = protect_remote_log_metadata(topic.name, "add partitions to"); !ok) return ok;
     const auto present = static_cast<std::int32_t>(info->partitions.size());
     if (topic.count == present)
         return base::Error(ErrorCode::invalid_partitions,

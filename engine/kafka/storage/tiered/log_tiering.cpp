@@ -117,6 +117,10 @@ Result<std::vector<ClosedSegment>> LogTiering::closed_segments(Offset from, std:
     return closed;
 }
 
+ClosedSegment LogTiering::active_segment() const {
+    return {log_.active().base_offset(), log_.log_end_offset_, log_.active().size(), log_.newest_timestamp()};
+}
+
 SegmentFiles LogTiering::files_up_to(std::size_t segment_count) {
     if (!generation_) generation_ = std::make_shared<LogGeneration>();
     std::vector<SegmentFiles::Extent> segments;

@@ -30,6 +30,8 @@ public:
     /// Lists the closed segments with records at or after both `from` and the log start offset, oldest first.
     /// After a restart, it reads the index of each listed segment once.
     Result<std::vector<ClosedSegment>> closed_segments(Offset from, std::size_t max_count = SIZE_MAX);
+    /// The offsets, size and newest timestamp of the active segment. It does no I/O.
+    ClosedSegment active_segment() const;
     /// It does no I/O. OFFSET_OUT_OF_RANGE if no closed segment has this base offset.
     Result<SegmentUploadJob> upload_job(Offset base_offset);
 
