@@ -85,7 +85,8 @@ public:
 
     /// Starts all nodes, with broker 1 in rack "a", 2 in "b" and so on. See ready().
     explicit NodeFixture(std::int32_t brokers, Settings settings = {},
-                         base::Duration max_metadata_delay = node::Config().max_metadata_delay) {
+                         base::Duration max_metadata_delay = node::Config().max_metadata_delay,
+                         const std::shared_ptr<remote_storage::ObjectStore>& remote_store = nullptr) {
         std::vector<net::AddressRequest> address_requests;
         for (std::int32_t i = 1; i <= brokers; ++i) address_requests.push_back({i, 1, {9092}});
         address_requests.push_back({1, controller_id, {9093}});
@@ -108,6 +109,7 @@ public:
             config.folder = dir_.filePath(QString::fromStdString(config.name)).toStdString();
             config.settings = settings;
             config.max_metadata_delay = max_metadata_delay;
+            config.remote_store = remote_store;
             return config;
         };
         controller_config_ = node(controller_id, "controller", controller.endpoint, 0);
