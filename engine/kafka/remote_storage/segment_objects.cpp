@@ -5,6 +5,7 @@
 
 #include "base/crc32c.h"
 #include "kafka/remote_storage/chunk_index.h"
+#include "kafka/remote_storage/stores/store_helpers.h"
 #include "kafka/tiering/segment_metadata.h"
 
 #include <algorithm>
@@ -13,7 +14,7 @@
 namespace remote_storage {
 namespace {
 
-constexpr std::size_t segment_piece_bytes = std::size_t{4} << 20U;
+constexpr std::size_t index_piece_bytes = std::size_t{4} << 20U;
 
 constexpr std::size_t custom_metadata_position(SegmentPart part) {
     return 1 + 8 * static_cast<std::size_t>(part);
@@ -30,18 +31,12 @@ base::Result<std::vector<base::Byte>> upload_log(ObjectStore& store, const tieri
                                        source.path, builder.valid_bytes()));
     };
     const auto read = [&](std::span<base::Byte> into, std::uint64_t at) -> base::Result<> {
-        if (const auto done = source.log.read(into, at); !done) return done;
+        if (const auto filled = source.log.read(into, at); !filled) return filled;
         const std::uint64_t next = builder.position();
         if (at <= next && next < at + into.size() && !builder.add(into.subspan(next - at))) return corrupt();
         return {};
     };
-    base::Result<> done = store.put(object_key(segment), ObjectSource{source.log.size, read}, stop);
-    // A store that reads out of order leaves a part unchecked.
-    while (done && !builder.failed() && builder.position() < source.log.size) {
-        auto piece = base::Buffer::uninitialised(
-            std::min<std::size_t>(segment_piece_bytes, source.log.size - builder.position()));
-        done = read(piece.writable(), builder.position());
-    }
+    const auto done = store.put(object_key(segment), ObjectSource{source.log.size, read}, stop);
     if (!done && !builder.failed()) return done.error();
     auto chunks = builder.finish(segment.end_offset);
     if (!chunks || std::cmp_not_equal(source.log.size, segment.size)) return corrupt();
@@ -73,11 +68,7 @@ base::Result<std::vector<base::Byte>> copy_segment(ObjectStore& store,
         base::store_be(entry, static_cast<std::uint32_t>(bytes.size()));
         base::store_be(entry + 4, base::crc32c(bytes));
         if (bytes.empty() && part == SegmentPart::transaction_index) continue;
-        const auto read = [content = bytes](std::span<base::Byte> into, std::uint64_t at) {
-            std::ranges::copy(content.subspan(at, into.size()), into.begin());
-            return base::Result<>();
-        };
-        const auto stored = store.put(object_key(segment, part), ObjectSource{bytes.size(), read}, stop);
+        const auto stored = store.put(object_key(segment, part), memory_source(bytes), stop);
         if (!stored) return stored.error();
     }
     return custom;
@@ -101,7 +92,7 @@ base::Result<std::vector<base::Byte>> fetch_index(ObjectStore& store, const tier
     std::vector<base::Byte> bytes;
     // The size is untrusted, so memory grows only with what the store returns.
     for (std::size_t at = 0; at < size; at = bytes.size()) {
-        bytes.resize(std::min(size, at + segment_piece_bytes));
+        bytes.resize(std::min(size, at + index_piece_bytes));
         const auto got = store.read(key, std::span(bytes).subspan(at), at, stop);
         if (!got) return got.error();
         if (at + *got < bytes.size())
