@@ -4,6 +4,7 @@
 #include "io/net/liveness_clock.h"
 #include "kafka/broker/api_handlers.h"
 #include "kafka/broker/log/checkpoints.h"
+#include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/broker/tiered/remote_log_manager.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
@@ -91,6 +92,7 @@ base::Result<> Broker::start() {
     }
     produce_ = std::make_unique<ProduceHandler>(*this);
     fetch_ = std::make_unique<FetchHandler>(*this);
+    remote_reads_ = std::make_unique<RemoteReads>(*this);
     share_fetch_ = std::make_unique<ShareFetchHandler>(*this);
     delete_records_ = std::make_unique<DeleteRecordsHandler>(*this);
     delayed_metadata_ = std::make_unique<DelayedMetadata>(*this);
@@ -198,6 +200,7 @@ void Broker::destroy_components() {
     disk_watch_.reset();
     share_fetch_.reset();
     fetch_.reset();
+    remote_reads_.reset();
     delete_records_.reset();
     logins_.reset();
     coordinators_.reset();
@@ -336,6 +339,7 @@ void Broker::on_close(net::Connection& connection) {
     if (meter_) meter_->count(metrics::Counter::connections_closed);
     if (fetch_) fetch_->connection_closed(connection.id());
     if (share_fetch_) share_fetch_->connection_closed(connection.id());
+    if (remote_reads_) remote_reads_->connection_closed(connection.id());
     if (logins_) logins_->on_connection_closed(connection);
     if (reporter_) reporter_->mark_dirty();
 }

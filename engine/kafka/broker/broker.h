@@ -95,6 +95,7 @@ public:
     ProduceHandler& produce() override { return *produce_; }
     FetchHandler& fetch() override { return *fetch_; }
     ShareFetchHandler& share_fetch() override { return *share_fetch_; }
+    RemoteReads& remote_reads() override { return *remote_reads_; }
     DeleteRecordsHandler& delete_records() override { return *delete_records_; }
     DelayedMetadata& delayed_metadata() override { return *delayed_metadata_; }
     void forward(node::Request request) override;
@@ -233,6 +234,7 @@ private:
     std::unique_ptr<BackgroundWork> background_;
     std::unique_ptr<ProduceHandler> produce_;
     std::unique_ptr<FetchHandler> fetch_;
+    std::unique_ptr<RemoteReads> remote_reads_;
     std::unique_ptr<ShareFetchHandler> share_fetch_;
     std::unique_ptr<DeleteRecordsHandler> delete_records_;
     std::unique_ptr<DelayedMetadata> delayed_metadata_;

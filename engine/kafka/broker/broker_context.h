@@ -22,6 +22,7 @@ class FetchHandler;
 class Logins;
 class ProduceHandler;
 class ProducerIds;
+class RemoteReads;
 class RemoteTier;
 class ReplicaManager;
 class ShareFetchHandler;
@@ -58,6 +59,7 @@ public:
     virtual ProduceHandler& produce() = 0;
     virtual FetchHandler& fetch() = 0;
     virtual ShareFetchHandler& share_fetch() = 0;
+    virtual RemoteReads& remote_reads() = 0;
     virtual DeleteRecordsHandler& delete_records() = 0;
     virtual DelayedMetadata& delayed_metadata() = 0;
 

@@ -1,5 +1,7 @@
 #include "services/replication/fetcher.h"
 
+#include "kafka/client/scan/fetch_error.h"
+
 #include <fmt/format.h>
 
 namespace replication {
@@ -142,7 +144,9 @@ void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
 
 bool Fetcher::consume(std::size_t index, const wire::FetchResponse::PartitionData& data) {
     ReadRange& range = ranges_[index];
-    if (data.error_code != 0) throw_error(data.error_code, read_action(range.partition, cluster_.role()));
+    if (data.error_code != 0)
+        throw_error(client::fetch_error(data.error_code, range.partition.index, range.position),
+                    read_action(range.partition, cluster_.role()));
     range.last_stable = std::clamp<std::int64_t>(
         data.last_stable_offset >= 0 ? data.last_stable_offset : data.high_watermark, 0, max_offset / 2);
     throttle_.record(data.records.size(), cluster_.loop().now());

@@ -5,6 +5,8 @@
 #include "kafka/broker/coordinators/coordinators.h"
 #include "kafka/broker/coordinators/share_persister.h"
 #include "kafka/broker/replication/replica_manager.h"
+#include "kafka/broker/tiered/reads/remote_operation.h"
+#include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/metadata/configs/configs.h"
 
 #include <algorithm>
@@ -116,8 +118,10 @@ void SharePartitions::read(const EntryPtr& entry) {
         [this, weak_entry = std::weak_ptr(entry)](const base::Result<State>& state) {
             const EntryPtr here = weak_entry.lock();
             if (!here) return;
-            if (state)
-                load_state(*here, *state);
+            if (state && state->start_offset < 0)
+                find_start(here, *state);
+            else if (state)
+                load_state(*here, *state, Offset(state->start_offset));
             else
                 fail(*here, member_error(state.error()));
             advance(here);
@@ -125,16 +129,11 @@ void SharePartitions::read(const EntryPtr& entry) {
         });
 }
 
-void SharePartitions::load_state(Entry& entry, const State& state) {
+void SharePartitions::load_state(Entry& entry, const State& state, Offset start) {
     const auto led = broker_.replicas().leader_of(entry.key.topic, entry.key.partition);
     if (!led) return fail(entry, led.error());
-    shares::Stored stored{Offset(state.start_offset), {}};
+    shares::Stored stored{start, {}};
     const bool begins = state.start_offset < 0;
-    if (begins) {
-        const auto first = first_offset(entry);
-        if (!first) return fail(entry, first.error());
-        stored.start = *first;
-    }
     for (const auto& batch : state.state_batches)
         stored.batches.push_back({Offset(batch.first_offset), Offset(batch.last_offset),
                                   static_cast<shares::RecordState>(batch.delivery_state),
@@ -152,21 +151,39 @@ void SharePartitions::load_state(Entry& entry, const State& state) {
     if (begins) entry.core->save_start();
 }
 
-/// Returns the start offset for a group that has not read the partition yet.
-base::Result<Offset> SharePartitions::first_offset(const Entry& entry) {
-    const auto led = broker_.replicas().leader_of(entry.key.topic, entry.key.partition);
-    if (!led) return led.error();
+void SharePartitions::find_start(const EntryPtr& entry, const State& state) {
+    const auto led = broker_.replicas().leader_of(entry->key.topic, entry->key.partition);
+    if (!led) return fail(*entry, led.error());
     Partition& partition = **led;
     const auto reset = metadata::parse_offset_reset(
-        group_setting_value(broker_, entry.key.group, "share.auto.offset.reset"));
+        group_setting_value(broker_, entry->key.group, "share.auto.offset.reset"));
     using From = metadata::OffsetReset::From;
     const From from = reset ? reset->from : From::latest;
-    if (from == From::earliest) return partition.log_start();
-    if (from == From::latest || !partition.log()) return partition.high_watermark();
-    const auto found = partition.log()->find_by_timestamp(broker_.clock().wall_ms() - reset->before_now_ms,
-                                                          partition.high_watermark());
-    if (!found) return found.error();
-    return *found ? (*found)->offset : partition.high_watermark();
+    if (from == From::earliest) return load_state(*entry, state, partition.log_start());
+    if (from == From::latest || !partition.log())
+        return load_state(*entry, state, partition.high_watermark());
+    const base::TimestampMs time = broker_.clock().wall_ms() - reset->before_now_ms;
+    const auto found = partition.log()->find_by_timestamp(time, partition.high_watermark());
+    if (!found) return fail(*entry, found.error());
+    const Offset local = *found ? (*found)->offset : partition.high_watermark();
+    if (!partition.log()->has_remote_part()) return load_state(*entry, state, local);
+
+    const auto search = std::make_shared<RemoteOffsetSearch>(RemoteOffsetSearch::Kind::by_timestamp, time,
+                                                             partition.local_log_start());
+    const auto apply = [this, state, search, local](Entry& searched) {
+        const ErrorCode code = std::exchange(searched.start_search, nullptr)->error;
+        if (code != ErrorCode::none) return fail(searched, Error(code));
+        load_state(searched, state, search->found ? search->found->offset : local);
+    };
+    constexpr std::uint64_t no_connection = UINT64_MAX;
+    entry->start_search = broker_.remote_reads().scheduler().start(
+        no_connection, partition, search, [this, apply, weak_entry = std::weak_ptr(entry)] {
+            const EntryPtr here(weak_entry); // The entry owns the search.
+            apply(*here);
+            advance(here);
+            on_change_(here->key);
+        });
+    if (entry->start_search->done) apply(*entry);
 }
 
 void SharePartitions::fail(Entry& entry, Error why) {

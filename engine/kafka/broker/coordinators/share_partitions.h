@@ -4,6 +4,7 @@
 // leadership moves or the group has no members on this broker. Thread: the node's loop.
 
 #include "io/net/liveness_timer.h"
+#include "kafka/broker/tiered/reads/remote_read_scheduler.h"
 #include "kafka/replica/types.h"
 #include "kafka/shares/share_key.h"
 #include "kafka/shares/share_partition.h"
@@ -69,6 +70,7 @@ private:
         base::Instant deadline = base::Instant::max();
         std::optional<base::Error> failed;
         base::Instant retry_at{};
+        RemoteReadHandle start_search; ///< Looks up the start offset in the remote tier.
     };
     using EntryPtr = std::shared_ptr<Entry>;
     using ByGroup = std::map<std::string, EntryPtr>;
@@ -76,9 +78,10 @@ private:
 
     EntryPtr find(const shares::ShareKey& key) const;
     void read(const EntryPtr& entry);
-    void load_state(Entry& entry, const State& state);
+    /// Chooses the start offset for a group that has not read the partition yet, and calls load_state().
+    void find_start(const EntryPtr& entry, const State& state);
+    void load_state(Entry& entry, const State& state, base::Offset start);
     void fail(Entry& entry, base::Error why);
-    base::Result<base::Offset> first_offset(const Entry& entry);
     /// Writes pending state and sets the timer. May drop the entry.
     void advance(const EntryPtr& entry);
     void write(const EntryPtr& entry, const shares::SharePartition::Write& write);

@@ -6,6 +6,7 @@
 #include "kafka/broker/quotas/capacity.h"
 #include "kafka/broker/quotas/client_accounting.h"
 #include "kafka/broker/quotas/client_quotas.h"
+#include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/node/codes.h"
 
@@ -33,7 +34,7 @@ FetchHandler::~FetchHandler() {
 }
 
 void FetchHandler::handle(node::Request request) {
-    Fetch fetch{std::move(request), {}, {}, 0, base::no_broker, -1, {}};
+    Fetch fetch{std::move(request), {}, {}, 0, base::no_broker, -1, {}, broker_.loop().turn_time()};
     if (!fetch.request.read(fetch.body)) return;
     wire::FetchRequest& body = fetch.body;
     if (auto* client = Clients::find_client(fetch.request.connection())) client->reading.rack = body.rack_id;
@@ -66,10 +67,9 @@ void FetchHandler::handle(node::Request request) {
     body.forgotten_topics_data.clear();
     Read first = read(fetch, true);
     const bool is_empty_request = fetch.context.session == 0 && first.parts.empty();
-    if (has_enough(fetch, first) || body.max_wait_ms <= 0 || is_empty_request)
-        return reply(fetch, std::move(first));
     const base::Duration max_wait = std::chrono::milliseconds(body.max_wait_ms);
-    fetch.deadline = broker_.loop().turn_time() + max_wait;
+    fetch.deadline = fetch.received + max_wait;
+    if (respond_at(fetch, first) <= fetch.received || is_empty_request) return reply(fetch, std::move(first));
     // Align the deadlines of follower fetches, so that an idle machine wakes once for all of them.
     if (fetch.follower != base::no_broker) fetch.deadline -= fetch.deadline.time_since_epoch() % max_wait;
     wait(std::move(fetch), first);
@@ -77,6 +77,17 @@ void FetchHandler::handle(node::Request request) {
 
 bool FetchHandler::has_enough(const Fetch& fetch, const Read& read) {
     return read.offered >= fetch.body.min_bytes || read.must_respond;
+}
+
+base::Instant FetchHandler::respond_at(const Fetch& fetch, const Read& read) const {
+    if (!read.remote_pending) return has_enough(fetch, read) ? fetch.received : fetch.deadline;
+    // As in Kafka, this replaces max_wait_ms. Unlike in Kafka, a slow store does not hold up other
+    // partitions.
+    const base::Instant remote_deadline = fetch.received + broker_.remote_reads().max_fetch_wait();
+    if (read.bytes == 0 && !read.must_respond) return remote_deadline;
+    const base::Instant earliest =
+        read.remote_just_started ? fetch.received + remote_fetch_linger : fetch.received;
+    return std::min(remote_deadline, has_enough(fetch, read) ? earliest : std::max(earliest, fetch.deadline));
 }
 
 void FetchHandler::complete_previous_fetch(const wire::FetchRequest& body, std::uint64_t connection) {
@@ -98,7 +109,8 @@ void FetchHandler::wait(Fetch fetch, const Read& read) {
     } else {
         for (const auto& part : read.parts) keys.push_back(part.item->key);
     }
-    waiting_.wait(id, keys, fetch.body.min_bytes - read.offered, fetch.deadline);
+    waiting_.wait(id, keys, std::max<std::int64_t>(1, fetch.body.min_bytes - read.offered),
+                  respond_at(fetch, read));
     by_connection_[fetch.connection].push_back(id);
     fetches_.emplace(id, std::move(fetch));
     arm_timer();
@@ -127,6 +139,13 @@ void FetchHandler::on_partition_changed(const Key& partition) {
     mark_ready(waiting_.changed(partition), true);
 }
 
+void FetchHandler::on_remote_read(std::uint64_t connection) {
+    const auto found = by_connection_.find(connection);
+    if (found == by_connection_.end()) return;
+    for (const FetchId id : found->second) waiting_.forget(id);
+    mark_ready(found->second);
+}
+
 void FetchHandler::mark_ready(const std::vector<FetchId>& ids, bool changed) {
     if (ids.empty()) return;
     if (ready_.empty())
@@ -142,7 +161,8 @@ void FetchHandler::respond_to_ready() {
         if (!fetch) continue;
         Read found = read(*fetch, false);
         // The wake-up counted all new bytes, but those beyond partition_max_bytes do not count.
-        if (entry.changed || has_enough(*fetch, found) || fetch->context.error != ErrorCode::none)
+        if (entry.changed || respond_at(*fetch, found) <= broker_.loop().turn_time() ||
+            fetch->context.error != ErrorCode::none)
             reply(*fetch, std::move(found));
         else
             wait(std::move(*fetch), found);
@@ -171,6 +191,7 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         response.error_code = node::to_wire(fetch.context.error);
         return fetch.request.reply(response);
     }
+    broker_.remote_reads().buffer().on_response(fetch.connection);
     base::Duration partition_throttle{}; // The throttle time from the per-partition throughput limit.
     for (const replica::FetchRead& part : read.parts) {
         broker_.accounting().meter().count(metrics::Counter::fetched_partitions);

@@ -4,7 +4,7 @@
 // leader or a replica in their rack. Followers read up to the log end, and their fetch offset reports their
 // position. With a fetch session, the cost of a poll is proportional to what changed. A waiting fetch is
 // woken at most once per turn. A second fetch on a session completes the waiting one, so a follower can add
-// partitions without delay. Thread: the node's loop. Source: KIP-227, KIP-392, KIP-595, KIP-951.
+// partitions without delay. Thread: the node's loop. Source: KIP-227, KIP-392, KIP-405, KIP-595, KIP-951.
 
 #include "io/net/loop.h"
 #include "kafka/node/request.h"
@@ -22,6 +22,7 @@ namespace broker {
 
 class BrokerContext;
 class Partition;
+struct RemoteFetch;
 
 class FetchHandler {
 public:
@@ -35,6 +36,8 @@ public:
     void on_committed(const replica::TopicPartitionId& partition, std::int64_t bytes);
     /// Completes the fetches on a partition whose leader or log start offset changed, or that was deleted.
     void on_partition_changed(const replica::TopicPartitionId& partition);
+    /// Re-evaluates the connection's fetches, because a read of the remote tier has ended.
+    void on_remote_read(std::uint64_t connection);
     void connection_closed(std::uint64_t connection);
     std::size_t sessions() const { return sessions_.size(); }
     std::size_t waiting() const { return fetches_.size(); }
@@ -50,7 +53,8 @@ private:
         std::uint64_t connection = 0;
         base::BrokerId follower = base::no_broker; ///< no_broker for a consumer.
         std::int64_t broker_epoch = -1;            ///< The follower's broker epoch.
-        base::Instant deadline{};                  ///< From max_wait_ms. Unset until it waits.
+        base::Instant deadline{};                  ///< From max_wait_ms.
+        base::Instant received{};
     };
     /// The data read for a fetch.
     struct Read {
@@ -60,11 +64,15 @@ private:
         std::int64_t offered = 0;  ///< Counts towards min_bytes: `bytes` plus what did not fit.
         bool must_respond = false; ///< Set after an error or a diverging epoch, when waiting would not help.
         bool first_read = false;   ///< The first read of this fetch, which reports a follower's position.
+        bool remote_pending = false;      ///< A partition waits for the remote tier.
+        bool remote_just_started = false; ///< See RemoteFetched::just_started.
     };
 
     // fetch.cpp
     void complete_previous_fetch(const wire::FetchRequest& body, std::uint64_t connection);
     static bool has_enough(const Fetch& fetch, const Read& read);
+    /// When the fetch completes unless more records arrive. It may be in the past.
+    base::Instant respond_at(const Fetch& fetch, const Read& read) const;
     void wait(Fetch fetch, const Read& read);
     /// Re-evaluates the fetches at the end of the turn. With `changed`, they complete even below min_bytes.
     void mark_ready(const std::vector<FetchId>& ids, bool changed = false);
@@ -80,6 +88,8 @@ private:
     static bool reads_committed(const Fetch& fetch);
     Read read(Fetch& fetch, bool first_read);
     void read_item(Fetch& fetch, const replica::FetchItem& item, Read& into, replica::FetchRead& part);
+    void read_remote(const RemoteFetch& remote, const Partition& partition, Read& into,
+                     replica::FetchRead& part);
     kafka::ErrorCode find(Fetch& fetch, const replica::FetchItem& item, Partition*& partition) const;
     /// `topic` is null if it does not exist.
     kafka::ErrorCode authorize_read(const Fetch& fetch, const replica::FetchItem& item,

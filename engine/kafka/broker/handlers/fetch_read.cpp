@@ -7,6 +7,7 @@
 #include "kafka/broker/replication/leader_hint.h"
 #include "kafka/broker/replication/replica_manager.h"
 #include "kafka/broker/replication/replication_throttle.h"
+#include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/node/codes.h"
 #include "kafka/replica/read_replica.h"
 
@@ -29,6 +30,25 @@ constexpr auto follower_read_window = std::chrono::minutes(6);
 
 bool is_leader_change_error(ErrorCode code) {
     return code == ErrorCode::not_leader_or_follower || code == ErrorCode::fenced_leader_epoch;
+}
+
+void add_aborted(wire::FetchResponse::PartitionData& response,
+                 const std::vector<storage::AbortedTransaction>& transactions) {
+    for (const auto& aborted : transactions) {
+        auto& row = response.aborted_transactions->emplace_back();
+        row.producer_id = aborted.producer.value;
+        row.first_offset = aborted.first_offset.value;
+    }
+}
+
+/// Moves the batches into the response, and returns their size.
+std::int64_t move_records(replica::FetchRead& part, storage::Fetched& fetched) {
+    part.data.records.parts = std::move(fetched.data);
+    const auto bytes = static_cast<std::int64_t>(part.data.records.size());
+    part.passed_over =
+        bytes == 0; // Its first batch exceeded the remaining response size, or is still loading.
+    if (bytes > 0) part.offsets = fetched.next_offset.value - part.item->fetch_params.fetch_offset;
+    return bytes;
 }
 
 } // namespace
@@ -124,6 +144,9 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
     if (part.passed_over) return;
     const auto max_bytes = static_cast<std::size_t>(
         std::max<std::int64_t>(0, std::min<std::int64_t>(item.fetch_params.partition_max_bytes, left)));
+    if (from < partition->local_log_start())
+        return read_remote({fetch.connection, from, limit, max_bytes, first, reads_committed(fetch)},
+                           *partition, into, part);
     auto fetched = partition->log()->read(from, max_bytes, limit, first, true);
     if (partition->record_read_result(from,
                                       fetched || fetched.error().code != ErrorCode::kafka_storage_error)) {
@@ -135,15 +158,8 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
         return;
     }
     if (reads_committed(fetch))
-        for (const auto& aborted : partition->log()->aborted().overlapping(from, fetched->next_offset)) {
-            auto& aborted_row = response.aborted_transactions->emplace_back();
-            aborted_row.producer_id = aborted.producer.value;
-            aborted_row.first_offset = aborted.first_offset.value;
-        }
-    response.records.parts = std::move(fetched->data);
-    const auto bytes = static_cast<std::int64_t>(response.records.size());
-    part.passed_over = bytes == 0; // Its first batch exceeded the remaining response size.
-    if (bytes > 0) part.offsets = fetched->next_offset.value - from.value;
+        add_aborted(response, partition->log()->aborted().overlapping(from, fetched->next_offset));
+    const std::int64_t bytes = move_records(part, *fetched);
     into.bytes += bytes;
     // If more data exists than fits, count the full limit. Whole batches would rarely reach a min_bytes that
     // equals partition_max_bytes.
@@ -156,6 +172,21 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
             .throttle()
             .budget(ReplicationThrottle::Side::leader)
             .take(bytes, broker_.loop().turn_time());
+}
+
+void FetchHandler::read_remote(const RemoteFetch& remote, const Partition& partition, Read& into,
+                               replica::FetchRead& part) {
+    auto fetched = broker_.remote_reads().buffer().read(partition, remote);
+    if (!fetched) {
+        part.data.error_code = node::to_wire(fetched.error().code);
+        part.data.high_watermark = part.data.last_stable_offset = part.data.log_start_offset = -1;
+        return;
+    }
+    add_aborted(part.data, fetched->aborted);
+    into.bytes += move_records(part, fetched->records);
+    into.must_respond = into.must_respond || !fetched->pending; // As in Kafka, min_bytes does not apply.
+    into.remote_pending = into.remote_pending || fetched->pending;
+    into.remote_just_started = into.remote_just_started || fetched->just_started;
 }
 
 bool FetchHandler::throttle_applies(base::BrokerId follower, const Partition& partition) const {
@@ -184,14 +215,14 @@ bool FetchHandler::check_position(Fetch& fetch, const replica::FetchItem& item, 
 
     const bool follower = fetch.follower != base::no_broker;
     const Offset from{item.fetch_params.fetch_offset};
-    const auto out_of_range = [&] {
+    const auto out_of_range = [&](ErrorCode code = ErrorCode::offset_out_of_range) {
         // As in Kafka, a consumer gets no offsets. A follower gets the log start offset and the high
         // watermark.
         if (follower) {
             response.log_start_offset = partition.log_start().value;
             response.high_watermark = partition.high_watermark().value;
         }
-        return fail(ErrorCode::offset_out_of_range);
+        return fail(code);
     };
     if (from < partition.log_start()) return out_of_range();
     if (follower || from <= partition.log_end()) {
@@ -207,6 +238,8 @@ bool FetchHandler::check_position(Fetch& fetch, const replica::FetchItem& item, 
     }
     const bool diverges = response.diverging_epoch.epoch >= 0;
     if (!diverges && from > partition.log_end()) return out_of_range();
+    if (follower && !diverges && from < partition.local_log_start())
+        return out_of_range(ErrorCode::offset_moved_to_tiered_storage);
     if (follower && into.first_read && !diverges) {
         const replica::Leader::FollowerFetch follower_fetch{fetch.follower, fetch.broker_epoch, from,
                                                             Offset(item.fetch_params.log_start_offset)};

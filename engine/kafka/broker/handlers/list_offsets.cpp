@@ -6,6 +6,9 @@
 #include "kafka/broker/handlers/sliced_reply.h"
 #include "kafka/broker/replication/leader_epochs.h"
 #include "kafka/broker/replication/replica_manager.h"
+#include "kafka/broker/tiered/reads/delayed_remote_list_offsets.h"
+#include "kafka/broker/tiered/reads/remote_operation.h"
+#include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/node/codes.h"
 #include "kafka/records/timestamp_search.h"
 
@@ -101,16 +104,35 @@ void list_partition(BrokerContext& broker, const std::string& topic, const Offse
         return set_offset_result(result, -1, end, partition.leader_epoch());
     case earliest:
     case earliest_local: {
-        const base::Offset start = partition.log_start();
+        const base::Offset start =
+            requested.timestamp == earliest ? partition.log_start() : partition.local_log_start();
         const auto epoch = partition.log() ? partition.log()->epoch_of(start) : partition.leader_epoch();
         return set_offset_result(result, -1, start, epoch);
     }
     case latest_tiered:
     case earliest_pending_upload:
-        return; // There is no tiered storage, so the offset stays -1.
+        return; // The offset stays -1 unless remote_search() finds one.
     default:
         return search_by_timestamp(partition, requested, version, end, batches, result);
     }
+}
+
+/// Returns the search that completes the `local` result, or null if the remote tier cannot change it.
+std::shared_ptr<RemoteOffsetSearch> remote_search(Partition& partition, const wire::ListOffsetsRequest& body,
+                                                  std::int64_t timestamp, const OffsetResult& local) {
+    using Kind = RemoteOffsetSearch::Kind;
+    if (!partition.log()) return nullptr;
+    const base::Offset readable =
+        body.isolation_level == 1 ? partition.last_stable_offset() : partition.high_watermark();
+    if (timestamp <= latest_tiered && partition.config().remote_storage_enable)
+        return std::make_shared<RemoteOffsetSearch>(
+            timestamp == latest_tiered ? Kind::latest_tiered : Kind::earliest_pending_upload, 0,
+            body.replica_id == -1 ? readable : partition.log_end());
+    if (!partition.log()->has_remote_part() || (timestamp < 0 && timestamp != max_timestamp)) return nullptr;
+    const base::Offset limit = std::min(readable, partition.local_log_start());
+    if (timestamp >= 0) return std::make_shared<RemoteOffsetSearch>(Kind::by_timestamp, timestamp, limit);
+    return std::make_shared<RemoteOffsetSearch>(Kind::max_timestamp,
+                                                std::max<std::int64_t>(0, local.timestamp), limit);
 }
 
 /// Answers the partitions of one ListOffsets request, one at a time.
@@ -122,6 +144,7 @@ public:
               partition_positions(body_.topics, &wire::ListOffsetsRequest::ListOffsetsTopic::partitions)) {
         for (const auto& topic : body_.topics) {
             response_->topics.emplace_back().name = topic.name;
+            response_->topics.back().partitions.reserve(topic.partitions.size()); // Rows must not move.
             auto& counts = occurrences_[topic.name];
             for (const auto& partition : topic.partitions) ++counts[partition.partition_index];
         }
@@ -150,10 +173,31 @@ public:
         if (timestamp_search_->has_deferred())
             return AddedRow(BackgroundWork::Task([batches = timestamp_search_] { batches->run_deferred(); }));
         timestamp_search_.reset();
-        return response_->topics[t].partitions.emplace_back(std::move(result));
+        OffsetResult& row = response_->topics[t].partitions.emplace_back(std::move(result));
+        if (row.error_code == 0) search_remote_tier(request, topic, requested, row);
+        return row;
+    }
+
+    void reply(node::Request request) {
+        if (!remote_ || !request.connection().open()) return request.reply(*response_);
+        broker_.remote_reads().keep(request.connection().id(), remote_);
+        remote_->reply_when_done(std::move(request), body_.timeout_ms);
     }
 
 private:
+    /// Runs in the same turn as the local search, so that no segment changes tiers in between.
+    void search_remote_tier(const node::Request& request, const std::string& topic,
+                            const OffsetQuery& requested, OffsetResult& row) {
+        if (requested.timestamp == latest || requested.timestamp == earliest) return;
+        Partition& partition = **broker_.replicas().leader_of(topic, requested.partition_index);
+        auto search = remote_search(partition, body_, requested.timestamp, row);
+        if (!search) return;
+        if (!remote_)
+            remote_ =
+                std::make_shared<DelayedRemoteListOffsets>(broker_, request.connection().id(), response_);
+        remote_->add(partition, std::move(search), row);
+    }
+
     BrokerContext& broker_;
     const wire::ListOffsetsRequest body_;
     const std::vector<std::pair<std::size_t, std::size_t>> positions_;
@@ -162,6 +206,7 @@ private:
     std::map<std::string_view, std::map<std::int32_t, std::int32_t>> occurrences_;
     ErrorCode topic_error_ = ErrorCode::none;
     std::shared_ptr<records::TimestampSearch> timestamp_search_; ///< The search in the current partition.
+    std::shared_ptr<DelayedRemoteListOffsets> remote_;
 };
 
 } // namespace
@@ -170,10 +215,12 @@ void handle_list_offsets(BrokerContext& broker, node::Request request) {
     wire::ListOffsetsRequest body;
     if (!request.read(body)) return;
     const auto lister = std::make_shared<OffsetLister>(broker, std::move(body));
-    reply_in_slices(broker, std::move(request), lister->response(), lister->rows(),
-                    [lister](const node::Request& sliced_request, std::size_t index) {
-                        return lister->add_row(sliced_request, index);
-                    });
+    reply_in_slices(
+        broker, std::move(request), lister->response(), lister->rows(),
+        [lister](const node::Request& sliced_request, std::size_t index) {
+            return lister->add_row(sliced_request, index);
+        },
+        [lister](node::Request listed) { lister->reply(std::move(listed)); });
 }
 
 void handle_offset_for_leader_epoch(BrokerContext& broker, node::Request request) {

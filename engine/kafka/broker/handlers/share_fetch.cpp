@@ -6,6 +6,7 @@
 #include "kafka/broker/handlers/handlers.h"
 #include "kafka/broker/quotas/client_accounting.h"
 #include "kafka/broker/replication/leader_hint.h"
+#include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/node/codes.h"
@@ -99,7 +100,8 @@ void ShareFetchHandler::fetch(node::Request request) {
     fetch->member = {*body.group_id, *body.member_id};
     fetch->connection = fetch->request.connection().id();
     const auto max_wait = std::chrono::milliseconds(std::max(body.max_wait_ms, 0));
-    fetch->deadline = broker_.loop().turn_time() + max_wait;
+    fetch->received = broker_.loop().turn_time();
+    fetch->deadline = fetch->received + max_wait;
     const ErrorCode code = open_session(*fetch);
     if (code == ErrorCode::share_session_limit_reached && body.max_wait_ms > 0) {
         fetch->refused = code; // Delay the error, or the client would retry immediately.
@@ -127,10 +129,16 @@ void ShareFetchHandler::try_complete(const FetchPtr& fetch, bool last) {
     Parts parts = find(*fetch, *session);
     read_all(*fetch, parts);
     std::int64_t left = fetch->body.max_records;
-    if (parts.bytes >= fetch->body.min_bytes || last)
+    if (parts.bytes >= fetch->body.min_bytes || last || std::ranges::any_of(parts.found, &Part::remote))
         for (Part& part : parts.found)
             if (left > 0) left -= acquire(*fetch, part, left);
-    const bool enough = left < fetch->body.max_records || parts.failed || fetch->body.min_bytes <= 0;
+    const bool pending = std::ranges::any_of(parts.found, &Part::pending);
+    if (pending) {
+        fetch->deadline = fetch->received + broker_.remote_reads().max_fetch_wait();
+        last = fetch->deadline <= broker_.loop().turn_time();
+    }
+    const bool enough =
+        left < fetch->body.max_records || parts.failed || (fetch->body.min_bytes <= 0 && !pending);
     if (!enough && !last) {
         std::vector<replica::TopicPartitionId> partitions;
         for (const auto& [key, item] : session->items) partitions.push_back({key.topic, key.partition});
@@ -166,7 +174,18 @@ void ShareFetchHandler::leader_changed(const replica::TopicPartitionId& partitio
 }
 
 void ShareFetchHandler::mark_ready(const replica::TopicPartitionId& partition) {
-    const auto ids = waiting_.changed(partition);
+    mark_ready(waiting_.changed(partition));
+}
+
+void ShareFetchHandler::on_remote_read(std::uint64_t connection) {
+    for (const auto& [id, waiting] : fetches_) {
+        if (waiting->connection != connection || !waiting->reads) continue;
+        waiting_.forget(id);
+        mark_ready(std::vector<FetchId>{id});
+    }
+}
+
+void ShareFetchHandler::mark_ready(const std::vector<FetchId>& ids) {
     if (ids.empty()) return;
     if (ready_.empty())
         broker_.loop().at_turn_end(net::TurnEnd::write, [alive = alive_] {
@@ -220,6 +239,7 @@ void ShareFetchHandler::reply_if_complete(const FetchPtr& fetch) {
 }
 
 void ShareFetchHandler::reply(Fetch& fetch) {
+    broker_.remote_reads().buffer().on_response(fetch.connection);
     wire::ShareFetchResponse response;
     const auto lock = share_group_config(broker_, fetch.member.group).settings.lock;
     response.acquisition_lock_timeout_ms =

@@ -13,6 +13,7 @@
 #include "kafka/replica/waiting_fetches.h"
 #include "kafka/shares/share_sessions.h"
 #include "kafka/storage/log_results.h"
+#include "kafka/storage/transaction_index.h"
 #include "kafka/wire/messages/groups/share_fetch.h"
 
 #include <map>
@@ -38,6 +39,8 @@ public:
     void on_committed(const replica::TopicPartitionId& partition);
     /// The partition's leader or epoch has changed, or it was deleted.
     void leader_changed(const replica::TopicPartitionId& partition);
+    /// A read of the remote tier has ended.
+    void on_remote_read(std::uint64_t connection);
     void connection_closed(std::uint64_t connection);
 
 private:
@@ -53,7 +56,7 @@ private:
         wire::ShareFetchRequest body;
         shares::Member member;
         std::uint64_t connection = 0;
-        base::Instant deadline{};
+        base::Instant received{}, deadline{};
         bool reads = false;            ///< Whether it still needs records.
         std::size_t acknowledging = 0; ///< Partitions whose acknowledgements are not yet stored.
         kafka::ErrorCode refused = kafka::ErrorCode::none;
@@ -68,6 +71,8 @@ private:
         SharePartitions::LoadedPartition shared;
         base::Offset limit; ///< The offset up to which the group may read.
         storage::Fetched read;
+        std::vector<storage::AbortedTransaction> aborted; ///< Within `read`, if the group is read_committed.
+        bool remote = false, pending = false;             ///< See RemoteFetched.
     };
     struct Parts {
         std::vector<Part> found;
@@ -83,6 +88,7 @@ private:
     void try_complete(const FetchPtr& fetch, bool last);
     void wait(const FetchPtr& fetch, const std::vector<replica::TopicPartitionId>& partitions);
     void mark_ready(const replica::TopicPartitionId& partition);
+    void mark_ready(const std::vector<FetchId>& ids);
     void retry_ready();
     void reply_if_complete(const FetchPtr& fetch);
     void reply(Fetch& fetch);
@@ -93,7 +99,8 @@ private:
     Parts find(Fetch& fetch, shares::ShareSessions::Session& session);
     /// Returns NONE for an unknown topic, which is reported separately.
     kafka::ErrorCode authorize_read(const node::Request& request, const base::TopicId& topic) const;
-    base::Result<storage::Fetched> read(const Part& part, std::int64_t max_bytes, bool first) const;
+    /// Fills `part` with the next records of its share partition.
+    base::Result<> read(const Fetch& fetch, Part& part, std::int64_t max_bytes, bool first) const;
     void read_all(Fetch& fetch, Parts& parts) const;
     /// Returns the number of records acquired.
     std::int64_t acquire(Fetch& fetch, Part& part, std::int64_t record_budget);

@@ -3,6 +3,7 @@
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/handlers/share_fetch.h"
 #include "kafka/broker/replication/replica_manager.h"
+#include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/node/codes.h"
 #include "kafka/storage/compaction/cleaned_transactions.h"
 
@@ -65,16 +66,33 @@ ShareFetchHandler::Parts ShareFetchHandler::find(Fetch& fetch, shares::ShareSess
         const Offset limit =
             (*shared)->group_config.committed ? partition->last_stable_offset() : partition->high_watermark();
         if (partition->log() && (*shared)->core.next_fetch() < limit)
-            parts.found.push_back({key, partition, **shared, limit, {}});
+            parts.found.push_back({key, partition, **shared, limit, {}, {}});
     }
     return parts;
 }
 
-base::Result<storage::Fetched> ShareFetchHandler::read(const Part& part, std::int64_t max_bytes,
-                                                       bool first) const {
+base::Result<> ShareFetchHandler::read(const Fetch& fetch, Part& part, std::int64_t max_bytes,
+                                       bool first) const {
     const Offset from = part.shared.core.next_fetch();
-    if (from >= part.limit) return storage::Fetched{{}, from};
-    return part.partition->log()->read(from, static_cast<std::size_t>(max_bytes), part.limit, first);
+    const bool committed = part.shared.group_config.committed;
+    const auto size = static_cast<std::size_t>(max_bytes);
+    part.read = {{}, from};
+    if (from >= part.limit) return {};
+    part.remote = from < part.partition->local_log_start();
+    if (part.remote) {
+        auto remote = broker_.remote_reads().buffer().read(
+            *part.partition, {fetch.connection, from, part.limit, size, first, committed, true});
+        if (!remote) return remote.error();
+        part.read = std::move(remote->records);
+        part.aborted = std::move(remote->aborted);
+        part.pending = remote->pending;
+        return {};
+    }
+    auto local = part.partition->log()->read(from, size, part.limit, first);
+    if (!local) return local.error();
+    part.read = std::move(*local);
+    if (committed) part.aborted = part.partition->log()->aborted().overlapping(from, part.read.next_offset);
+    return {};
 }
 
 void ShareFetchHandler::read_all(Fetch& fetch, Parts& parts) const {
@@ -82,7 +100,7 @@ void ShareFetchHandler::read_all(Fetch& fetch, Parts& parts) const {
     const std::int64_t all = std::min<std::int64_t>(fetch.body.max_bytes, max_share_fetch_bytes);
     const std::int64_t each = std::max<std::int64_t>(1, all / static_cast<std::int64_t>(parts.found.size()));
     for (Part& part : parts.found) {
-        auto done = read(part, each, parts.bytes == 0);
+        const auto done = read(fetch, part, each, parts.bytes == 0);
         if (!done) {
             Row& row = fetch.rows[{part.key.topic, part.key.partition}];
             row.error_code = node::to_wire(done.error().code);
@@ -90,7 +108,6 @@ void ShareFetchHandler::read_all(Fetch& fetch, Parts& parts) const {
             parts.failed = true;
             continue;
         }
-        part.read = std::move(*done);
         parts.bytes += static_cast<std::int64_t>(part.read.bytes());
     }
 }
@@ -104,9 +121,7 @@ std::vector<shares::FetchedBatch> ShareFetchHandler::batches_of(const Part& part
             const records::BatchHeader& header = at->header;
             bool deliver = !header.control();
             if (deliver && part.shared.group_config.committed && header.transactional()) {
-                if (!transactions)
-                    transactions.emplace(part.partition->log()->aborted().overlapping(
-                        Offset(header.base_offset), part.read.next_offset));
+                if (!transactions) transactions.emplace(part.aborted);
                 deliver = !transactions->is_aborted(header);
             }
             batches.push_back({Offset(header.base_offset), Offset(header.last_offset()), deliver});
@@ -126,9 +141,7 @@ std::int64_t ShareFetchHandler::acquire(Fetch& fetch, Part& part, std::int64_t r
         const Offset from = core.next_fetch();
         got = core.acquire(terms, batches_of(part), broker_.loop().liveness_time());
         if (!got.empty() || core.next_fetch() == from) break;
-        auto more = read(part, std::max<std::int64_t>(1, static_cast<std::int64_t>(part.read.bytes())), true);
-        if (!more) break;
-        part.read = std::move(*more);
+        if (!read(fetch, part, static_cast<std::int64_t>(part.read.bytes()), true)) break;
     }
     partitions_.acquired(part.key);
     if (got.empty()) return 0;

@@ -23,7 +23,8 @@ struct SlicedReply {
 } // namespace
 
 void reply_in_slices(BrokerContext& broker, node::Request request,
-                     std::shared_ptr<const wire::Message> response, std::size_t rows, AddRow add_row) {
+                     std::shared_ptr<const wire::Message> response, std::size_t rows, AddRow add_row,
+                     std::function<void(node::Request)> on_complete) {
     request.mute_until_response();
     const auto reply = std::make_shared<SlicedReply>(SlicedReply{std::move(request)});
     auto step = [reply, add_row = std::move(add_row)](std::size_t index) -> BackgroundWork::Next {
@@ -40,7 +41,10 @@ void reply_in_slices(BrokerContext& broker, node::Request request,
         return {.stop = true};
     };
     broker.background().for_each(
-        rows, std::move(step), [reply, response = std::move(response)] { reply->request.reply(*response); });
+        rows, std::move(step), [reply, response = std::move(response), on_complete = std::move(on_complete)] {
+            if (on_complete) return on_complete(std::move(reply->request));
+            reply->request.reply(*response);
+        });
 }
 
 } // namespace broker

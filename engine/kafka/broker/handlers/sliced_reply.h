@@ -29,8 +29,10 @@ using AddRow = std::function<AddedRow(const node::Request& request, std::size_t 
 
 /// Calls `add_row` `rows` times and sends `response`. Closes the connection instead when the response would
 /// take too much memory. Later requests of the connection wait, and the work ends if the connection closes.
+/// If `on_complete` is set, it takes over the request after the last row, and must send the response.
 void reply_in_slices(BrokerContext& broker, node::Request request,
-                     std::shared_ptr<const wire::Message> response, std::size_t rows, AddRow add_row);
+                     std::shared_ptr<const wire::Message> response, std::size_t rows, AddRow add_row,
+                     std::function<void(node::Request)> on_complete = {});
 
 /// Returns the topic index and partition index of each partition in a request, in order.
 template <class Topics, class Member>

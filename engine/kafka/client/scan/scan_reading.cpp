@@ -1,6 +1,7 @@
 // The fetch loop of a scan: one concurrent reader per leader, which follows leader changes.
 
 #include "io/net/completion_token.h"
+#include "kafka/client/scan/fetch_error.h"
 #include "kafka/client/scan/scan_state.h"
 #include "kafka/client/scan/schema_resolver.h"
 
@@ -141,7 +142,9 @@ Awaitable<base::Result<>> Scan::State::read(ReaderPtr reader) {
             if (scans_all_partitions && !reader->retry->allows(done.error()))
                 reader->retry.emplace(cluster->retry());
         }
-        if (cluster->closed || !reader->retry->allows(done.error())) co_return done.error();
+        const bool corrupt =
+            done.error().code == kafka::ErrorCode::corrupt_message; // A retry cannot repair it.
+        if (cluster->closed || corrupt || !reader->retry->allows(done.error())) co_return done.error();
         co_await reader->retry->pause();
     }
 }
@@ -232,9 +235,9 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     // The final records are delivered with the last page, which follows immediately.
     const bool last = reading == 1 && std::ranges::all_of(positions, &ScanPosition::done);
     if (!last && !stopping) emit_page_if_due();
-    if (offsets_left(positions) != left_before) reader->fruitless_fetches = 0;
-    reader->fruitless_fetches = std::min(reader->fruitless_fetches + 1, max_fruitless_fetches);
-    if (!taken || reader->fruitless_fetches < max_fruitless_fetches) co_return taken;
+    const bool stalled = is_stalled(*reader, offsets_left(positions) != left_before,
+                                    std::chrono::steady_clock::now() - sent_at);
+    if (!taken || !stalled) co_return taken;
     if (query.start != Start::live && response.throttle_time_ms <= 0)
         co_return base::Error(kafka::ErrorCode::offset_not_available,
                               (*made)->remote().text() + " does not return the records that it reports");
@@ -242,6 +245,17 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     boost::asio::steady_timer pause(cluster->context, sent_at + fruitless_fetch_interval);
     co_await pause.async_wait(net::awaiting);
     co_return taken;
+}
+
+bool Scan::State::is_stalled(Reader& reader, bool advanced, base::Duration took) const {
+    reader.fruitless_wait = advanced ? base::Duration() : reader.fruitless_wait + took;
+    if (advanced) reader.fruitless_fetches = 0;
+    // A broker that reads from a slow remote tier holds each fetch, and then responds without records.
+    if (took >= std::chrono::milliseconds(wait_ms) &&
+        reader.fruitless_wait < cluster->options.operation_timeout)
+        return false;
+    reader.fruitless_fetches = std::min(reader.fruitless_fetches + 1, max_fruitless_fetches);
+    return reader.fruitless_fetches == max_fruitless_fetches;
 }
 
 Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchResponse& response) {
@@ -302,7 +316,7 @@ Awaitable<base::Result<>> Scan::State::skip_to_start(ScanPosition& position) {
 
 base::Result<BatchScan> Scan::State::scan_partition(ScanPosition& position,
                                                     const wire::FetchResponse::PartitionData& data) {
-    if (data.error_code != 0) return broker_error(data.error_code);
+    if (data.error_code != 0) return fetch_error(data.error_code, position.partition, position.next);
     const bool at_end = data.high_watermark <= position.next;
     const bool at_stable_end = uses_read_committed(position) && data.last_stable_offset <= position.next;
     const bool goes_beyond = at_stable_end && !at_end && !query.read_committed;

@@ -18,7 +18,8 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
         std::map<net::Endpoint, std::shared_ptr<Connection>> connections;
         std::optional<Retry> retry; // Reset after each successful fetch.
         bool fetching = false;
-        int fruitless_fetches = 0; // In a row.
+        int fruitless_fetches = 0;       // In a row.
+        base::Duration fruitless_wait{}; // The time that those fetches took.
     };
     using ReaderPtr = std::shared_ptr<Reader>;
     /// A partition's offset range. A backward scan has read [read_from, end).
@@ -57,6 +58,8 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
     Awaitable<base::Result<>> read_once(ReaderPtr reader);
     Awaitable<base::Result<std::shared_ptr<Connection>>> connection(ReaderPtr reader);
     Awaitable<base::Result<>> take(ReaderPtr reader, const wire::FetchResponse& response);
+    /// Counts a fetch, and returns whether too many in a row have brought nothing.
+    bool is_stalled(Reader& reader, bool advanced, base::Duration took) const;
     Awaitable<base::Result<>> skip_to_start(ScanPosition& position);
     Awaitable<bool> wait_until_fetchable(ReaderPtr reader);
     bool needs_records(const ScanPosition& position) const {
