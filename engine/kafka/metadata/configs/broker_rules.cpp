@@ -235,9 +235,7 @@ base::Result<> validate_static_broker_configs(const StaticConfig& values) {
     ConfigLayers layers;
     layers.static_broker = &values;
     if (auto why = check_all_constraints(layers)) return invalid(std::move(*why));
-    if (broker_boolean("remote.log.storage.system.enable", layers))
-        return validate_default_local_retention(layers);
-    return {};
+    return validate_default_local_retention(layers);
 }
 
 } // namespace metadata

@@ -156,6 +156,7 @@ void mark_disabled_tiering(const ClusterImage::Configs& present, const ConfigLay
 }
 
 base::Result<> validate_default_local_retention(const ConfigLayers& broker) {
+    if (!has_tiered_storage(broker)) return {};
     return check_local_retention(effective_topic_config(broker), "log.");
 }
 

@@ -25,7 +25,8 @@ base::Result<> validate_tiering_change(std::string_view topic, const ClusterImag
 void mark_disabled_tiering(const ClusterImage::Configs& present, const ConfigLayers& broker,
                            ClusterImage::Configs& wanted);
 
-/// Checks that a broker's log.local.retention.* does not exceed its log.retention.*. Error: INVALID_CONFIG.
+/// With tiered storage, checks that a broker's log.local.retention.* does not exceed its log.retention.*.
+/// Error: INVALID_CONFIG.
 base::Result<> validate_default_local_retention(const ConfigLayers& broker);
 
 } // namespace metadata

@@ -26,7 +26,7 @@ ClusterImage::Configs configs_of(const wire::CreateTopicsRequest::CreatableTopic
 std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> describe(const ConfigLayers& layers) {
     std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> all;
     for (const ConfigDefinition* key : config_definitions(release_of(layers), ConfigResourceType::topic)) {
-        if (key->only_when_set && !layers.topic->contains(key->name)) continue;
+        if (key->only_when_set) continue;
         auto resolved = resolve_topic_config(*key, layers);
         auto& config = all.emplace_back();
         config.name = key->name;
