@@ -1,7 +1,7 @@
 # The cores are compiled again with invariant checks and with the bugs of base/planted.h, which --bug enables
 # one at a time. All other code comes from the libraries.
-file(GLOB sources CONFIGURE_DEPENDS "*.cpp" "*.h")
-foreach(core raft replica metadata groups transactions shares)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
+foreach(core raft replica metadata groups transactions shares tiering)
     file(GLOB_RECURSE core_sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/engine/kafka/${core}/*.cpp")
     list(APPEND sources ${core_sources})
 endforeach()

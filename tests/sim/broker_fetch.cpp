@@ -71,13 +71,20 @@ void BrokerHost::apply_fetched(const PartitionFetch& fetch, const PartitionData&
     DataLog& log = disk_.at(fetch.key);
     const auto step = partition.follower->handle_response(fetch.state, answer.answer, log, world_.now());
     if (step.what == Do::nothing) return;
+    if (step.what == Do::restart_from_remote) {
+        partition.follower->failed(world_.now());
+        return tiered_->bootstrap(fetch.key, step.at);
+    }
     if (full_ && step.what == Do::append && !answer.records.empty())
         return partition.follower->failed(world_.now());
     if (step.what == Do::append) {
         for (const Record& record : answer.records) log.append(record);
+        log.advance_log_start(std::min(answer.answer.log_start, log.log_end()));
+    } else if (step.what == Do::start_over) {
+        log.restart({answer.records.begin(), answer.records.begin() + step.at.value}, {}, step.at);
     } else {
         world_.count("truncations");
-        log.truncate(step.what == Do::truncate ? step.at : Offset(0));
+        log.truncate(step.at);
     }
     partition.high_watermark = std::min(partition.high_watermark, log.log_end());
     if (answer.answer.high_watermark > partition.high_watermark)
@@ -94,11 +101,13 @@ void BrokerHost::serve_fetch(HostId from, std::int64_t broker_epoch,
         if (found == partitions_.end() || !found->second.leader) continue;
         replica::Leader& leader = *found->second.leader;
         if (request.state.leader_epoch != leader.epoch() || request.state.offset > leader.log_end()) continue;
+        if (request.state.offset < disk_.at(request.key).local_log_start()) continue;
         if (replica::divergence(disk_.at(request.key), request.state.last_fetched_epoch,
                                 request.state.offset))
             continue;
-        perform(request.key, leader.fetched({BrokerId(from), broker_epoch, request.state.offset, Offset(0)},
-                                            world_.now()));
+        perform(request.key,
+                leader.fetched({BrokerId(from), broker_epoch, request.state.offset, request.state.log_start},
+                               world_.now()));
     }
     delayed_fetches_.push_back({requests, world_.now() + ms(200), std::move(done), false});
     complete_delayed_fetches();
@@ -152,13 +161,18 @@ bool BrokerHost::read_partition(const PartitionFetch& fetch, PartitionData& answ
         return true;
     }
     answer.answer.high_watermark = leader.high_watermark();
-    answer.answer.log_start = Offset(0);
+    answer.answer.log_start = log.log_start();
     if (const auto diverging = replica::divergence(log, fetch.state.last_fetched_epoch, fetch.state.offset)) {
         answer.answer.diverging = *diverging;
         return true;
     }
-    if (fetch.state.offset > log.log_end()) {
+    if (fetch.state.offset > log.log_end() || fetch.state.offset < log.log_start()) {
         answer.answer.code = ErrorCode::offset_out_of_range;
+        answer.records = log.records();
+        return true;
+    }
+    if (fetch.state.offset < log.local_log_start()) {
+        answer.answer.code = ErrorCode::offset_moved_to_tiered_storage;
         return true;
     }
     const Offset limit = std::min(log.log_end(), fetch.state.offset + 40);

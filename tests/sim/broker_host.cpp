@@ -1,5 +1,6 @@
 #include "sim/broker_host.h"
 
+#include "sim/tiered/remote_tier.h"
 #include "support/broker_registration.h"
 
 #include <algorithm>
@@ -23,6 +24,7 @@ void BrokerHost::start() {
     world_.start(host_);
     image_ = std::make_unique<metadata::ClusterImage>();
     coordinators_ = std::make_unique<Coordinators>(cluster_, *this);
+    if (cluster_.remote) tiered_ = std::make_unique<TieredBroker>(cluster_, *this);
     for (auto& [key, log] : disk_) log.recover();
     epoch_ = -1;
     seen_ = Offset(-1);
@@ -49,6 +51,9 @@ void BrokerHost::die(Loss loss) {
     world_.die(host_);
     cluster_.network.died(host_);
     coordinators_.reset();
+    if (tiered_ && tiered_->uploading())
+        world_.count(loss == Loss::power ? "power cuts during a copy" : "crashes during a copy");
+    tiered_.reset();
     image_.reset();
     active_.clear();
     partitions_.clear();
@@ -89,6 +94,7 @@ void BrokerHost::tick() {
         perform(key, partition.leader->expire(now));
         if (partition.leader->next_isr_check() <= now) perform(key, partition.leader->check_isr(now));
     }
+    if (tiered_ && published_) tiered_->tick();
     complete_delayed_fetches();
     fetch_all();
     for (auto& [key, log] : disk_) {
@@ -115,6 +121,8 @@ HostId BrokerHost::leader_hint(const Key& key) const {
 }
 
 void BrokerHost::publish(const metadata::ImageDelta* delta) {
+    for (auto it = disk_.begin(); it != disk_.end();)
+        if (const Key key = (it++)->first; !image_->topic(key.first)) remove_replica(key);
     if (!delta || !delta->changed_brokers.empty()) {
         active_.clear();
         for (const auto& [id, broker] : image_->brokers())
@@ -138,21 +146,13 @@ void BrokerHost::publish(const metadata::ImageDelta* delta) {
 void BrokerHost::assign(const Key& key, const metadata::PartitionInfo& info) {
     const replica::Assignment next = assignment_of(info);
     const bool is_replica = std::ranges::find(next.replicas, BrokerId(host_)) != next.replicas.end();
-    if (!is_replica) {
-        if (const auto found = partitions_.find(key); found != partitions_.end()) {
-            if (found->second.leader)
-                for (const auto& produce : found->second.leader->resign())
-                    finish(key, found->second, produce);
-            partitions_.erase(found);
-        }
-        coordinators_->role_changed(key);
-        disk_.erase(key);
-        return;
-    }
+    if (!is_replica) return remove_replica(key);
     const bool fresh = !partitions_.contains(key);
     Partition& partition = partitions_[key];
     DataLog& log = disk_[key];
-    if (fresh) partition.high_watermark = std::min(log.checkpointed_high_watermark, log.log_end());
+    if (fresh)
+        partition.high_watermark =
+            std::clamp(log.checkpointed_high_watermark, log.local_log_start(), log.log_end());
     if (next.leader == BrokerId(host_)) {
         lead(key, partition, next);
     } else {
@@ -170,6 +170,16 @@ void BrokerHost::assign(const Key& key, const metadata::PartitionInfo& info) {
     coordinators_->role_changed(key);
 }
 
+void BrokerHost::remove_replica(Key key) {
+    if (const auto found = partitions_.find(key); found != partitions_.end()) {
+        if (found->second.leader)
+            for (const auto& produce : found->second.leader->resign()) finish(key, found->second, produce);
+        partitions_.erase(found);
+    }
+    coordinators_->role_changed(key);
+    disk_.erase(key);
+}
+
 void BrokerHost::lead(const Key& key, Partition& partition, const replica::Assignment& next) {
     DataLog& log = disk_[key];
     if (partition.leader) {
@@ -180,7 +190,7 @@ void BrokerHost::lead(const Key& key, Partition& partition, const replica::Assig
     }
     partition.follower.reset();
     log.begin_epoch(next.leader_epoch);
-    const replica::Leader::Start start{.log_start = Offset(0),
+    const replica::Leader::Start start{.log_start = log.log_start(),
                                        .log_end = log.log_end(),
                                        .high_watermark = partition.high_watermark,
                                        .min_insync_replicas = cluster_.min_isr,
@@ -242,6 +252,7 @@ void BrokerHost::append(const Key& key, Record record, Instant deadline, const P
     const Offset at = written->value_or(log.log_end());
     if (!*written) {
         record.epoch = leader.epoch();
+        if (cluster_.remote) record.timestamp_ms = cluster_.remote->wall_ms();
         log.append(record);
     }
     const replica::WaiterId id = next_waiter_++;
@@ -260,7 +271,7 @@ std::vector<Record> BrokerHost::read(const Key& key, Offset from, Offset limit) 
 
 std::optional<std::vector<Record>> BrokerHost::serve_read(const Key& key, Offset from) const {
     const replica::Leader* leader = leader_of(key);
-    if (!leader) return {};
+    if (!leader || from < disk_.at(key).local_log_start()) return {};
     return read(key, from, leader->high_watermark());
 }
 

@@ -9,6 +9,7 @@
 #include "sim/coordinators.h"
 #include "sim/data_log.h"
 #include "sim/faults.h"
+#include "sim/tiered/tiered_broker.h"
 
 #include <set>
 
@@ -37,6 +38,7 @@ struct Cluster {
     groups::Settings groups;
     transactions::Settings transactions;
     shares::Settings shares;
+    RemoteTier* remote = nullptr;           ///< Only in the "tiered" model.
     std::int64_t next_producer_id = 10'000; ///< Stands in for the controller's allocation.
     std::vector<Body> bodies = std::vector<Body>(1);
     std::uint32_t add_body(Body body) {
@@ -72,6 +74,7 @@ public:
     std::int64_t epoch() const { return epoch_; }
     const metadata::ClusterImage& image() const { return *image_; }
     Coordinators& coordinators() { return *coordinators_; }
+    TieredBroker& tiered() { return *tiered_; }
     const std::map<Key, DataLog>& disk() const { return disk_; }
     const replica::Leader* leader_of(const Key& key) const;
     /// The partition's leader according to this broker's metadata, or -1 if there is none.
@@ -94,6 +97,7 @@ public:
     std::optional<CommittedRead> serve_read_committed(const Key& key, Offset from);
 
 private:
+    friend class TieredBroker;
     struct Partition {
         replica::Assignment assignment;
         std::unique_ptr<replica::Leader> leader;
@@ -108,7 +112,7 @@ private:
     struct PartitionData {
         Key key;
         replica::LeaderResponse answer;
-        std::vector<Record> records;
+        std::vector<Record> records; ///< With OFFSET_OUT_OF_RANGE, the history for DataLog::restart().
     };
     using Fetched = std::function<void(const std::vector<PartitionData>&)>;
     struct DelayedFetch {
@@ -131,6 +135,7 @@ private:
     // Partitions.
     void publish(const metadata::ImageDelta* delta);
     void assign(const Key& key, const metadata::PartitionInfo& info);
+    void remove_replica(Key key);
     void lead(const Key& key, Partition& partition, const replica::Assignment& next);
     void perform(const Key& key, replica::Effects effects);
     std::vector<Record> read(const Key& key, Offset from, Offset limit) const;
@@ -158,6 +163,7 @@ private:
     replica::ActiveBrokers active_;
     std::map<Key, Partition> partitions_;
     std::unique_ptr<Coordinators> coordinators_;
+    std::unique_ptr<TieredBroker> tiered_;         ///< Null without a remote tier.
     wire::BrokerRegistrationRequest registration_; ///< For this incarnation.
     std::int64_t epoch_ = -1;
     std::int64_t clean_epoch_ = -1; ///< The clean shutdown file; it survives the process.

@@ -25,6 +25,7 @@ void ClusterChecks::led(BrokerHost& broker, const Key& key, const replica::Leade
                                    leader.epoch().value, known->second, broker.host()));
     if (!fresh) return;
     cluster_.world.count("leaders");
+    if (unclean_ && leader.assignment().recovering) cluster_.world.count("unclean elections");
     // A new leader must have everything that was committed in earlier epochs.
     const auto later = std::ranges::lower_bound(committed_log.committed_in, leader.epoch());
     const auto needed = later - committed_log.committed_in.begin();
@@ -37,6 +38,7 @@ void ClusterChecks::led(BrokerHost& broker, const Key& key, const replica::Leade
 }
 
 void ClusterChecks::committed(BrokerHost& broker, const Key& key, Offset from, Offset to) {
+    if (unclean_) return;
     CommittedLog& committed_log = committed_logs_[key];
     const replica::Leader* leader = broker.leader_of(key);
     for (Offset offset = from; offset < to; offset += 1) {
@@ -78,6 +80,7 @@ void ClusterChecks::check_copies(const BrokerHost& broker, const Key& key, Offse
 }
 
 void ClusterChecks::acknowledged(BrokerHost& broker, const Key& key, Offset offset) {
+    if (unclean_) return;
     const Record* record = at(broker, key, offset);
     const CommittedLog& committed_log = committed_logs_[key];
     const auto index = static_cast<std::size_t>(offset.value);
@@ -152,6 +155,7 @@ const ControllerHost* ClusterChecks::controller() const {
 }
 
 void ClusterChecks::consumed(const Key& key, Offset from, const std::vector<Record>& records) {
+    if (unclean_) return;
     const CommittedLog& committed_log = committed_logs_[key];
     for (std::size_t i = 0; i < records.size(); ++i) {
         const std::size_t index = static_cast<std::size_t>(from.value) + i;
@@ -193,18 +197,23 @@ void ClusterChecks::audit_partition(const metadata::ClusterImage& image, const K
     if (core->high_watermark().value != static_cast<std::int64_t>(records.size()))
         return violate(fmt::format("partition {} has committed {} of {} records", key.second,
                                    core->high_watermark().value, records.size()));
-    if (committed_log.records != records)
+    if (!unclean_ && committed_log.records != records)
         return violate(fmt::format("partition {} has lost or changed committed records", key.second));
-    for (const BrokerId id : info.replicas)
-        if (cluster_.brokers.at(id.value)->disk().at(key).records() != records)
+    for (const BrokerId id : info.replicas) {
+        const DataLog& log = cluster_.brokers.at(id.value)->disk().at(key);
+        const std::int64_t start = log.log_start().value;
+        if (log.records().size() != records.size() ||
+            !std::equal(records.begin() + start, records.end(), log.records().begin() + start))
             return violate(fmt::format("{} has a different log for partition {}", id.value, key.second));
+    }
     if (!image.topic(key.first)->name.starts_with("__")) audit_sequences(key, records);
 }
 
 void ClusterChecks::audit_sequences(const Key& key, const std::vector<Record>& records) {
     std::map<std::pair<std::int64_t, std::int16_t>, std::int32_t> next;
     for (const Record& record : records)
-        if (!record.marker() && record.sequence != next[{record.producer, record.producer_epoch}]++)
+        if (record.producer >= 0 && !record.marker() &&
+            record.sequence != next[{record.producer, record.producer_epoch}]++)
             violate(fmt::format("partition {} has a gap or a duplicate of producer {} at sequence {}",
                                 key.second, record.producer, record.sequence));
 }

@@ -13,6 +13,10 @@ class ClusterChecks {
 public:
     explicit ClusterChecks(Cluster& cluster) : cluster_(cluster) {}
 
+    /// Turns off the checks of the committed history, which an unclean election may change.
+    void allow_unclean_elections() { unclean_ = true; }
+    bool unclean() const { return unclean_; }
+
     void led(BrokerHost& broker, const Key& key, const replica::Leader& leader);
     void committed(BrokerHost& broker, const Key& key, Offset from, Offset to);
     void acknowledged(BrokerHost& broker, const Key& key, Offset offset);
@@ -56,6 +60,7 @@ private:
     std::map<Key, Membership> known_;
     LeaderEpoch newest_; ///< The highest epoch of any active controller so far.
     std::uint64_t commits_ = 0;
+    bool unclean_ = false;
 };
 
 } // namespace sim

@@ -7,6 +7,7 @@
 #include "sim/faults.h"
 #include "sim/raft_checks.h"
 #include "sim/share_consumers.h"
+#include "sim/tiered/tiered_topics.h"
 
 #include "kafka/metadata/controller/partition_change.h"
 #include "kafka/metadata/topic_names.h"
@@ -19,16 +20,18 @@ namespace {
 
 using std::chrono::seconds;
 
+enum class Model { cluster, shares, tiered };
+
 class ClusterSim {
 public:
-    explicit ClusterSim(const RunOptions& options, bool shares = false)
+    ClusterSim(const RunOptions& options, Model model)
         : world_(options.seed),
           network_(world_), quorums_{world_, network_, {}, {}, {}, {}}, cluster_{.world = world_,
                                                                                  .network = network_,
                                                                                  .quorums = quorums_},
           raft_checks_(quorums_), checks_(cluster_), faults_(world_, network_, target()) {
         world_.on_trace = options.on_trace;
-        randomize(shares);
+        randomize(model);
         install_callbacks();
     }
 
@@ -45,6 +48,7 @@ public:
         if (world_.percent(40)) admin_.start(healed);
         if (applications_) applications_->inject_faults(healed);
         if (share_consumers_) share_consumers_->inject_faults(healed);
+        if (tiered_) tiered_->inject_faults(healed);
         cluster_.max_metadata_delay = max_metadata_delay_;
         if (!run_until(healed)) return outcome();
         killing_coordinators_ = false;
@@ -54,13 +58,15 @@ public:
         if (share_consumers_) share_consumers_->heal();
         if (!run_until(healed + seconds(5))) return outcome();
         if (applications_) applications_->quiesce();
-        if (!run_until(healed + seconds(8))) return outcome();
+        if (tiered_) cluster_.remote->stop_clock();
+        if (!run_until(healed + seconds(tiered_ ? 10 : 8))) return outcome();
         for (const auto& client : clients_)
             if (!client->idle()) checks_.violate("a producer received no response after all faults healed");
         raft_checks_.audit();
         checks_.audit();
         if (applications_ && !checks_.violation()) applications_->audit();
         if (share_consumers_ && !checks_.violation()) share_consumers_->checks().audit();
+        if (tiered_ && !checks_.violation()) cluster_.remote->checks().audit();
         return outcome();
     }
 
@@ -95,7 +101,7 @@ private:
         return target;
     }
 
-    void randomize(bool shares) {
+    void randomize(Model model) {
         std::vector<BrokerId> voters;
         for (const HostId host : hosts_)
             if (host > 100) voters.emplace_back(host);
@@ -110,7 +116,9 @@ private:
         // before the controller's response arrives.
         if (world_.percent(30)) max_metadata_delay_ = world_.between(ms(500), ms(2000));
         cluster_.lag_max = world_.between(ms(300), max_metadata_delay_ > Duration{} ? ms(600) : ms(3000));
-        if (shares)
+        if (model == Model::tiered)
+            tiered_ = std::make_unique<TieredTopics>(cluster_, checks_);
+        else if (model == Model::shares)
             share_consumers_ = std::make_unique<ShareConsumers>(cluster_);
         else if (world_.percent(70))
             applications_ = std::make_unique<Applications>(cluster_);
@@ -228,7 +236,7 @@ private:
     /// committed record may be on two brokers only.
     bool may_lose(HostId host, Loss loss) {
         if (host > 100) return loss < Loss::disk;
-        if (loss == Loss::process) return true;
+        if (loss == Loss::process || checks_.unclean()) return true;
         const ControllerHost* active = checks_.controller();
         if (!active || active->next_offset() > active->voter().core().high_watermark()) return false;
         const metadata::ClusterImage& image = active->core().image();
@@ -267,6 +275,7 @@ private:
     }
 
     wire::CreateTopicsRequest wanted_topics() {
+        if (tiered_) return tiered_->creation_request(ApplicationChecks::source, 1 + world_.pick(3));
         wire::CreateTopicsRequest request;
         const auto add = [&](std::string_view name, int partitions) {
             auto& topic = request.topics.emplace_back();
@@ -292,13 +301,15 @@ private:
             cluster_.topics[name] = {topic.id, static_cast<std::int32_t>(topic.partitions.size())};
         const Instant until = world_.now() + seconds(13);
         const auto [source, partitions] = cluster_.topics.find(ApplicationChecks::source)->second;
-        const bool others_work = applications_ || share_consumers_;
+        const bool others_work = applications_ || share_consumers_ || tiered_;
         const int each = others_work ? 1 : 2;
         for (int i = 0; i < partitions * each; ++i) {
             const HostId host = 900 + i;
             const Duration pace = world_.between(ms(1), ms(60)) * (others_work ? 2 : 1);
+            // An unclean election would leave a gap in the sequence of an idempotent producer.
+            const int producer = checks_.unclean() ? -1 : host;
             clients_.push_back(
-                std::make_unique<Client>(cluster_, host, Key{source, i % partitions}, host, pace));
+                std::make_unique<Client>(cluster_, host, Key{source, i % partitions}, producer, pace));
             clients_.back()->on_read = [this](const Key& at, Offset from, const std::vector<Record>& got) {
                 checks_.consumed(at, from, got);
             };
@@ -336,6 +347,7 @@ private:
     std::vector<std::unique_ptr<Client>> clients_;
     std::unique_ptr<Applications> applications_;      ///< Null if the run has no groups or transactions.
     std::unique_ptr<ShareConsumers> share_consumers_; ///< Only in the "shares" model.
+    std::unique_ptr<TieredTopics> tiered_;            ///< Only in the "tiered" model.
     Duration max_metadata_delay_{};
     bool kills_coordinators_ = false; ///< This run kills transaction coordinators after writes.
     bool killing_coordinators_ = false;
@@ -345,11 +357,15 @@ private:
 } // namespace
 
 Outcome run_cluster(const RunOptions& options) {
-    return ClusterSim(options).run();
+    return ClusterSim(options, Model::cluster).run();
 }
 
 Outcome run_shares(const RunOptions& options) {
-    return ClusterSim(options, true).run();
+    return ClusterSim(options, Model::shares).run();
+}
+
+Outcome run_tiered(const RunOptions& options) {
+    return ClusterSim(options, Model::tiered).run();
 }
 
 } // namespace sim

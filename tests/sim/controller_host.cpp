@@ -14,6 +14,7 @@ metadata::ControllerSettings settings_of(HostId host) {
     settings.cluster_id = "cluster";
     settings.id = BrokerId(host);
     settings.session_timeout = ms(600);
+    settings.static_config["remote.log.storage.system.enable"] = "true";
     return settings;
 }
 

@@ -57,6 +57,29 @@ void DataLog::truncate(Offset to) {
     records_.resize(static_cast<std::size_t>(to.value));
     durable_ = std::min(durable_, records_.size());
     epochs_.truncate_from_end(to);
+    std::erase_if(starts_.segments, [&](Offset base) { return base > to; });
+    if (starts_.segments.empty()) roll();
+    starts_.log = std::min(starts_.log, to);
+    starts_.durable_log = std::min(starts_.durable_log, to);
+    recover();
+}
+
+void DataLog::delete_first_segment() {
+    starts_.segments.erase(starts_.segments.begin());
+    starts_.durable_log = starts_.log;
+    epochs_.truncate_from_start(starts_.log);
+    durable_ = std::max(durable_, static_cast<std::size_t>(local_log_start().value));
+}
+
+void DataLog::restart(std::vector<Record> history, const std::vector<storage::EpochCache::Entry>& epochs,
+                      Offset log_start) {
+    before_losses_.push_back(std::exchange(records_, std::move(history)));
+    starts_ = {log_start, log_start, {log_end()}};
+    epochs_.clear();
+    for (const auto& entry : epochs) epochs_.assign(entry.epoch, entry.start);
+    epochs_.truncate_from_start(log_start);
+    epochs_.truncate_from_end(log_end());
+    write_back();
     recover();
 }
 
@@ -81,6 +104,7 @@ base::Result<std::optional<Offset>> DataLog::check(const Record& record) const {
 
 void DataLog::power_loss(World& world) {
     before_losses_.push_back(records_);
+    starts_.log = starts_.durable_log;
     const std::size_t unsynced = records_.size() - durable_;
     truncate(Offset(static_cast<std::int64_t>(durable_ + world.rng.below(unsynced + 1))));
     durable_ = records_.size();
@@ -96,6 +120,7 @@ void DataLog::disk_loss() {
 void DataLog::roll_back() {
     disk_loss();
     for (const Record& record : backup_) append(record);
+    starts_ = backup_starts_;
     write_back();
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 // The in-memory log of one replica, with a model of what survives a power loss. Producer and transaction
-// state are tracked by the production code.
+// state are tracked by the production code. Records below the local log start offset stay in records(), for
+// the checks and in place of a producer snapshot, but are never served.
 
 #include "kafka/replica/types.h"
 #include "kafka/storage/epoch_cache.h"
@@ -38,13 +39,15 @@ struct Record {
     std::int32_t coordinator_epoch = 0; ///< Markers only.
     std::int16_t version = 0;           ///< Markers only.
     std::uint32_t body = 0;             ///< An index into Cluster::bodies.
+    base::TimestampMs timestamp_ms = 0; ///< Only in the "tiered" model.
     bool marker() const { return kind >= Kind::commit; }
     bool operator==(const Record&) const = default;
 };
 
 class DataLog final : public replica::LogView {
 public:
-    base::Offset log_start() const override { return base::Offset(0); }
+    base::Offset log_start() const override { return starts_.log; }
+    base::Offset local_log_start() const override { return std::max(starts_.log, starts_.segments.front()); }
     base::Offset log_end() const override { return base::Offset(static_cast<std::int64_t>(records_.size())); }
     base::LeaderEpoch latest_epoch() const override { return epochs_.latest(); }
     replica::EpochEnd end_of(base::LeaderEpoch epoch) const override;
@@ -56,6 +59,17 @@ public:
     void truncate(base::Offset to);
     /// Rebuilds the producer state from the log, as after a restart.
     void recover();
+
+    /// The base offsets of the local segments.
+    const std::vector<base::Offset>& segments() const { return starts_.segments; }
+    void roll() { starts_.segments.push_back(log_end()); }
+    /// A power loss undoes this until a segment is deleted.
+    void advance_log_start(base::Offset to) { starts_.log = std::max(starts_.log, to); }
+    /// Also makes both start offsets durable.
+    void delete_first_segment();
+    /// Replaces the log with an empty one that follows `history`.
+    void restart(std::vector<Record> history, const std::vector<storage::EpochCache::Entry>& epochs,
+                 base::Offset log_start);
 
     /// Validates an append on the leader. For a duplicate, returns the offset of the original.
     base::Result<std::optional<base::Offset>> check(const Record& record) const;
@@ -73,7 +87,10 @@ public:
     void power_loss(World& world);
     void disk_loss();
     /// Takes the copy that roll_back() restores.
-    void back_up() { backup_ = records_; }
+    void back_up() {
+        backup_ = records_;
+        backup_starts_ = starts_;
+    }
     void roll_back();
     /// True if the log has the record, or had it before a data loss.
     bool ever_had(base::Offset offset, const Record& record) const;
@@ -81,11 +98,17 @@ public:
     base::Offset checkpointed_high_watermark{0};
 
 private:
+    struct Starts {
+        base::Offset log, durable_log;
+        std::vector<base::Offset> segments{base::Offset(0)};
+    };
+
     void note(const Record& record, base::Offset at);
 
     std::vector<Record> records_;
     std::vector<std::vector<Record>> before_losses_;
     std::vector<Record> backup_;
+    Starts starts_, backup_starts_;
     std::size_t durable_ = 0;
     storage::EpochCache epochs_;
     storage::ProducerState producers_;

@@ -11,6 +11,7 @@
 #include <deque>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace {
 
@@ -20,15 +21,18 @@ struct Options {
     std::uint64_t seeds = 1;
     std::uint64_t every = 1; ///< The step between seeds, to divide them among processes.
     std::string bug;
+    std::vector<std::string> required; ///< Counters that must not be zero.
     bool trace = false;
 };
 
 [[noreturn]] void usage() {
-    std::puts("riparium_sim [--model raft|cluster|shares] [--seed N] [--seeds COUNT] [--every STEP] "
-              "[--trace] [--bug NAME]\n  --seed N        Start with this seed (default 0)\n  --seeds COUNT   "
-              "Run this many seeds (default 1)\n  --every STEP    Run every STEP-th seed, to divide the work "
-              "among processes\n  --trace         Print every event\n  --bug NAME      Enable a planted bug, "
-              "and succeed if it is detected");
+    std::puts(
+        "riparium_sim [--model raft|cluster|shares|tiered] [--seed N] [--seeds COUNT] [--every STEP] "
+        "[--trace] [--bug NAME] [--require TEXT]...\n  --seed N        Start with this seed (default 0)\n  "
+        "--seeds COUNT   "
+        "Run this many seeds (default 1)\n  --every STEP    Run every STEP-th seed, to divide the work "
+        "among processes\n  --trace         Print every event\n  --bug NAME      Enable a planted bug, "
+        "and succeed if it is detected\n  --require TEXT  Fail unless the summary counts this situation");
     std::exit(2);
 }
 
@@ -52,6 +56,8 @@ Options parse(int argc, char** argv) {
             options.every = std::strtoull(value.c_str(), nullptr, 10);
         else if (name == "--bug")
             options.bug = value;
+        else if (name == "--require")
+            options.required.push_back(value);
         else
             usage();
     }
@@ -62,6 +68,7 @@ sim::Outcome run(const Options& options, const sim::RunOptions& run_options) {
     if (options.model == "raft") return sim::run_raft(run_options);
     if (options.model == "cluster") return sim::run_cluster(run_options);
     if (options.model == "shares") return sim::run_shares(run_options);
+    if (options.model == "tiered") return sim::run_tiered(run_options);
     usage();
 }
 
@@ -148,6 +155,11 @@ int main(int argc, char** argv) {
                 static_cast<unsigned long long>(options.seeds), static_cast<unsigned long long>(events),
                 static_cast<unsigned long long>(committed), took);
     print(counts);
+    for (const std::string& situation : options.required) {
+        if (counts.contains(situation)) continue;
+        std::printf("no seed had %s\n", situation.c_str());
+        return 1;
+    }
     if (options.bug.empty()) return 0;
     std::puts("the planted bug was not found");
     return 1;
