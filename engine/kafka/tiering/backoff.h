@@ -1,5 +1,5 @@
 #pragma once
-// Exponential backoff for one kind of step. Single-threaded.
+// When a task repeats a failed step, and when it lists the store. Single-threaded.
 
 #include "kafka/tiering/steps.h"
 
@@ -21,6 +21,23 @@ public:
 private:
     base::Duration delay_{};
     base::Instant retry_at_ = base::Instant::min();
+};
+
+/// The first listing is due at once.
+class SweepSchedule {
+public:
+    bool due(base::Instant now) const { return now >= next_; }
+    /// Ensures a listing soon after `when`, even if another one comes first.
+    void request(base::Instant when) {
+        requested_ = when;
+        next_ = std::min(next_, when);
+    }
+    void swept(base::Instant now, const TaskOptions& options) {
+        next_ = requested_ > now ? requested_ : now + options.sweep_interval;
+    }
+
+private:
+    base::Instant next_ = base::Instant::min(), requested_ = base::Instant::min();
 };
 
 } // namespace tiering

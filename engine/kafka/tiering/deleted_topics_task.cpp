@@ -22,14 +22,14 @@ std::optional<Step> DeletedTopicsTask::next(const KnownTopics& topics, const Met
     if (deleter_.idle()) deleter_.start(recorded_segments(topics, cache));
     if (auto step = deleter_.next(cache, options_.broker_id, now.wall_ms)) {
         in_flight_ = Activity::deletion;
-        sweep_at_ = std::min(sweep_at_, now.instant + options_.late_upload_delay);
+        sweeps_.request(now.instant + options_.late_upload_delay);
         return step;
     }
     if (auto orphans = listed_segments(topics, cache); !orphans.empty()) {
         in_flight_ = Activity::orphan_removal;
         return RemoveSegments{std::move(orphans)};
     }
-    if (now.instant < sweep_at_) return std::nullopt;
+    if (!sweeps_.due(now.instant)) return std::nullopt;
     in_flight_ = Activity::sweep;
     return ListSegments();
 }
@@ -39,7 +39,7 @@ void DeletedTopicsTask::done(StepResult result, base::Instant now) {
     if (activity == Activity::deletion) deleter_.done(result.ok);
     if (deleter_.idle()) backoff_.record(result.ok, now, options_);
     if (activity != Activity::sweep || !result.ok) return;
-    sweep_at_ = now + options_.sweep_interval;
+    sweeps_.swept(now, options_);
     listed_ = std::move(result.listed);
 }
 

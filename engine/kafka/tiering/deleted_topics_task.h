@@ -36,7 +36,7 @@ private:
     Activity in_flight_ = Activity::none;
     Backoff backoff_;
     TopicIdPartition last_partition_; ///< Partitions take turns, so that one that fails blocks no other.
-    base::Instant sweep_at_ = base::Instant::min();
+    SweepSchedule sweeps_;
     std::vector<SegmentMetadata> listed_; ///< The part of the last listing that is not checked yet.
 };
 

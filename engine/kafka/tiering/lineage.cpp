@@ -49,11 +49,4 @@ std::vector<EpochEntry> Lineage::epochs_in(OffsetRange range) const {
     return entries;
 }
 
-Offset bootstrap_offset(const SegmentMetadata& segment, const Lineage& follower, Offset diverged_at,
-                        Offset leader_local_start) {
-    const OffsetRange shared = follower.valid_range(segment);
-    const bool cut = !shared.empty() && shared.end > diverged_at;
-    return cut ? leader_local_start : segment.end_offset + 1;
-}
-
 } // namespace tiering

@@ -32,11 +32,4 @@ struct Lineage {
     std::vector<EpochEntry> epochs_in(OffsetRange range) const;
 };
 
-/// Where a follower restarts its log with `segment`, the result of RemoteLog::bootstrap_segment(). The leader
-/// lacks the follower's records from `diverged_at` on. Normally the result follows the segment. If those
-/// records show that an unclean election has cut the segment short, it is `leader_local_start`: the segment's
-/// leader epochs are valid below that offset, but its producer snapshot is not.
-base::Offset bootstrap_offset(const SegmentMetadata& segment, const Lineage& follower,
-                              base::Offset diverged_at, base::Offset leader_local_start);
-
 } // namespace tiering

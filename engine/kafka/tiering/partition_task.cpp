@@ -38,7 +38,7 @@ std::optional<Step> PartitionTask::next(const LeaderState& state, const Metadata
     if (copy_backoff_.ready(now.instant) && (copier_.current() || !cache.full()))
         if (auto step = copier_.next(state, view, now.wall_ms))
             return begin(Activity::copy, std::move(*step));
-    if (now.instant >= sweep_at_ && sweep_backoff_.ready(now.instant))
+    if (sweeps_.due(now.instant) && sweep_backoff_.ready(now.instant))
         return begin(Activity::sweep, ListSegments{partition_});
     return std::nullopt;
 }
@@ -66,7 +66,7 @@ void PartitionTask::done(StepResult result, base::Instant now) {
     case Activity::sweep:
         sweep_backoff_.record(result.ok, now, options_);
         if (!result.ok) break;
-        sweep_at_ = now + options_.sweep_interval;
+        sweeps_.swept(now, options_);
         listed_ = std::move(result.listed);
         duplicates_ = 0;
     }
@@ -84,7 +84,7 @@ std::optional<Step> PartitionTask::next_deletion(const LeaderState& state, const
     std::vector<SegmentPtr> segments = obsolete_segments(state, log);
     for (const SegmentPtr& segment : segments)
         if (segment->state == SegmentState::copy_started)
-            sweep_at_ = std::min(sweep_at_, now.instant + options_.late_upload_delay);
+            sweeps_.request(now.instant + options_.late_upload_delay);
     // A gap means that metadata or leader epochs were lost. What looks like an orphan may be the missing
     // data.
     if (view.gap(state.local_log_start()) || !cache.complete())

@@ -46,7 +46,7 @@ private:
     SegmentDeleter deleter_;
     Activity in_flight_ = Activity::none;
     Backoff advance_backoff_, deletion_backoff_, copy_backoff_, sweep_backoff_;
-    base::Instant sweep_at_ = base::Instant::min();
+    SweepSchedule sweeps_;
     std::vector<SegmentMetadata> listed_; ///< The part of the last listing that is not checked yet.
     std::size_t duplicates_ = 0; ///< The finished segments outside the view that were found to be valid.
 };

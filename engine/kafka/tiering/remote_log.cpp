@@ -127,11 +127,6 @@ SegmentPtr RemoteLog::find(base::LeaderEpoch epoch, Offset offset) const {
     return latest;
 }
 
-SegmentPtr RemoteLog::bootstrap_segment(base::LeaderEpoch previous_epoch, Offset leader_local_start) const {
-    // If the end of the segment belongs to another lineage, the follower's first fetch reveals that.
-    return leader_local_start.value > 0 ? find(previous_epoch, leader_local_start - 1) : nullptr;
-}
-
 bool RemoteLog::may_have_removed(std::uint64_t version, Offset offset) const {
     for (auto it = removals_.rbegin(); it != removals_.rend() && it->version > version; ++it)
         if (it->end_offset >= offset) return true;

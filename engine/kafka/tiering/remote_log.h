@@ -38,13 +38,10 @@ public:
 
     /// All finished segments before the returned one end below `offset`.
     Segments::const_iterator search_start(base::Offset offset) const;
-    /// Returns the latest finished segment that holds `offset` in `epoch`, or null. Readers use RemoteView
-    /// instead, because the rest of the segment may belong to another lineage.
+    /// Returns the latest finished segment that holds `offset` in `epoch`, or null. A follower bootstraps
+    /// from the one that holds the offset before its leader's local log start offset. Records after `offset`
+    /// may belong to another lineage.
     SegmentPtr find(base::LeaderEpoch epoch, base::Offset offset) const;
-    /// Returns the segment whose leader epochs and producer snapshot a follower restores before it fetches
-    /// from the segment's end, or null if it must try again later. `previous_epoch` is the leader's epoch of
-    /// the offset before its local log start offset.
-    SegmentPtr bootstrap_segment(base::LeaderEpoch previous_epoch, base::Offset leader_local_start) const;
 
     /// The epoch of the latest leader that has started a copy.
     base::LeaderEpoch latest_leader_epoch() const { return latest_leader_epoch_; }

@@ -1,7 +1,5 @@
 #include "kafka/tiering/remote_view.h"
 
-#include "base/planted.h"
-
 #include <algorithm>
 
 namespace tiering {
@@ -97,7 +95,7 @@ Offset RemoteView::first_missing(Offset start) const {
 }
 
 Offset RemoteView::deletable_below() const {
-    return RIPARIUM_PLANTED(remote_gaps_ignored) ? end() : first_missing(log_start_);
+    return first_missing(log_start_);
 }
 
 std::optional<OffsetRange> RemoteView::gap(Offset local_log_start) const {
