@@ -28,6 +28,17 @@ endfunction()
 riparium_simulation(raft 250)
 riparium_simulation(cluster 250)
 riparium_simulation(shares 75)
+riparium_simulation(tiered 50)
+
+# The seeds must reach the situations that tiered storage has to survive.
+set(situations "unclean elections" "crashes during a copy" "power cuts during a copy" "store failures" "overlapping copies"
+               "follower bootstraps" "bootstraps inside a segment" "reads of cut segments" "turns of deposed leaders"
+               "aborts of finished copies" "copies that finished after their abort" "objects without metadata removed"
+               "segments of abandoned lineages" "segments of deleted topics" "segments deleted by disabling"
+               "log starts moved by size" "log starts moved by time" "stale log starts corrected")
+list(TRANSFORM situations PREPEND "--require;")
+add_test(NAME sim/tiered_coverage COMMAND riparium_sim --model tiered --seed 1000 --seeds 1000 ${situations})
+set_tests_properties(sim/tiered_coverage PROPERTIES LABELS slow TIMEOUT 1200)
 
 # The simulation must find every planted bug, which shows that its faults are harsh enough. README.md lists the bugs.
 # These tests check the simulator and not the product, so they are labelled slow.
@@ -48,3 +59,6 @@ riparium_planted(cluster only_leader_counts never_truncates late_answers_count e
                  old_parts_given former_members_commit aborted_offsets_count commits_answered_early
                  given_before_given_up)
 riparium_planted(shares acknowledged_before_stored gaps_are_done)
+riparium_planted(tiered copies_uncommitted failed_upload_finishes aborted_copy_finishes abort_deletes_finished
+                 deletion_not_read_back interrupted_copies_kept deposed_leader_deletes lineage_ignored
+                 both_tiers_counted stale_log_start_kept unknown_topic_is_deleted)

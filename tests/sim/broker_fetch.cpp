@@ -73,7 +73,7 @@ void BrokerHost::apply_fetched(const PartitionFetch& fetch, const PartitionData&
     if (step.what == Do::nothing) return;
     if (step.what == Do::restart_from_remote) {
         partition.follower->failed(world_.now());
-        return tiered_->bootstrap(fetch.key, step.at);
+        return tiered_->bootstrap(fetch.key);
     }
     if (full_ && step.what == Do::append && !answer.records.empty())
         return partition.follower->failed(world_.now());

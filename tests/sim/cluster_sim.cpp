@@ -198,7 +198,7 @@ private:
         world_.count("crashes of all brokers");
         world_.trace(fmt::format("{:>6} all brokers crash", time()));
         for (const auto& [host, broker] : cluster_.brokers) {
-            if (broker->up()) broker->die(Loss::process);
+            if (broker->up()) broker->die(checks_.unclean() ? Loss::power : Loss::process);
             world_.after(world_.between(ms(1), ms(400)), [stopped = broker.get()] {
                 if (!stopped->up()) stopped->start();
             });

@@ -196,7 +196,7 @@ void TieredBroker::perform(const Key& key, const tiering::Step& step, std::funct
 
 // ---- Follower bootstrap
 
-void TieredBroker::bootstrap(const Key& key, Offset diverged_at) {
+void TieredBroker::bootstrap(const Key& key) {
     const replica::Follower& follower = *broker_.partitions_.at(key).follower;
     const LeaderEpoch epoch = follower.epoch();
     const Offset log_end = broker_.disk_.at(key).log_end();
@@ -215,21 +215,21 @@ void TieredBroker::bootstrap(const Key& key, Offset diverged_at) {
         if (code != kafka::ErrorCode::none || !caught_up_ || found == broker_.partitions_.end()) return;
         const auto& current = found->second.follower;
         if (current && current->epoch() == epoch && broker_.disk_.at(key).log_end() == log_end)
-            restart(key, diverged_at, *start);
+            restart(key, *start);
     });
 }
 
-void TieredBroker::restart(const Key& key, Offset diverged_at, const LeaderStart& leader) {
+void TieredBroker::restart(const Key& key, const LeaderStart& leader) {
     DataLog& log = broker_.disk_.at(key);
     if (leader.local_start == leader.log_start) {
         log.restart(leader.history, {}, leader.log_start);
     } else {
         const tiering::RemoteLog& remote_log = cache_.log(refreshed(key).partition);
-        const auto segment = remote_log.bootstrap_segment(leader.previous_epoch, leader.local_start);
+        const auto segment = remote_log.find(leader.previous_epoch, leader.local_start - 1);
         const StoredSegment* stored = segment ? remote_.download(segment->id) : nullptr;
         if (!stored) return;
-        const Offset at = bootstrap_offset(*segment, lineage_of(log), diverged_at, leader.local_start);
-        world_.count(at > segment->end_offset ? "follower bootstraps" : "bootstraps from cut segments");
+        const Offset at = leader.local_start;
+        world_.count(at > segment->end_offset ? "follower bootstraps" : "bootstraps inside a segment");
         log.restart(records_below(stored->records, at), stored->epochs,
                     std::min(at, std::max(leader.log_start, stored->epochs.front().start)));
     }

@@ -18,7 +18,7 @@ public:
 
     void tick();
     /// Tries to carry out FollowerStep::Do::restart_from_remote.
-    void bootstrap(const Key& key, base::Offset diverged_at);
+    void bootstrap(const Key& key);
     /// Serves DeleteRecords. REQUIRES: this broker leads, and the offset is committed.
     void delete_records(const Key& key, base::Offset below);
     /// Reads one record from the remote tier and checks it. Returns false if it is not available.
@@ -50,7 +50,7 @@ private:
     void run_deleted_topics();
     void perform(const Key& key, const tiering::Step& step, std::function<void(tiering::StepResult)> done);
     void advance_log_start(const Key& key, base::Offset to);
-    void restart(const Key& key, base::Offset diverged_at, const LeaderStart& leader);
+    void restart(const Key& key, const LeaderStart& leader);
 
     Cluster& cluster_;
     World& world_;

@@ -53,6 +53,7 @@ void TieredTopics::inject_faults(Instant until) {
         return;
     }
     if (world_.percent(8)) impair_remote_tier();
+    if (isolates_ && world_.percent(5)) isolate_broker();
     for (const auto& [host, controller] : cluster_.controllers) {
         if (!controller->active() || world_.frozen(host)) continue;
         if (world_.percent(5))
@@ -73,6 +74,19 @@ void TieredTopics::impair_remote_tier() {
     if (world_.percent(25)) faults.max_write_delay = world_.between(ms(50), ms(600));
     if (world_.percent(30)) faults.max_read_delay = world_.between(ms(100), ms(1500));
     remote_.faults = faults;
+}
+
+/// The broker keeps its access to the remote tier, as a deposed leader or as a replica with a short log.
+void TieredTopics::isolate_broker() {
+    const HostId isolated = 1 + world_.pick(static_cast<int>(cluster_.brokers.size()));
+    const Duration length = world_.between(ms(700), ms(3000));
+    world_.trace(fmt::format("{:>6} {} is isolated for {} ms", remote_.wall_ms(), isolated, length / ms(1)));
+    const auto cut = [&](HostId other) {
+        cluster_.network.cut(isolated, other);
+        world_.after(length, [this, isolated, other] { cluster_.network.heal(isolated, other); });
+    };
+    for (const auto& [host, controller] : cluster_.controllers) cut(host);
+    for (const auto& [host, broker] : cluster_.brokers) cut(host);
 }
 
 void TieredTopics::reconfigure(ControllerHost& controller) {

@@ -18,6 +18,7 @@ public:
 private:
     metadata::ClusterImage::Configs random_configs(bool may_disable);
     void impair_remote_tier();
+    void isolate_broker();
     void reconfigure(ControllerHost& controller);
     void create_or_delete_topic(ControllerHost& controller);
     void use_leaders(BrokerHost& broker);
@@ -28,6 +29,7 @@ private:
     // What this seed does.
     bool expires_ = world_.percent(60);
     bool disables_ = world_.percent(35);
+    bool isolates_ = world_.percent(50);
     bool deletes_topics_ = world_.percent(35);
 };
 

@@ -78,11 +78,12 @@ void TieringChecks::decided(const Key& key, const DataLog& log, const tiering::L
 void TieringChecks::check_log_start(const Key& key, const DataLog& log, const tiering::LeaderState& state,
                                     Offset start) {
     const tiering::TopicPolicy& policy = state.policy;
+    // A new leader's high watermark lags, but what its predecessor has copied is committed.
+    const Offset committed = copied_until(key, log, {state.high_watermark, log.log_end()});
     const Record& newest = log.records().at(static_cast<std::size_t>(start.value - 1));
     if (!policy.enabled && start <= log.local_log_start())
         world_.count("log starts moved by disabling");
-    else if (policy.retention_bytes >= 0 &&
-             (state.high_watermark - start) * record_bytes >= policy.retention_bytes)
+    else if (policy.retention_bytes >= 0 && (committed - start) * record_bytes >= policy.retention_bytes)
         world_.count("log starts moved by size");
     else if (policy.retention_ms >= 0 &&
              cluster_.remote->wall_ms() - newest.timestamp_ms >= policy.retention_ms)
