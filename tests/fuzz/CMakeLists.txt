@@ -2,9 +2,9 @@
 # each is also a libFuzzer program. For coverage feedback from the engine itself, configure with
 #   -DCMAKE_CXX_COMPILER=clang++ -DRIPARIUM_SANITIZE=fuzzer-no-link,address
 add_library(riparium_fuzz STATIC decoder_fuzz.cpp decoder_fuzz.h formats_fuzz.cpp formats_fuzz.h login_fuzz.cpp
-            login_fuzz.h schema_fuzz.cpp schema_fuzz.h secrets_fuzz.cpp secrets_fuzz.h)
+            login_fuzz.h schema_fuzz.cpp schema_fuzz.h secrets_fuzz.cpp secrets_fuzz.h tiering_fuzz.cpp tiering_fuzz.h)
 target_include_directories(riparium_fuzz PUBLIC "${CMAKE_SOURCE_DIR}/tests")
-target_link_libraries(riparium_fuzz PUBLIC riparium_wire riparium_serde riparium_security)
+target_link_libraries(riparium_fuzz PUBLIC riparium_wire riparium_serde riparium_security riparium_tiering)
 
 # The pure sources of the gateway are compiled here: linking the gateway would build the whole engine with clang.
 add_library(riparium_aws_fuzz STATIC aws_fuzz.cpp aws_fuzz.h "${CMAKE_SOURCE_DIR}/engine/aws/gateway/encodings.cpp"
@@ -35,6 +35,7 @@ if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
     riparium_fuzzer(schema_fuzz use_any_schema)
     riparium_fuzzer(login_fuzz log_in_with_anything)
     riparium_fuzzer(secrets_fuzz read_secrets_in_anything)
+    riparium_fuzzer(tiering_fuzz replay_remote_log_metadata)
     riparium_fuzzer(request_fuzz read_aws_request riparium_aws_fuzz)
     riparium_fuzzer(policy_fuzz read_policy riparium_aws_fuzz)
     riparium_fuzzer(import_fuzz import_template riparium_aws_fuzz)

@@ -8,6 +8,7 @@
 #include "fuzz/login_fuzz.h"
 #include "fuzz/schema_fuzz.h"
 #include "fuzz/secrets_fuzz.h"
+#include "fuzz/tiering_fuzz.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     fuzz::RIPARIUM_FUZZ(data, size);

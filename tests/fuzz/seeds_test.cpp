@@ -3,6 +3,7 @@
 #include "base/rng.h"
 #include "fuzz/aws_fuzz.h"
 #include "fuzz/schema_fuzz.h"
+#include "fuzz/tiering_fuzz.h"
 #include "support/test_program.h"
 
 #include <QDir>
@@ -36,6 +37,9 @@ private slots:
     void mutated_policies_keep_the_invariants() { mutate_seeds("policy_fuzz", fuzz::read_policy); }
     void mutated_templates_keep_the_invariants() { mutate_seeds("import_fuzz", fuzz::import_template); }
     void mutated_schemas_keep_the_invariants() { mutate_seeds("schema_fuzz", fuzz::use_any_schema, 300); }
+    void mutated_remote_log_metadata_keeps_the_invariants() {
+        mutate_seeds("tiering_fuzz", fuzz::replay_remote_log_metadata);
+    }
 };
 
 RIPARIUM_TEST(SeedsFuzzTest)
