@@ -32,6 +32,8 @@ const tiering::RemoteLog& TieredPartition::remote_log() const {
 }
 
 void TieredPartition::on_changed() {
+    const bool enabled = partition_.config().remote_storage_enable;
+    if (std::exchange(was_enabled_, enabled) != enabled && synced_epoch_) synced_epoch_ = base::no_epoch;
     active_at_ = context_.broker.loop().turn_time();
     if (!task_ || (partition_.leads() && task_->epoch() == partition_.leader_epoch())) return;
     runner_.reset();
@@ -105,7 +107,9 @@ bool TieredPartition::is_idle() {
 
 void TieredPartition::tick() {
     if (is_idle()) return;
-    if (syncs_in_flight_ == 0 && (!synced() || (!partition_.leads() && awaits_copy()))) sync({});
+    // A follower must see the deletions after disabling, or it would rely on those copies once re-enabled.
+    const bool expects_records = awaits_copy() || !partition_.config().remote_storage_enable;
+    if (syncs_in_flight_ == 0 && (!synced() || (!partition_.leads() && expects_records))) sync({});
     advance();
 }
 

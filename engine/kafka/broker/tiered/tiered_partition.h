@@ -48,6 +48,7 @@ private:
     std::optional<StepRunner> runner_; ///< Set together with `task_`.
 
     std::optional<base::LeaderEpoch> synced_epoch_; ///< The epoch in which the last successful sync began.
+    bool was_enabled_ = true;                       ///< A change of remote.storage.enable needs a new sync.
     std::int32_t syncs_in_flight_ = 0;
     std::string sync_error_;
 
