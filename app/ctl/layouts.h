@@ -24,6 +24,18 @@ inline constexpr Option connect_option{"--connect", "",
 inline constexpr Option sql_option{"--sql", "",
                                    "Run a streaming SQL server, with its REST API on port 8088; install it "
                                    "first with `components install sql`"};
+inline constexpr Option tiered_storage_option{"--tiered-storage", "",
+                                              "Enable tiered storage, which cannot be undone"};
+inline constexpr Option remote_store_option{
+    "--remote-store", "DIR",
+    "Keep remote segments in DIR or in s3://BUCKET/PREFIX (default: inside the data folder)"};
+inline constexpr Option s3_endpoint_option{"--s3-endpoint", "URL",
+                                           "Use this S3 server for the remote store (default: Amazon S3)"};
+inline constexpr Option s3_region_option{"--s3-region", "REGION", "Region of the remote store's bucket"};
+inline constexpr Option s3_profile_option{
+    "--s3-profile", "PROFILE", "AWS profile for the remote store (default: the default credential chain)"};
+inline constexpr Option enforce_volume_size_option{"--enforce-volume-size", "",
+                                                   "Refuse writes while a broker's volume is full"};
 inline constexpr Option threads_option{
     "--threads", "N", "Number of event loop threads for the nodes (default: based on the number of cores)"};
 
@@ -32,6 +44,9 @@ struct ServeOptions {
     int loops = 0;
     base::log::Level level = base::log::Level::info;
 };
+
+/// Reads --remote-store and the S3 options, without validation. Returns nullopt if none is given.
+std::optional<api::RemoteStoreConfig> remote_store_options(const Invocation& call);
 
 /// Parses --threads and --log-level, and applies --timings and --config to the layout.
 base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::ClusterLayout layout,

@@ -1,6 +1,7 @@
-// ripariumctl az, link, disk, power-loss, losses and heal.
+// ripariumctl az, link, disk, remote-store, power-loss, losses and heal.
 
 #include "api/commands/fault_commands.h"
+#include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -66,6 +67,18 @@ int disk_set(const Invocation& call) {
         command, fmt::format("The disk of {} {} is now {}.", is_broker ? "broker" : "controller", id, state));
 }
 
+int remote_store_set(const Invocation& call) {
+    const std::string_view state = split_words(call.command_name)[1];
+    ValueReader values(call);
+    api::SetRemoteStore command;
+    command.state = state == "slow" ? api::RemoteStoreState::slow
+                    : state == "ok" ? api::RemoteStoreState::ok
+                                    : api::RemoteStoreState::unavailable;
+    command.delay_ms = values.duration_ms("--delay", 1, max_injected_delay_ms, command.delay_ms);
+    if (!values.ok()) return exit_usage;
+    return BlockingSession(call).execute(command, fmt::format("The remote store is now {}.", state));
+}
+
 int power_loss(const Invocation& call) {
     const api::LosePower command{call.arguments.empty() ? "" : call.arguments[0]};
     const std::string where = command.az.empty() ? "all AZs" : "AZ " + command.az;
@@ -107,6 +120,9 @@ Commands fault_commands() {
         {section::nodes, "disk slow|full|ok", "ID", "Make a broker's disk slow, full or healthy", Target::local_cluster, disk_set,
          {{"--delay", "TIME", "Delay of each write to a slow disk, e.g. 100ms"}},
          "  ripariumctl disk slow 1 --delay 200ms"},
+        {section::nodes, "remote-store slow|unavailable|ok", "", "Make the remote store slow, unavailable or healthy", Target::local_cluster, remote_store_set,
+         {{"--delay", "TIME", "Delay of each operation of a slow store (default: 1s)"}},
+         "The cluster must have tiered storage.\n  ripariumctl remote-store slow --delay 500ms"},
         {section::nodes, "power-loss", "[AZ]", "Simulate a power loss in one AZ, or in all", Target::local_cluster, power_loss, {yes_option},
          "The nodes die and lose unsynced data, which is the last 100 ms of records. Acknowledged records are lost too if all their replicas lose power.\n  ripariumctl power-loss b"},
         {section::nodes, "losses dismiss", "", "Clear the record loss warnings from status", Target::local_cluster, losses_dismiss, {},

@@ -6,10 +6,12 @@
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/listeners.h"
+#include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/topic_spec.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/address_registry.h"
 #include "session/local/topology/document.h"
 
@@ -68,6 +70,18 @@ base::Result<> check_reach(const std::string& document, api::ListenerReach reach
                     document));
 }
 
+/// Fails unless the user has approved the layout's reach and remote store, or has chosen them with options.
+base::Result<> check_declared_layout(const Invocation& call, const std::string& document,
+                                     const api::ClusterLayout& layout) {
+    if (!call.has("--reach"))
+        if (auto approved = check_reach(document, layout.listeners.reach); !approved) return approved;
+    if (!layout.tiered_storage || layout.tiered_storage->location.empty() || call.has("--remote-store"))
+        return {};
+    const fs::path data_dir = local::default_data_dir(document);
+    if (auto safe = local::check_symlinks(data_dir); !safe) return safe;
+    return local::check_remote_store_approved(data_dir, *layout.tiered_storage);
+}
+
 /// Fails unless the user has approved the document's connectors, or has passed --connect.
 base::Result<> enable_declared_connectors(const Invocation& call, const api::ClusterResources& resources,
                                           api::ClusterLayout& layout) {
@@ -102,8 +116,8 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
             std::cerr << "Note: The cluster file reads a password from $" << user.password_env << ".\n";
     if (const auto fits = local::check_local_resources(declared->resources, *layout); !fits)
         return fits.error();
-    if (document && !call.has("--reach"))
-        if (const auto approved = check_reach(*document, layout->listeners.reach); !approved)
+    if (document)
+        if (const auto approved = check_declared_layout(call, *document, *layout); !approved)
             return approved.error();
     layout->schema_registry |= declared->resources.schemas && !declared->resources.schemas->empty();
     if (declared->resources.sql && !declared->resources.sql->empty())
@@ -353,6 +367,7 @@ Commands run_commands() {
           {"--file", "FILE", "Create the layout, topics, seeds, users, ACLs and quotas of a cluster file"},
           {"--topic", "NAME:PARTITIONS", "Create a topic at startup, e.g. orders:6, or orders:6:3 with a replication factor", true},
           schema_registry_option, connect_option, sql_option, listeners_option, inter_broker_option, reach_option, broker_config_option, timings_option, threads_option,
+          tiered_storage_option, remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, enforce_volume_size_option,
           {"--log-level", log_levels, "Log level for standard error (default: error)"}},
          "COMMAND receives the broker addresses in KAFKA_BOOTSTRAP_SERVERS and the data folder in RIPARIUM_DATA_DIR. ripariumctl reads both variables. With --schema-registry, SCHEMA_REGISTRY_URL is set too; with --connect, KAFKA_CONNECT_URL; and with --sql, KSQL_URL. `run` exits with COMMAND's exit code, with 128 plus the signal number if COMMAND was killed, or with 127 if it was not found. The cluster is deleted afterwards. Any number of runs can proceed in parallel.\nWith --listeners, RIPARIUM_CLIENTS names a folder of client configurations, such as scram/client.properties or mtls/kcat.conf, for the user app and the certificate CN=app.\nWithout COMMAND, `run` prints the addresses as one line of JSON and keeps the cluster until standard input closes. Use this to give each test a cluster that cannot outlive it.\n  ripariumctl run --topic orders:6 -- pytest\n  ripariumctl run -- sh -c 'ripariumctl az cut b && ./test-failover'"},
     };
@@ -361,6 +376,8 @@ Commands run_commands() {
 
 void remove_temporary_cluster(const fs::path& folder) {
     std::error_code error;
+    if (const auto deleted = local::delete_remote_segments_of(folder); !deleted)
+        std::cerr << "Warning: " << printable(deleted.error().detail) << '\n';
     local::ApprovalStore().revoke_all(folder);
     fs::remove_all(folder, error);
     // Drop the reservations of deleted folders.

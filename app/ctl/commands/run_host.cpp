@@ -81,6 +81,8 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         if (const auto reach = plan.serve_options.layout.listeners.reach;
             reach != api::ListenerReach::machine)
             local::ApprovalStore().grant(local::reach_approval(plan.folder, reach)); // Checked by `run`.
+        if (const auto& store = plan.serve_options.layout.tiered_storage; store && !store->location.empty())
+            local::ApprovalStore().grant(local::remote_store_approval(plan.folder, *store)); // Likewise.
         ClusterRunner runner(plan.serve_options.layout, options);
         runner.start(false);
         code = run_until_peer_closes(runner, plan, socket);

@@ -1,5 +1,6 @@
 // ripariumctl serve: runs a cluster in the foreground.
 
+#include "api/analysis/remote_store.h"
 #include "app/crash_handler.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
@@ -46,11 +47,20 @@ struct Arguments {
 void approve_serve_options(const Invocation& call, api::ListenerReach reach,
                            const std::filesystem::path& data_dir) {
     const bool opens_ports = call.has("--reach") && reach != api::ListenerReach::machine;
-    if (data_dir.empty() || !(opens_ports || call.has("--connect"))) return;
+    const auto store = remote_store_options(call);
+    if (data_dir.empty() || !(opens_ports || store || call.has("--connect"))) return;
     // An unapproved symbolic link would pass the approvals to another folder. The start reports the link.
     if (!local::check_symlinks(data_dir)) return;
     if (opens_ports) local::ApprovalStore().grant(local::reach_approval(data_dir, reach));
+    if (store) local::ApprovalStore().grant(local::remote_store_approval(data_dir, *store));
     if (call.has("--connect")) local::ApprovalStore().grant(local::connectors_approval(data_dir));
+}
+
+void apply_storage_options(const Invocation& call, api::ClusterLayout& layout) {
+    layout.enforce_volume_size |= call.has("--enforce-volume-size");
+    if (const auto store = remote_store_options(call)) layout.tiered_storage = store;
+    if (call.has("--tiered-storage") && !layout.tiered_storage) layout.tiered_storage.emplace();
+    api::follow_remote_storage_switch(layout);
 }
 
 /// Returns the arguments, or the exit code after printing the error.
@@ -158,11 +168,23 @@ Commands serve_commands() {
           {"--metrics", "", "Open Prometheus ports 11001 and 11002 on every broker for this run; `metrics open` makes it permanent"},
           {"--new-addresses", "", "Move the cluster to new addresses permanently; use it if another program has taken one"},
           schema_registry_option, connect_option, sql_option, listeners_option, inter_broker_option, reach_option, master_key_option, broker_config_option, timings_option, threads_option,
+          tiered_storage_option, remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, enforce_volume_size_option,
           {"--log-level", log_levels, "Log level for standard error (default: info)"}},
          "FILE is a cluster file in JSON or YAML. Its topics, seeds, users, ACLs and quotas are created before the cluster is ready. Without --data-dir, the data is stored next to that file, and a preset uses a temporary folder that is deleted on exit. One line of JSON is printed when the cluster is ready. SIGTERM or SIGINT stops it cleanly.\n  ripariumctl serve --preset ha --data-dir shop.data"},
     };
 }
 // clang-format on
+
+std::optional<api::RemoteStoreConfig> remote_store_options(const Invocation& call) {
+    api::RemoteStoreConfig store{
+        call.value("--remote-store").value_or(""), call.value("--s3-endpoint").value_or(""),
+        call.value("--s3-region").value_or(""), call.value("--s3-profile").value_or("")};
+    if (store == api::RemoteStoreConfig() && !call.has("--remote-store")) return std::nullopt;
+    if (std::error_code error; !store.location.empty() && store.location.find("://") == std::string::npos)
+        store.location =
+            (std::filesystem::absolute(store.location, error) / "").lexically_normal().parent_path();
+    return store;
+}
 
 base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::ClusterLayout layout,
                                                base::log::Level level) {
@@ -192,6 +214,7 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
                 fmt::format("--config must be a broker config, e.g. num.partitions=6, not {}.", setting));
         serve_options.layout.broker_config[setting.substr(0, equals)] = setting.substr(equals + 1);
     }
+    apply_storage_options(call, serve_options.layout);
     // Validate the layout as a document, because it may be saved as one.
     if (const auto sound = local::parse_document(local::print_document(serve_options.layout)); !sound)
         return sound.error();

@@ -229,6 +229,38 @@ void add_matching_partitions(const RowStore& rows, ProblemKind kind, PartitionPr
     if (result.partitions.count > 0) problems.push_back(std::move(result));
 }
 
+/// Lists the partitions that report `error`, with the first one's message.
+Problem remote_error_problem(const RowStore& rows, ProblemKind kind, Severity severity,
+                             std::string RemoteLogState::*error) {
+    Problem result{.kind = kind, .severity = severity};
+    for (const auto& [key, row] : rows.partitions) {
+        if (!row.remote || ((*row.remote).*error).empty()) continue;
+        if (result.partitions.count++ == 0) result.detail = (*row.remote).*error;
+        if (result.partitions.named.size() < PartitionSet::max_named) result.partitions.named.push_back(key);
+    }
+    return result;
+}
+
+void add_remote_store_problems(const RowStore& rows, std::vector<Problem>& problems) {
+    Problem failing = remote_error_problem(rows, ProblemKind::remote_store_failing, Severity::warning,
+                                           &RemoteLogState::store_error);
+    for (const auto& [key, fault] : rows.faults) {
+        if (fault.kind == FaultKind::remote_store_slow)
+            problems.push_back({.kind = ProblemKind::remote_store_slow,
+                                .severity = Severity::info,
+                                .since_ms = fault.since_ms,
+                                .fault = key,
+                                .total = fault.disk_delay_ms});
+        if (fault.kind != FaultKind::remote_store_unavailable) continue;
+        failing.fault = key;
+        failing.since_ms = fault.since_ms;
+    }
+    if (failing.fault || failing.partitions.count > 0) problems.push_back(std::move(failing));
+    Problem damaged = remote_error_problem(rows, ProblemKind::remote_segment_damaged, Severity::bad,
+                                           &RemoteLogState::segment_error);
+    if (damaged.partitions.count > 0) problems.push_back(std::move(damaged));
+}
+
 void add_certificates(const SecurityRow& security, std::vector<Problem>& problems) {
     for (const CertificateIssue& issue : security.certificate_issues) {
         Problem result{.kind = ProblemKind::certificate_expires, .severity = Severity::info};
@@ -279,6 +311,7 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     add_nodes(rows, problems);
     add_quorum_problems(rows, problems);
     add_partitions(rows, problems);
+    add_remote_store_problems(rows, problems);
     add_losses(rows, ProblemKind::records_lost, Severity::warning, &RecordLoss::committed, problems);
     add_losses(rows, ProblemKind::records_cut, Severity::info, &RecordLoss::uncommitted, problems);
     add_matching_partitions(rows, ProblemKind::coordinator_damaged, &PartitionRow::damaged, problems);

@@ -1,5 +1,7 @@
 #include "api/rows/layout.h"
 
+#include "api/analysis/remote_store.h"
+
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
@@ -39,6 +41,32 @@ std::string name_problem(std::string_view subject, std::string_view name) {
     const auto next = std::find_if(bad + 1, name.end(), [](char c) { return (c & 0xC0) != 0x80; });
     const std::string letter = *bad == ' ' ? "a space" : fmt::format("“{}”", std::string_view(bad, next));
     return fmt::format("{} name has letters, digits, “-” and “_”, not {}.", subject, letter);
+}
+
+void add_az_problems(const ClusterLayout& layout, std::vector<LayoutProblem>& found) {
+    std::set<std::string> az_names;
+    std::set<std::int32_t> ids;
+    for (std::size_t a = 0; a < layout.azs.size(); ++a) {
+        const AzLayout& az = layout.azs[a];
+        const std::string path = fmt::format("azs[{}]", a);
+        if (auto error = name_problem("An AZ", az.name); !error.empty())
+            found.push_back({path + ".name", std::move(error)});
+        if (!az_names.insert(az.name).second)
+            found.push_back({path + ".name", fmt::format("Two AZs are called \"{}\".", az.name)});
+        if (az.brokers.empty())
+            found.push_back(
+                {path + ".brokers", fmt::format("AZ {} has no broker: add one or remove the AZ.", az.name)});
+        for (std::size_t b = 0; b < az.brokers.size(); ++b) {
+            const BrokerLayout& broker = az.brokers[b];
+            const std::string at = fmt::format("{}.brokers[{}]", path, b);
+            if (broker.id < 1 || broker.id > max_broker_id)
+                found.push_back({at + ".id", fmt::format("A broker id is 1 to {}.", max_broker_id)});
+            else if (!ids.insert(broker.id).second)
+                found.push_back({at + ".id", fmt::format("Two brokers have the id {}.", broker.id)});
+            if (broker.storage_bytes < min_storage || broker.storage_bytes > max_storage)
+                found.push_back({at + ".storage_gib", "Storage must be 1 to 16384 GiB per broker."});
+        }
+    }
 }
 
 } // namespace
@@ -100,29 +128,8 @@ std::vector<LayoutProblem> problems_of(const ClusterLayout& layout) {
         found.push_back({"addresses", "The address range must be between 127.1.0.0/16 and 127.254.0.0/16."});
     if (layout.broker_count() > max_brokers)
         found.push_back({"azs", fmt::format("A cluster has at most {} brokers.", max_brokers)});
-    std::set<std::string> az_names;
-    std::set<std::int32_t> ids;
-    for (std::size_t a = 0; a < layout.azs.size(); ++a) {
-        const AzLayout& az = layout.azs[a];
-        const std::string path = fmt::format("azs[{}]", a);
-        if (auto error = name_problem("An AZ", az.name); !error.empty())
-            found.push_back({path + ".name", std::move(error)});
-        if (!az_names.insert(az.name).second)
-            found.push_back({path + ".name", fmt::format("Two AZs are called \"{}\".", az.name)});
-        if (az.brokers.empty())
-            found.push_back(
-                {path + ".brokers", fmt::format("AZ {} has no broker: add one or remove the AZ.", az.name)});
-        for (std::size_t b = 0; b < az.brokers.size(); ++b) {
-            const BrokerLayout& broker = az.brokers[b];
-            const std::string at = fmt::format("{}.brokers[{}]", path, b);
-            if (broker.id < 1 || broker.id > max_broker_id)
-                found.push_back({at + ".id", fmt::format("A broker id is 1 to {}.", max_broker_id)});
-            else if (!ids.insert(broker.id).second)
-                found.push_back({at + ".id", fmt::format("Two brokers have the id {}.", broker.id)});
-            if (broker.storage_bytes < min_storage || broker.storage_bytes > max_storage)
-                found.push_back({at + ".storage_gib", "Storage must be 1 to 16384 GiB per broker."});
-        }
-    }
+    if (auto problem = tiered_storage_problem(layout)) found.push_back(std::move(*problem));
+    add_az_problems(layout, found);
     return found;
 }
 

@@ -18,6 +18,7 @@
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/secrets.h"
+#include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/document.h"
 
 #include <unistd.h>
@@ -258,6 +259,8 @@ void ClusterReconciler::delete_cluster() {
         session_.reset();
         runs_cluster_ = false;
         (void)disk.remove(document);
+        if (const auto deleted = local::delete_remote_segments_of(folder); !deleted)
+            base::log::warn("gateway", "{}", deleted.error().detail);
         local::ApprovalStore().revoke_all(folder);
         if (const auto removed = disk.exists(folder) ? storage::remove_tree(disk, folder) : base::Result<>();
             !removed)

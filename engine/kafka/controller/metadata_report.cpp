@@ -31,6 +31,9 @@ node::TopicReport describe(const metadata::ClusterImage& image, const metadata::
     report.retention_bytes = config.retention_bytes;
     report.segment_bytes = config.segment_bytes;
     report.segment_ms = config.segment_ms;
+    report.remote_storage = config.remote_storage_enable;
+    report.local_retention_ms = config.local_retention_ms;
+    report.local_retention_bytes = config.local_retention_bytes;
     report.min_insync_replicas = config.min_insync_replicas;
     report.configs_overridden =
         static_cast<std::int32_t>(image.configs_of(metadata::ConfigResourceType::topic, topic.name).size());

@@ -30,23 +30,42 @@ api::StoredBatch batch_at(const storage::BatchScanner& scanner) {
     return batch;
 }
 
-void read_indexes(storage::Disk& disk, const std::string& stem, api::LogFilesResponse& response) {
+} // namespace
+
+base::Result<> read_batches(const std::shared_ptr<storage::File>& file, std::int64_t from, std::int64_t size,
+                            api::LogFilesResponse& response) {
+    using Scanner = storage::BatchScanner;
+    constexpr std::int64_t max_read_bytes = 32 << 20;
+    for (Scanner scanner(file, static_cast<std::uint64_t>(from), static_cast<std::uint64_t>(size),
+                         Scanner::Read::batches);
+         ;) {
+        const auto step = scanner.next();
+        if (!step) return step.error();
+        const auto position = static_cast<std::int64_t>(scanner.position());
+        if (*step == Scanner::Step::torn) response.torn_at = position;
+        if (*step != Scanner::Step::batch) break;
+        if (response.batches.size() == api::ReadLogFiles::page || position - from > max_read_bytes) {
+            response.next_position = position;
+            break;
+        }
+        response.batches.push_back(batch_at(scanner));
+    }
+    return {};
+}
+
+void add_index_entries(base::Bytes offsets, base::Bytes times, api::LogFilesResponse& response) {
     const auto add = [&](std::vector<api::IndexEntry>& index, std::int32_t relative, std::int64_t value) {
         const std::int64_t offset = response.segment + relative;
         if (offset >= response.batches.front().base_offset && offset <= response.batches.back().last_offset)
             index.push_back({offset, value});
     };
-    if (const auto file = storage::read_file(disk, stem + ".index"))
-        for (std::size_t at = 0; at + 8 <= file->size(); at += 8)
-            add(response.offset_index, base::load_be<std::int32_t>(&(*file)[at]),
-                base::load_be<std::int32_t>(&(*file)[at + 4]));
-    if (const auto file = storage::read_file(disk, stem + ".timeindex"))
-        for (std::size_t at = 0; at + 12 <= file->size(); at += 12)
-            add(response.time_index, base::load_be<std::int32_t>(&(*file)[at + 8]),
-                base::load_be<std::int64_t>(&(*file)[at]));
+    for (std::size_t at = 0; at + 8 <= offsets.size(); at += 8)
+        add(response.offset_index, base::load_be<std::int32_t>(&offsets[at]),
+            base::load_be<std::int32_t>(&offsets[at + 4]));
+    for (std::size_t at = 0; at + 12 <= times.size(); at += 12)
+        add(response.time_index, base::load_be<std::int32_t>(&times[at + 8]),
+            base::load_be<std::int64_t>(&times[at]));
 }
-
-} // namespace
 
 base::Result<api::LogFilesResponse> read_log_files(storage::Disk& disk, const std::filesystem::path& folder,
                                                    const api::ReadLogFiles& request) {
@@ -68,26 +87,15 @@ base::Result<api::LogFilesResponse> read_log_files(storage::Disk& disk, const st
     const auto file = disk.open(stem + ".log", storage::OpenMode::read);
     if (!file) return file.error();
 
-    using Scanner = storage::BatchScanner;
-    constexpr std::int64_t max_read_bytes = 32 << 20;
     const std::int64_t from = segment.base_offset == request.segment
                                   ? std::clamp<std::int64_t>(request.position, 0, segment.size)
                                   : 0;
-    for (Scanner scanner(*file, static_cast<std::uint64_t>(from), static_cast<std::uint64_t>(segment.size),
-                         Scanner::Read::batches);
-         ;) {
-        const auto step = scanner.next();
-        if (!step) return step.error();
-        const auto position = static_cast<std::int64_t>(scanner.position());
-        if (*step == Scanner::Step::torn) response.torn_at = position;
-        if (*step != Scanner::Step::batch) break;
-        if (response.batches.size() == api::ReadLogFiles::page || position - from > max_read_bytes) {
-            response.next_position = position;
-            break;
-        }
-        response.batches.push_back(batch_at(scanner));
-    }
-    if (!response.batches.empty()) read_indexes(disk, stem, response);
+    if (const auto read = read_batches(*file, from, segment.size, response); !read) return read.error();
+    if (response.batches.empty()) return response;
+    const auto offsets = storage::read_file(disk, stem + ".index"),
+               times = storage::read_file(disk, stem + ".timeindex");
+    add_index_entries(offsets ? base::Bytes(*offsets) : base::Bytes(),
+                      times ? base::Bytes(*times) : base::Bytes(), response);
     return response;
 }
 

@@ -10,4 +10,10 @@ namespace monitoring {
 base::Result<api::LogFilesResponse> read_log_files(storage::Disk& disk, const std::filesystem::path& folder,
                                                    const api::ReadLogFiles& request);
 
+/// Adds one page of the batches of a segment of `size` bytes, starting at position `from`.
+base::Result<> read_batches(const std::shared_ptr<storage::File>& file, std::int64_t from, std::int64_t size,
+                            api::LogFilesResponse& response);
+/// Adds the entries of both index files that refer to the batches. REQUIRES: `response` has a batch.
+void add_index_entries(base::Bytes offsets, base::Bytes times, api::LogFilesResponse& response);
+
 } // namespace monitoring

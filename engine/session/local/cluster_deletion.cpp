@@ -1,6 +1,7 @@
 #include "session/local/cluster_deletion.h"
 
 #include "kafka/storage/disk/posix_disk.h"
+#include "kafka/storage/disk/private_files.h"
 #include "services/kafka_connect/workers/worker_config.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/control/control_socket.h"
@@ -10,6 +11,7 @@
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/tiered/remote_store_factory.h"
+#include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/kafka_export.h"
 #include "session/local/topology/node_list.h"
@@ -118,8 +120,18 @@ base::Result<> delete_known_files(const fs::path& folder, bool (*is_known)(std::
     return {};
 }
 
+/// An unreachable store must not prevent the deletion, so a file then tells the user what remains.
+base::Result<> delete_or_note_remote_segments(const fs::path& data_dir) {
+    const auto deleted = delete_remote_segments_of(data_dir);
+    if (deleted) return {};
+    return storage::write_private_file(data_dir / "remote-segments-not-deleted.txt",
+                                       deleted.error().detail + '\n');
+}
+
 /// Deletes the cluster's entries except `.lock`, and returns the sorted names of the others.
 base::Result<std::vector<std::string>> delete_entries(const fs::path& data_dir, bool is_cluster) {
+    if (is_cluster)
+        if (const auto done = delete_or_note_remote_segments(data_dir); !done) return done.error();
     std::vector<fs::path> own;
     std::vector<std::string> kept;
     std::error_code error;

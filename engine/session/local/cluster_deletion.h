@@ -12,6 +12,7 @@ namespace local {
 
 /// Deletes what Riparium has created in `data_dir`, the folder's approvals and then `document`, which may be
 /// empty. Symbolic links are removed and never followed. A folder is removed once it is empty.
+/// Remote segments are deleted too. If that fails, a file that names their location is left in `data_dir`.
 /// Returns the sorted names of the entries that remain in `data_dir` because they are not the cluster's.
 /// Fails without deleting anything if the folder is in use or is a symbolic link, or if `document` is not a
 /// cluster document. After any other error or a crash, the call can be repeated.

@@ -11,6 +11,22 @@ namespace local {
 
 namespace {
 
+void copy_topic_configs(const node::TopicReport& report, api::TopicRow& row) {
+    row.cleanup_policy = report.cleanup_policy;
+    row.retention_ms = report.retention_ms;
+    row.retention_bytes = report.retention_bytes;
+    row.segment_bytes = report.segment_bytes;
+    row.segment_ms = report.segment_ms;
+    row.configs_overridden = report.configs_overridden;
+    row.remote_storage = report.remote_storage;
+    row.local_retention_ms = report.local_retention_ms;
+    row.local_retention_bytes = report.local_retention_bytes;
+}
+
+} // namespace
+
+namespace {
+
 constexpr std::size_t max_retained_events = 4096;
 
 } // namespace
@@ -524,6 +540,7 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     row.progress = report.progress;
     row.damaged = report.damaged;
     row.unreadable = report.unreadable;
+    row.remote = report.remote;
     row.observed_ms = clock_.wall_ms();
     feed_.put(row);
     touched.insert(report.topic);
@@ -543,12 +560,13 @@ void ClusterStateAggregator::apply_report(const api::ReplicaTruncated& cut) {
 
 void ClusterStateAggregator::publish_topic(Topic& topic) {
     api::TopicRow& row = topic.row;
-    row.size = row.records = 0;
+    row.size = row.remote_size = row.records = 0;
     row.bytes_in_rate = row.records_in_rate = 0;
     for (std::size_t i = 0; i < topic.reports.size(); ++i) {
         const node::PartitionReport& report = topic.reports[i];
         // Only leaders report sizes, so each follower counts as a full copy.
         row.size += report.size * std::ssize(topic.partitions[i].replicas);
+        if (report.remote) row.remote_size += report.remote->size;
         row.records += report.high_watermark - report.log_start_offset;
         row.bytes_in_rate += report.bytes_in_rate;
         row.records_in_rate += report.records_in_rate;
@@ -634,12 +652,7 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     topic.row.partitions = static_cast<std::int32_t>(report.partitions.size());
     topic.row.replication_factor =
         report.partitions.empty() ? 0 : static_cast<std::int32_t>(report.partitions[0].replicas.size());
-    topic.row.cleanup_policy = report.cleanup_policy;
-    topic.row.retention_ms = report.retention_ms;
-    topic.row.retention_bytes = report.retention_bytes;
-    topic.row.segment_bytes = report.segment_bytes;
-    topic.row.segment_ms = report.segment_ms;
-    topic.row.configs_overridden = report.configs_overridden;
+    copy_topic_configs(report, topic.row);
     const std::size_t known = topic.partitions.size();
     topic.partitions.resize(report.partitions.size());
     topic.reports.resize(report.partitions.size());
@@ -653,6 +666,7 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
         row.leader = partition.leader;
         if (row.leader < 0) topic.reports[i].bytes_in_rate = topic.reports[i].records_in_rate = 0;
         row.bytes_in_rate = topic.reports[i].bytes_in_rate;
+        if (row.leader < 0 && row.remote) row.remote->fetch_bytes_rate = 0;
         row.leader_epoch = partition.leader_epoch;
         row.replicas = partition.replicas;
         row.isr = partition.isr;

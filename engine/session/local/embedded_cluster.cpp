@@ -14,6 +14,8 @@
 #include "session/local/services/topology_service.h"
 #include "session/local/services/workload_service.h"
 #include "session/local/sql/local_sql_service.h"
+#include "session/local/tiered/remote_segments_service.h"
+#include "session/local/tiered/tiered_storage_service.h"
 #include "session/router/capabilities.h"
 
 #include <future>
@@ -28,17 +30,12 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,    &account,
-                            &security,      &local_admin,
-                            &local_schemas, &local_connectors,
-                            &document,      &declared_connectors,
-                            &declared_sql,  &monitoring,
-                            &faults,        &topology,
-                            &restarts,      &static_config,
-                            &workload,      &default_port,
-                            &registry,      &plugins,
-                            &workers,       &local_sql,
-                            &history,       &ipc};
+        cluster.services = {&encryption,    &account,          &security,       &local_admin,
+                            &local_schemas, &local_connectors, &document,       &declared_connectors,
+                            &declared_sql,  &monitoring,       &faults,         &topology,
+                            &restarts,      &static_config,    &tiered_storage, &remote_segments,
+                            &workload,      &default_port,     &registry,       &plugins,
+                            &workers,       &local_sql,        &history,        &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
@@ -70,6 +67,8 @@ struct EmbeddedCluster::Services {
     TopologyService topology{cluster, approvals, admin, faults, security};
     RollingRestartService restarts{cluster, {approvals, encryption, account, security, faults}};
     StaticConfigService static_config{cluster, restarts};
+    TieredStorageService tiered_storage{cluster, approvals, restarts};
+    RemoteSegmentsService remote_segments{cluster};
     WorkloadService workload{cluster, security};
     PluginService plugins{cluster};
     DefaultPortService default_port{cluster};

@@ -39,7 +39,7 @@ constexpr std::tuple event_enum_ranges{
     std::pair{api::StateReason::unknown, api::StateReason::disk_full},
     std::pair{api::LeaderChangeReason::unknown, api::LeaderChangeReason::reassignment},
     std::pair{api::IsrChangeReason::unknown, api::IsrChangeReason::reassignment},
-    std::pair{api::FaultKind::node_killed, api::FaultKind::rule},
+    std::pair{api::FaultKind::node_killed, api::FaultKind::remote_store_unavailable},
     std::pair{api::FaultRule::When::every, api::FaultRule::When::percent},
     std::pair{api::ReassignmentStep::started, api::ReassignmentStep::cancelled},
     std::pair{api::MaintenanceStep::started, api::MaintenanceStep::stopped},

@@ -134,8 +134,11 @@ void Lifecycle::run_step(const std::vector<NodeHost*>& nodes, Fleet::Operation o
 }
 
 void Lifecycle::open_other_nodes() {
-    if (const auto saved = cluster_.save_topology(); !saved)
+    if (const auto saved = cluster_.save_topology(); !saved) {
+        // No segment may move to a store that the next start would not know.
+        if (cluster_.layout.tiered_storage) return fail(saved.error());
         base::log::warn("cluster", "{}", saved.error().detail);
+    }
     if (!std::exchange(findings_reported_, true))
         for (const api::Finding& finding : cluster_.row.findings) {
             base::log::warn("cluster", "{}: {}", cluster_.row.name, finding_message(finding));

@@ -1,5 +1,6 @@
 #include "session/local/control/rows_json.h"
 
+#include "api/analysis/remote_store.h"
 #include "api/analysis/summary.h"
 #include "base/enum_names.h"
 #include "base/json_reader.h"
@@ -8,6 +9,7 @@
 #include "services/metrics/documents.h"
 #include "session/local/control/default_port.h"
 #include "session/local/control/security_json.h"
+#include "session/local/tiered/remote_store_factory.h"
 #include "session/local/topology/reconcile.h"
 
 #include <boost/json.hpp>
@@ -17,6 +19,14 @@ namespace local {
 namespace json = boost::json;
 
 namespace {
+
+void add_registry_json(json::object& object, const api::SchemaRegistryRow& registry) {
+    if (!registry.url.empty()) object["schema_registry"] = registry.url;
+    if (!registry.other_urls.empty())
+        object["schema_registry_other_urls"] =
+            json::array(registry.other_urls.begin(), registry.other_urls.end());
+    if (!registry.problem.empty()) object["schema_registry_problem"] = registry.problem;
+}
 
 void add_connect_json(json::object& object, const api::ConnectRow& row) {
     constexpr const char* state_names[] = {"off", "not-installed", "starting", "running", "failed"};
@@ -42,6 +52,28 @@ void add_sql_json(json::object& object, const api::SqlRow& row) {
     object["failing_queries"] = json::array(row.failing_queries.begin(), row.failing_queries.end());
 }
 
+void add_storage_json(json::object& object, const api::ClusterRow& row) {
+    if (const auto& store = row.layout.tiered_storage)
+        object["remote_store"] = store->location.empty()
+                                     ? (std::filesystem::path(row.data_dir) / remote_storage_folder).string()
+                                     : api::remote_store_text(*store);
+    if (row.layout.enforce_volume_size) object["enforce_volume_size"] = true;
+}
+
+json::object remote_log_json(const api::RemoteLogState& state) {
+    json::object object{{"local_log_start_offset", state.local_log_start_offset},
+                        {"highest_remote_offset", state.highest_remote_offset},
+                        {"size", state.size},
+                        {"segments", state.segments},
+                        {"copy_lag_bytes", state.copy_lag_bytes},
+                        {"copy_lag_segments", state.copy_lag_segments},
+                        {"fetch_bytes_rate", state.fetch_bytes_rate},
+                        {"copy_disabled", state.copy_disabled}};
+    if (!state.store_error.empty()) object["store_error"] = state.store_error;
+    if (!state.segment_error.empty()) object["segment_error"] = state.segment_error;
+    return object;
+}
+
 const char* json_name(api::ClusterState state) {
     static constexpr const char* words[] = {"stopped", "starting", "running", "stopping", "failed"};
     return base::name_of_enum(words, state);
@@ -63,8 +95,17 @@ const char* json_name(api::QuorumRole role) {
     return base::name_of_enum(words, role);
 }
 const char* json_name(api::FaultKind kind) {
-    static constexpr const char* words[] = {"node_killed", "node_stopped", "node_frozen", "az_cut", "link",
-                                            "disk_slow",   "disk_full",    "power_lost",  "rule"};
+    static constexpr const char* words[] = {"node_killed",
+                                            "node_stopped",
+                                            "node_frozen",
+                                            "az_cut",
+                                            "link",
+                                            "disk_slow",
+                                            "disk_full",
+                                            "power_lost",
+                                            "rule",
+                                            "remote_store_slow",
+                                            "remote_store_unavailable"};
     return base::name_of_enum(words, kind);
 }
 const char* json_name(api::StateReason reason) {
@@ -135,6 +176,10 @@ const char* json_name(api::ProblemKind kind) {
                                             "disk_full",
                                             "disk_nearly_full",
                                             "disk_slow",
+                                            "volume_full",
+                                            "remote_store_failing",
+                                            "remote_store_slow",
+                                            "remote_segment_damaged",
                                             "partitions_offline",
                                             "writes_refused",
                                             "writes_wait",
@@ -179,14 +224,10 @@ json::object row_json(const api::ClusterRow& row) {
     if (!row.address_note.empty()) object["address_note"] = row.address_note;
     if (row.default_port.listening) object["default_port"] = default_kafka_address;
     if (!row.default_port.problem.empty()) object["default_port_problem"] = row.default_port.problem;
-    const api::SchemaRegistryRow& registry = row.schema_registry;
-    if (!registry.url.empty()) object["schema_registry"] = registry.url;
-    if (!registry.other_urls.empty())
-        object["schema_registry_other_urls"] =
-            json::array(registry.other_urls.begin(), registry.other_urls.end());
-    if (!registry.problem.empty()) object["schema_registry_problem"] = registry.problem;
+    add_registry_json(object, row.schema_registry);
     add_connect_json(object, row.connect);
     add_sql_json(object, row.sql);
+    add_storage_json(object, row);
     add_listeners_json(object, row.security);
     if (const auto& names = row.watch.alarms; !names.empty())
         object["alarms"] = json::array(names.begin(), names.end());
@@ -287,6 +328,8 @@ json::object row_json(const api::TopicRow& row) {
             {"partitions", row.partitions},
             {"replication_factor", row.replication_factor},
             {"size", row.size},
+            {"remote_storage", row.remote_storage},
+            {"remote_size", row.remote_size},
             {"records", row.records}};
 }
 
@@ -304,12 +347,14 @@ json::object row_json(const api::PartitionRow& row) {
                         {"adding", numbers(row.adding)},
                         {"removing", numbers(row.removing)},
                         {"min_insync_replicas", row.min_insync_replicas},
+                        {"size", row.size},
                         {"log_start_offset", row.log_start_offset},
                         {"high_watermark", row.high_watermark},
                         {"log_end_offset", row.log_end_offset}};
     if (row.last_stable_offset) object["last_stable_offset"] = *row.last_stable_offset;
     if (row.lost.committed > 0) object["lost_records"] = row.lost.committed;
     if (row.lost.uncommitted > 0) object["cut_records"] = row.lost.uncommitted;
+    if (row.remote) object["remote"] = remote_log_json(*row.remote);
     if (row.damaged) object["damaged"] = true;
     return object;
 }
@@ -332,6 +377,8 @@ json::object problem_json(const api::Problem& problem) {
     if (problem.kind == api::ProblemKind::connectors_failing) object["connectors"] = problem.total;
     if (problem.kind == api::ProblemKind::sql_queries_failing) object["queries"] = problem.total;
     if (problem.kind == api::ProblemKind::machine_overloaded) object["delayed_percent"] = problem.total;
+    if (problem.kind == api::ProblemKind::remote_store_slow) object["delay_ms"] = problem.total;
+    if (!problem.detail.empty()) object["detail"] = problem.detail;
     if (problem.partitions.count == 0) return object;
     object["partitions"] = problem.partitions.count;
     json::array& named = object["named"].emplace_array();
@@ -516,6 +563,7 @@ json::object fault_json(const api::FaultRow& row) {
     }
     if (row.kind == api::FaultKind::rule) object["rule"] = capture::describe_rule(row.rule);
     if (row.kind == api::FaultKind::disk_slow) object["disk_delay_ms"] = row.disk_delay_ms;
+    if (row.kind == api::FaultKind::remote_store_slow) object["delay_ms"] = row.disk_delay_ms;
     return object;
 }
 

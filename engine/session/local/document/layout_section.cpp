@@ -1,5 +1,6 @@
 #include "session/local/document/layout_section.h"
 
+#include "api/analysis/remote_store.h"
 #include "io/net/address.h"
 #include "io/net/network_rules.h"
 #include "kafka/metadata/configs/configs.h"
@@ -19,6 +20,11 @@ constexpr std::pair<const char*, bool api::ListenerPlan::*> listener_switches[] 
     {"iam", &api::ListenerPlan::iam},
     {"sasl_plaintext", &api::ListenerPlan::sasl_plaintext},
     {"in_cluster_tls", &api::ListenerPlan::in_cluster_tls}};
+constexpr std::pair<const char*, std::string api::RemoteStoreConfig::*> remote_store_fields[] = {
+    {"location", &api::RemoteStoreConfig::location},
+    {"s3_endpoint", &api::RemoteStoreConfig::s3_endpoint},
+    {"s3_region", &api::RemoteStoreConfig::s3_region},
+    {"aws_profile", &api::RemoteStoreConfig::aws_profile}};
 
 std::string range_text(std::int32_t range) {
     return fmt::format("127.{}.0.0/16", range);
@@ -89,6 +95,35 @@ void read_broker_config(const DocumentField& config, api::ClusterLayout& layout)
     config.fail(message + (message.ends_with('.') ? "" : "."), &culprit);
 }
 
+void read_storage(const DocumentField& root, api::ClusterLayout& layout) {
+    if (const auto field = root["enforce_volume_size"]) layout.enforce_volume_size = field.boolean();
+    const DocumentField tiered = root["tiered_storage"];
+    if (!tiered) return api::follow_remote_storage_switch(layout);
+    if (tiered.is(DocumentNode::Kind::boolean)) {
+        if (tiered.boolean()) layout.tiered_storage.emplace();
+        return;
+    }
+    if (!tiered.is(DocumentNode::Kind::map))
+        return tiered.fail("true, false or a map with a location is expected here.");
+    tiered.expect_keys({"location", "s3_endpoint", "s3_region", "aws_profile"});
+    api::RemoteStoreConfig& store = layout.tiered_storage.emplace();
+    for (const auto& [key, member] : remote_store_fields)
+        if (const auto field = tiered[key]) store.*member = field.text();
+}
+
+void write_storage(const api::ClusterLayout& layout, DocumentNode& root) {
+    using Kind = DocumentNode::Kind;
+    if (layout.tiered_storage == api::RemoteStoreConfig()) {
+        root.add("tiered_storage", Kind::boolean, "true");
+    } else if (layout.tiered_storage) {
+        DocumentNode& store = root.add("tiered_storage", Kind::map);
+        for (const auto& [key, member] : remote_store_fields)
+            if (const std::string& text = (*layout.tiered_storage).*member; !text.empty())
+                store.add(key, Kind::string, text);
+    }
+    if (layout.enforce_volume_size) root.add("enforce_volume_size", Kind::boolean, "true");
+}
+
 /// Writes only the settings that differ from a plaintext-only cluster.
 void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) {
     using Kind = DocumentNode::Kind;
@@ -113,7 +148,7 @@ DocumentField::Words layout_keys() {
     return {"name",          "preset",          "azs",
             "listeners",     "network_rules",   "addresses",
             "broker_config", "schema_registry", "connect_workers",
-            "sql_servers"};
+            "sql_servers",   "tiered_storage",  "enforce_volume_size"};
 }
 
 std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root) {
@@ -140,6 +175,7 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
             static_cast<std::int32_t>(field.integer(0, kafka_connect::max_group_workers));
     if (const auto field = root["sql_servers"])
         layout.sql_servers = static_cast<std::int32_t>(field.integer(0, sql::max_servers));
+    read_storage(root, layout);
     if (const auto field = root["addresses"]) read_range(field, layout);
     if (const auto problems = api::problems_of(layout); !problems.empty())
         root.at_path(problems[0].path).fail(problems[0].message);
@@ -169,6 +205,7 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
     if (layout.connect_workers > 0)
         root.add("connect_workers", Kind::number, std::to_string(layout.connect_workers));
     if (layout.sql_servers > 0) root.add("sql_servers", Kind::number, std::to_string(layout.sql_servers));
+    write_storage(layout, root);
     if (layout.address_range > 0) root.add("addresses", Kind::string, range_text(layout.address_range));
     DocumentNode& config = root.add("broker_config", Kind::map);
     for (const auto& [key, value] : layout.broker_config) config.add(key, Kind::string, value);

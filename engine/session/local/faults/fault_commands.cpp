@@ -217,6 +217,9 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftFault& comma
     case FaultKind::disk_slow:
     case FaultKind::disk_full:
         return handle(request_id, api::SetDisk{*fault.node, api::DiskState::ok});
+    case FaultKind::remote_store_slow:
+    case FaultKind::remote_store_unavailable:
+        break; // TieredStorageService lifts these.
     case FaultKind::rule:
         faults_.clear_fault(fault.key);
         responder_.respond(request_id, api::Done{});

@@ -1,5 +1,6 @@
 #include "session/local/security/approval_scan.h"
 
+#include "api/analysis/remote_store.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/kafka_connect/workers/worker_config.h"
@@ -32,6 +33,8 @@ std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::
     const auto add = [&](const api::ClusterLayout& layout) {
         if (layout.listeners.reach != api::ListenerReach::machine)
             approvals.push_back(reach_approval(data_dir, layout.listeners.reach));
+        if (layout.tiered_storage && !layout.tiered_storage->location.empty())
+            approvals.push_back(remote_store_approval(data_dir, *layout.tiered_storage));
     };
     if (const auto layout = load_document(document)) add(*layout);
     storage::PosixDisk disk;
@@ -59,6 +62,22 @@ api::Approval reach_approval(const fs::path& data_dir, api::ListenerReach reach)
 
 api::Approval connectors_approval(const fs::path& data_dir) {
     return {ApprovalKind::connectors, data_dir, kafka_connect::default_config_topic};
+}
+
+api::Approval remote_store_approval(const fs::path& data_dir, const api::RemoteStoreConfig& config) {
+    return {ApprovalKind::remote_store, data_dir, api::remote_store_text(config)};
+}
+
+base::Result<> check_remote_store_approved(const fs::path& data_dir, const api::RemoteStoreConfig& config,
+                                           const ApprovalStore& store) {
+    if (config.location.empty()) return {};
+    const api::ApprovalStatus status = store.status_of(remote_store_approval(data_dir, config));
+    if (status.approved) return {};
+    return base::Error(
+        kafka::ErrorCode::policy_violation,
+        fmt::format("The remote store {} is not approved, and would receive the cluster's records. Review it "
+                    "with 'ripariumctl approval list PATH', where PATH is the cluster file or {}.",
+                    status.display_value, data_dir.string()));
 }
 
 api::Approval declared_connector_approval(const fs::path& document, const api::ConnectorSpec& connector) {

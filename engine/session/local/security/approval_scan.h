@@ -12,6 +12,12 @@ namespace local {
 
 api::Approval reach_approval(const std::filesystem::path& data_dir, api::ListenerReach reach);
 api::Approval connectors_approval(const std::filesystem::path& data_dir);
+api::Approval remote_store_approval(const std::filesystem::path& data_dir,
+                                    const api::RemoteStoreConfig& config);
+/// Fails with POLICY_VIOLATION unless the store is the default one or is approved.
+base::Result<> check_remote_store_approved(const std::filesystem::path& data_dir,
+                                           const api::RemoteStoreConfig& config,
+                                           const ApprovalStore& store = {});
 /// It belongs to the document's folder, so it also covers a temporary cluster that `run` makes from it.
 api::Approval declared_connector_approval(const std::filesystem::path& document,
                                           const api::ConnectorSpec& connector);

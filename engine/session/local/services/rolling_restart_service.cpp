@@ -148,6 +148,7 @@ void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout 
     Fleet& fleet = *cluster_.fleet;
     const bool affects_controllers = is_in_cluster_tls(wanted) != is_in_cluster_tls(cluster_.layout) ||
                                      wanted.broker_config != cluster_.layout.broker_config ||
+                                     wanted.tiered_storage != cluster_.layout.tiered_storage ||
                                      std::ranges::any_of(fleet.controllers(), &NodeHost::outdated_config);
     std::swap(cluster_.layout, wanted);
     std::swap(cluster_.plan, *plan);

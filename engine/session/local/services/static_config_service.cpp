@@ -1,5 +1,6 @@
 #include "session/local/services/static_config_service.h"
 
+#include "api/analysis/remote_store.h"
 #include "kafka/metadata/configs/configs.h"
 
 namespace local {
@@ -31,6 +32,8 @@ base::Result<> validate_static_settings(const api::ClusterLayout& layout) {
     const auto valid =
         metadata::validate_static_broker_configs({layout.broker_config.begin(), layout.broker_config.end()});
     if (!valid) return valid;
+    if (const auto problem = api::tiered_storage_problem(layout))
+        return base::Error(kafka::ErrorCode::invalid_config, problem->message);
     auto settings = node_settings(layout);
     if (metadata::parse_integer(settings["broker.heartbeat.interval.ms"]) <
         metadata::parse_integer(settings["broker.session.timeout.ms"]))

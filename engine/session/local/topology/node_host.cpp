@@ -34,6 +34,7 @@ public:
     void kill(std::function<void()> stopped) override { node_.kill(std::move(stopped)); }
     void freeze() override { node_.freeze(); }
     void thaw() override { node_.thaw(); }
+    Node& get() { return node_; }
 
 private:
     Node node_;
@@ -47,6 +48,14 @@ NodeHost::~NodeHost() = default;
 void NodeHost::reconfigure(node::Config config) {
     if (!running_config_) running_config_ = config_;
     config_ = std::move(config);
+}
+
+bool NodeHost::inspect_broker(std::function<void(broker::Broker&)> inspect) {
+    auto* runtime = dynamic_cast<RuntimeOf<broker::Broker>*>(runtime_.get());
+    if (!runtime || state_ != State::up || frozen_ || busy_) return false;
+    // A later stop or kill is posted to the same loop, so the broker still exists.
+    services_.loop.post([runtime, inspect = std::move(inspect)] { inspect(runtime->get()); });
+    return true;
 }
 
 // ---- the queue

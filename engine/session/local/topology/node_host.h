@@ -10,6 +10,10 @@
 #include <functional>
 #include <memory>
 
+namespace broker {
+class Broker;
+}
+
 namespace local {
 
 class NodeHost {
@@ -58,6 +62,9 @@ public:
     void freeze(Done done);
     void thaw(Done done);
     bool frozen() const { return frozen_; }
+    /// Runs `inspect` on the broker's loop. Returns false instead unless the node is a broker that is up,
+    /// not frozen and not busy.
+    bool inspect_broker(std::function<void(broker::Broker&)> inspect);
 
 private:
     class NodeRuntime;

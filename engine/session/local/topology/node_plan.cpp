@@ -1,5 +1,6 @@
 #include "session/local/topology/node_plan.h"
 
+#include "api/analysis/remote_store.h"
 #include "io/net/interfaces.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/controller.h"
@@ -252,6 +253,7 @@ NodePlan assign_addresses(const api::ClusterLayout& layout, std::size_t controll
             node.endpoint = plan.endpoints[index++][0];
             configure_listeners(node, layout);
             node.storage_bytes = entry.storage_bytes;
+            node.enforce_volume_size = layout.enforce_volume_size;
         }
     }
     for (std::size_t i = 0; i < controllers; ++i) {
@@ -287,6 +289,10 @@ std::map<std::string, std::string, std::less<>> node_settings(const api::Cluster
         {"share.coordinator.state.topic.min.isr", in_sync},
     };
     for (const auto& [key, value] : fast_timings()) settings.emplace(key, value);
+    if (layout.tiered_storage) {
+        settings[api::remote_storage_system_key] = "true";
+        settings["remote.log.manager.task.interval.ms"] = "1000";
+    }
     for (const auto& [key, value] : layout.broker_config) settings[key] = value;
     return settings;
 }

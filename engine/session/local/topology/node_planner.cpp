@@ -1,5 +1,7 @@
 #include "session/local/topology/node_planner.h"
 
+#include "session/local/tiered/store_lifecycle.h"
+
 namespace local {
 
 NodePlanner::NodePlanner(ClusterContext& cluster)
@@ -26,6 +28,8 @@ base::Result<> NodePlanner::load() {
         cluster_.topology_store.load(folder.path(), folder.temporary() ? cluster_.layout : initial_layout_);
     if (!stored) return stored.error();
     if (cluster_.options.override_layout) cluster_.options.override_layout(stored->layout);
+    if (!folder.temporary())
+        if (auto kept = reconcile_remote_store(folder.path(), stored->layout); !kept) return kept;
     if (const auto problems = api::problems_of(stored->layout); !problems.empty())
         return base::Error(kafka::ErrorCode::invalid_request, problems[0].path + ": " + problems[0].message);
     stored_ = std::move(*stored);

@@ -22,6 +22,8 @@ TopologyStore::StoredTopology TopologyStore::load_preview(const fs::path& data_d
     if (!list) return memory;
     memory.addresses = addresses_of(*list);
     if (list->layout && list->document == given) memory.layout = *list->layout;
+    if (list->layout && !memory.layout.tiered_storage)
+        memory.layout.tiered_storage = list->layout->tiered_storage;
     return memory;
 }
 

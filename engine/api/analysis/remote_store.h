@@ -1,0 +1,22 @@
+#pragma once
+// Rules for the settings of a local cluster's remote store. Pure functions; any thread. Source: decision
+// 0104.
+
+#include "api/rows/layout.h"
+
+namespace api {
+
+/// Kafka's switch for tiered storage. Nodes derive it from ClusterLayout::tiered_storage.
+inline constexpr const char* remote_storage_system_key = "remote.log.storage.system.enable";
+
+/// Gives a layout without a store the default one if its broker config turns Kafka's switch on.
+void follow_remote_storage_switch(ClusterLayout& layout);
+/// The part of problems_of() that concerns tiered storage.
+std::optional<LayoutProblem> tiered_storage_problem(const ClusterLayout& layout);
+/// Whether both name the same objects. The region and the profile only affect how they are accessed.
+bool is_same_store(const RemoteStoreConfig& a, const RemoteStoreConfig& b);
+/// Such as "s3://logs endpoint=http://localhost:9000". Different valid settings give different texts. Stored
+/// approvals depend on the format.
+std::string remote_store_text(const RemoteStoreConfig& store);
+
+} // namespace api

@@ -1,0 +1,45 @@
+#include "session/local/tiered/offline_store.h"
+
+#include "kafka/storage/disk/posix_disk.h"
+#include "session/local/data_dir.h"
+#include "session/local/security/approval_scan.h"
+#include "session/local/tiered/remote_store_factory.h"
+#include "session/local/topology/metadata_scan.h"
+#include "session/local/topology/node_list.h"
+
+#include <fmt/format.h>
+
+namespace local {
+
+bool may_have_remote_segments(const std::filesystem::path& data_dir) {
+    storage::PosixDisk disk;
+    for (const std::int32_t broker : broker_folders(disk, data_dir))
+        if (const auto entries = disk.list(data_dir / fmt::format("broker-{}", broker)))
+            for (const storage::DirectoryEntry& entry : *entries)
+                if (entry.name.starts_with(remote_metadata_topic)) {
+                    // Without tiered storage, a client may have created a topic of that name.
+                    const auto list = load_node_list(disk, data_dir);
+                    return !list || (list->layout && list->layout->tiered_storage);
+                }
+    return false;
+}
+
+base::Result<std::shared_ptr<remote_storage::ObjectStore>>
+open_offline_store(const std::filesystem::path& data_dir) {
+    storage::PosixDisk disk;
+    const auto list = load_node_list(disk, data_dir);
+    if (!list) return list.error();
+    const auto cluster_id = DataDir(disk, data_dir).cluster_id();
+    if (!cluster_id) return cluster_id.error();
+    if (!list->layout || !list->layout->tiered_storage || !*cluster_id)
+        return base::Error(
+            kafka::ErrorCode::invalid_config,
+            fmt::format("{} names no remote store. Start the cluster once with tiered storage.",
+                        (data_dir / node_list_name).string()));
+    const api::RemoteStoreConfig& config = *list->layout->tiered_storage;
+    if (const auto approved = check_remote_store_approved(data_dir, config); !approved)
+        return approved.error();
+    return open_raw_store({config, data_dir, **cluster_id});
+}
+
+} // namespace local
