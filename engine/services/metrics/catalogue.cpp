@@ -109,6 +109,27 @@ std::vector<Metric> enhanced_monitoring_metrics() {
     // clang-format on
 }
 
+/// These have values only on a cluster with tiered storage.
+std::vector<Metric> tiered_storage_metrics() {
+    using enum Unit;
+    using enum Subject;
+    using enum api::MetricLevel;
+    // clang-format off
+    return {
+        {"RemoteCopyBytesPerSec", per_broker, broker_and_topic, bytes_per_second, "Bytes copied to the remote tier."},
+        {"RemoteCopyErrorsPerSec", per_broker, broker_and_topic, per_second, "Failed copies to the remote tier."},
+        {"RemoteFetchBytesPerSec", per_broker, broker_and_topic, bytes_per_second, "Bytes read from the remote tier for consumers."},
+        {"RemoteFetchRequestsPerSec", per_broker, broker_and_topic, per_second, "Reads from the remote tier."},
+        {"RemoteFetchErrorsPerSec", per_broker, broker_and_topic, per_second, "Failed reads from the remote tier."},
+        {"RemoteCopyLagBytes", per_broker, broker_and_topic, bytes, "Size of the closed segments that are not copied to the remote tier yet."},
+        {"RemoteLogSizeBytes", per_broker, broker_and_topic, bytes, "Size of the remote segments of the partitions that the broker leads."},
+        {"RemoteLogManagerTasksAvgIdlePercent", per_broker, broker, share, "Idle time of the threads that copy and delete remote segments, from 0 to 1."},
+        {"RemoteLogReaderAvgIdlePercent", per_broker, broker, share, "Idle time of the threads that read remote segments, from 0 to 1."},
+        {"RemoteLogReaderTaskQueueSize", per_broker, broker, count, "Reads from the remote tier that wait for a thread."},
+    };
+    // clang-format on
+}
+
 void add_non_local_metrics(std::vector<Metric>& all) {
     using enum Unit;
     using enum api::MetricLevel;
@@ -122,8 +143,7 @@ void add_non_local_metrics(std::vector<Metric>& all) {
         packets = "All brokers share the loopback interface, which counts packets for the whole machine.",
         zookeeper = "The cluster runs KRaft: there is no ZooKeeper.",
         formats = "As in Kafka 4, old formats are not converted.",
-        iam = "Connections are not counted by listener: see ConnectionCreationRate.",
-        tiers = "There is no tiered storage.";
+        iam = "Connections are not counted by listener: see ConnectionCreationRate.";
     add(basic, count, credits, {"CPUCreditBalance", "TrafficShaping"});
     add(basic, percent, credits, {"BurstBalance"});
     add(basic, percent, "Linux reports it per processor, not per thread: see VolumeQueueLength.",
@@ -144,12 +164,6 @@ void add_non_local_metrics(std::vector<Metric>& all) {
     add(per_broker, milliseconds, formats, {"ProduceMessageConversionsTimeMsMean"});
     add(per_broker, per_second, iam, {"IAMNumberOfConnectionRequests"});
     add(per_broker, count, iam, {"IAMTooManyConnections"});
-    add(per_broker, bytes_per_second, tiers, {"RemoteFetchBytesPerSec", "RemoteCopyBytesPerSec"});
-    add(per_broker, per_second, tiers,
-        {"RemoteFetchErrorsPerSec", "RemoteFetchRequestsPerSec", "RemoteCopyErrorsPerSec"});
-    add(per_broker, bytes, tiers, {"RemoteCopyLagBytes", "RemoteLogSizeBytes"});
-    add(per_broker, share, tiers, {"RemoteLogManagerTasksAvgIdlePercent", "RemoteLogReaderAvgIdlePercent"});
-    add(per_broker, count, tiers, {"RemoteLogReaderTaskQueueSize"});
 }
 
 } // namespace
@@ -158,6 +172,7 @@ std::span<const Metric> catalogue() {
     static const std::vector<Metric> table = [] {
         std::vector<Metric> all = default_metrics();
         std::ranges::copy(enhanced_monitoring_metrics(), std::back_inserter(all));
+        std::ranges::copy(tiered_storage_metrics(), std::back_inserter(all));
         add_non_local_metrics(all);
         std::ranges::sort(all, {}, &Metric::name);
         return all;
@@ -174,7 +189,8 @@ const Metric* find_metric(std::string_view name) {
 Aggregation Metric::fold() const {
     if (name.find("Idle") != name.npos) return Aggregation::smallest;
     const bool adds_up = unit == Unit::per_second || unit == Unit::bytes_per_second ||
-                         name == "LogSizeBytes" || (unit == Unit::count && !name.starts_with("Max"));
+                         subject == Subject::broker_and_topic ||
+                         (unit == Unit::count && !name.starts_with("Max"));
     return adds_up ? Aggregation::sum : Aggregation::largest;
 }
 
@@ -202,6 +218,9 @@ bool Metric::has(api::Dimension dimension) const {
 }
 
 api::MetricLevel Metric::min_monitoring_level(bool topic) const {
+    // Of the tiered storage metrics, MSK publishes only the rates per topic.
+    if (topic && name.starts_with("Remote"))
+        return unit == Unit::bytes ? api::MetricLevel::riparium : api::MetricLevel::per_topic_per_broker;
     return topic && name == "MessagesInPerSec" ? api::MetricLevel::per_topic_per_broker : level;
 }
 

@@ -91,6 +91,34 @@ void expose_traffic(MetricFamilies& out, const BrokerMetrics& broker) {
     out.add("kafka_network_Processor_Value", name_label("IdlePercent") + ',' + processor, idle);
 }
 
+void expose_remote_tier(MetricFamilies& out, const BrokerMetrics& broker) {
+    const auto& threads = broker.last.remote_threads;
+    if (!threads) return;
+    const std::string bean = "kafka_server_BrokerTopicMetrics";
+    const auto add_levels = [&](const BrokerMetrics::RemoteLevels& levels, const std::string& which) {
+        for (std::size_t i = 0; i < levels.size(); ++i)
+            out.add(bean + "_Value", name_label(remote_gauges[i].name) + which, levels[i]);
+    };
+    add_levels(broker.remote_levels, {});
+    for (const RemoteMeter& meter : remote_meters)
+        out.add_meter(bean, name_label(meter.name), broker[meter.of_broker]);
+    out.add_meter(bean, name_label("RemoteDeleteRequestsPerSec"), broker[Counter::remote_deletes]);
+    out.add_meter(bean, name_label("RemoteDeleteErrorsPerSec"), broker[Counter::remote_delete_errors]);
+    for (const auto& [name, topic] : broker.topics) {
+        if (topic.remote_rates.empty()) continue;
+        const std::string which = ',' + label("topic", name);
+        add_levels(topic.remote_levels, which);
+        for (std::size_t i = 0; i < remote_meters.size(); ++i)
+            out.add_meter(bean, name_label(remote_meters[i].name) + which, topic.remote_rates[i]);
+    }
+    out.add("kafka_log_remote_RemoteLogManager_Value", name_label("RemoteLogManagerTasksAvgIdlePercent"),
+            threads->tasks_idle);
+    constexpr std::string_view readers =
+        "org_apache_kafka_storage_internals_log_RemoteStorageThreadPool_Value";
+    out.add(readers, name_label("RemoteLogReaderAvgIdlePercent"), threads->readers_idle);
+    out.add(readers, name_label("RemoteLogReaderTaskQueueSize"), threads->queued_reads);
+}
+
 void expose_requests(MetricFamilies& out, const BrokerMetrics& broker) {
     const std::string bean = "kafka_network_RequestMetrics";
     constexpr std::pair<const char*, double> shares[] = {{"_Min", 0},
@@ -237,6 +265,7 @@ std::string jmx_exposition(const MetricsAggregator& aggregator, const api::Broke
     const BrokerMetrics& broker = aggregator.brokers().at(row.id);
     MetricFamilies out;
     expose_traffic(out, broker);
+    expose_remote_tier(out, broker);
     expose_requests(out, broker);
     expose_replicas(out, broker);
     expose_replication(out, aggregator, row.id);

@@ -20,11 +20,33 @@ void count_replica(BrokerMetrics& broker, const std::string& topic, const Replic
     broker.under_replicated += each * (replica.in_sync < replica.replicas);
     broker.at_min_isr += each * (replica.in_sync == replica.needed);
     broker.under_min_isr += each * (replica.in_sync < replica.needed);
+    if (!replica.remote) return;
+    for (std::size_t i = 0; i < remote_gauges.size(); ++i) {
+        const std::int64_t amount = each * (*replica.remote).*remote_gauges[i].of_partition;
+        broker.remote_levels[i] += amount;
+        broker.topics[topic].remote_levels[i] += amount;
+    }
+}
+
+/// Adds the growth of a replica's tiered storage totals to `flow`. If `now` has none, it inherits the old
+/// totals, so that they are not counted twice when the broker leads again.
+void add_remote_flow(const ReplicaSample& before, ReplicaSample& now, ReplicaSample& flow) {
+    if (!before.remote && !now.remote) return;
+    const RemoteLogSample old = before.remote.value_or(RemoteLogSample());
+    if (!now.remote) {
+        now.remote = old;
+        for (const RemoteGauge& gauge : remote_gauges) (*now.remote).*gauge.of_partition = 0;
+    }
+    if (!flow.remote) flow.remote.emplace();
+    for (const RemoteMeter& meter : remote_meters) {
+        const std::int64_t total = (*now.remote).*meter.of_partition, known = old.*meter.of_partition;
+        (*flow.remote).*meter.of_partition += total >= known ? total - known : total;
+    }
 }
 
 void update_replicas(BrokerMetrics& broker, Sample& sample) {
     std::map<std::string, ReplicaSample> flows;
-    for (const auto& [key, now] : std::exchange(sample.replicas, {})) {
+    for (auto& [key, now] : std::exchange(sample.replicas, {})) {
         const auto [known, is_new] = broker.replicas.try_emplace(key);
         if (!is_new) count_replica(broker, key.topic, known->second, -1);
         if (!now) {
@@ -36,6 +58,7 @@ void update_replicas(BrokerMetrics& broker, Sample& sample) {
         flow.bytes_in += now->bytes_in - known->second.bytes_in;
         flow.records_in += now->records_in - known->second.records_in;
         flow.bytes_out += now->bytes_out - known->second.bytes_out;
+        add_remote_flow(known->second, *now, flow);
         known->second = *now;
     }
     std::erase_if(broker.topics, [](const auto& topic) { return topic.second.replicas == 0; });
@@ -45,6 +68,10 @@ void update_replicas(BrokerMetrics& broker, Sample& sample) {
         topic.bytes_in.mark(flow.bytes_in, sample.seconds);
         topic.records_in.mark(flow.records_in, sample.seconds);
         topic.bytes_out.mark(flow.bytes_out, sample.seconds);
+        if (flow.remote) topic.remote_rates.resize(remote_meters.size());
+        for (std::size_t i = 0; i < topic.remote_rates.size(); ++i)
+            topic.remote_rates[i].mark(flow.remote ? (*flow.remote).*remote_meters[i].of_partition : 0,
+                                       sample.seconds);
         // Coordinator writes count too, as in Kafka.
         sample.counters[Counter::bytes_in] += flow.bytes_in;
         sample.counters[Counter::records_in] += flow.records_in;
@@ -147,18 +174,39 @@ public:
         add("LogSizeBytes", broker_.size);
     }
 
+    void add_remote_tier() {
+        const auto& threads = broker_.last.remote_threads;
+        if (!threads) return;
+        add("RemoteLogManagerTasksAvgIdlePercent", threads->tasks_idle);
+        add("RemoteLogReaderAvgIdlePercent", threads->readers_idle);
+        add("RemoteLogReaderTaskQueueSize", threads->queued_reads);
+        for (const RemoteMeter& meter : remote_meters)
+            if (find_metric(meter.name)) add(meter.name, broker_[meter.of_broker].rate);
+        add_remote_levels(broker_.remote_levels, {});
+    }
+
     /// As on MSK, a topic's metrics appear with its first record.
     void add_topics() {
         for (const auto& [name, topic] : broker_.topics) {
-            if (topic.size + topic.bytes_in.count == 0) continue;
+            if (topic.size + topic.bytes_in.count == 0 && topic.remote_rates.empty()) continue;
             add("LogSizeBytes", topic.size).topic = name;
             add("BytesInPerSec", topic.bytes_in.rate).topic = name;
             add("MessagesInPerSec", topic.records_in.rate).topic = name;
             add("BytesOutPerSec", topic.bytes_out.rate).topic = name;
+            if (topic.remote_rates.empty()) continue;
+            for (std::size_t i = 0; i < remote_meters.size(); ++i)
+                if (find_metric(remote_meters[i].name))
+                    add(remote_meters[i].name, topic.remote_rates[i].rate).topic = name;
+            add_remote_levels(topic.remote_levels, name);
         }
     }
 
 private:
+    void add_remote_levels(const BrokerMetrics::RemoteLevels& levels, const std::string& topic) {
+        for (std::size_t i = 0; i < levels.size(); ++i)
+            if (find_metric(remote_gauges[i].name)) add(remote_gauges[i].name, levels[i]).topic = topic;
+    }
+
     template <class Number>
     api::Series& add(std::string metric, Number value) {
         points_.push_back({{std::move(metric), broker_.last.broker}, static_cast<double>(value)});
@@ -232,6 +280,7 @@ void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machi
         points.add_requests();
         points.add_resources(row, machine_, std::ssize(snapshot_.brokers));
         points.add_replicas();
+        points.add_remote_tier();
     }
     for (const auto& [id, broker] : brokers_)
         if (broker.seconds_since_sample == 0) BrokerPoints(broker, points_).add_topics();

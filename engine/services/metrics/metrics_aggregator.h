@@ -4,7 +4,7 @@
 
 #include "api/commands/metric_commands.h"
 #include "api/rows/group_rows.h"
-#include "services/metrics/sample.h"
+#include "services/metrics/remote_metrics.h"
 
 namespace metrics {
 
@@ -34,9 +34,12 @@ struct ClusterSnapshot {
 };
 
 struct BrokerMetrics {
+    using RemoteLevels = std::array<std::int64_t, remote_gauges.size()>; ///< Indexed like remote_gauges.
     struct Topic {
         Meter bytes_in, records_in, bytes_out;
         std::int64_t size = 0, replicas = 0;
+        std::vector<Meter> remote_rates; ///< Indexed like remote_meters. Empty until the topic is tiered.
+        RemoteLevels remote_levels{};
     };
     struct Requests {
         Meter meter;
@@ -50,6 +53,7 @@ struct BrokerMetrics {
     std::map<api::PartitionKey, ReplicaSample> replicas;
     std::map<std::string, Topic> topics;
     std::int64_t size = 0, leaders = 0, under_replicated = 0, at_min_isr = 0, under_min_isr = 0;
+    RemoteLevels remote_levels{};
 
     const Meter& operator[](Counter which) const { return meters[static_cast<std::size_t>(which)]; }
     /// The fraction of the last sample's interval in which no request was handled.

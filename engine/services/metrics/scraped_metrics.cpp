@@ -21,8 +21,15 @@ constexpr double largest_scraped_value = 1e20;
 constexpr Alias topic_meters[] = {{"bytesin", "BytesInPerSec"},
                                   {"bytesout", "BytesOutPerSec"},
                                   {"messagesin", "MessagesInPerSec"},
+                                  {"remotecopybytes", "RemoteCopyBytesPerSec"},
+                                  {"remotecopyerrors", "RemoteCopyErrorsPerSec"},
+                                  {"remotefetchbytes", "RemoteFetchBytesPerSec"},
+                                  {"remotefetcherrors", "RemoteFetchErrorsPerSec"},
+                                  {"remotefetchrequests", "RemoteFetchRequestsPerSec"},
                                   {"replicationbytesin", "ReplicationBytesInPerSec"},
                                   {"replicationbytesout", "ReplicationBytesOutPerSec"}};
+constexpr Alias topic_gauges[] = {{"remotecopylagbytes", "RemoteCopyLagBytes"},
+                                  {"remotelogsizebytes", "RemoteLogSizeBytes"}};
 constexpr Alias request_parts[] = {{"totaltimems", "TotalTimeMs"},
                                    {"requestqueuetimems", "RequestQueueTimeMs"},
                                    {"localtimems", "LocalTimeMs"},
@@ -146,6 +153,7 @@ private:
         const std::string_view topic = sample.label("topic");
         if (bean.is_count() && (topic.empty() || !bean.name.starts_with("replication")))
             add(page_.counters, alias_of(topic_meters, bean.name), sample.value, topic);
+        if (bean.attribute.empty()) add(page_.gauges, alias_of(topic_gauges, bean.name), sample.value, topic);
     }
 
     void read_requests(const PrometheusSample& sample) {
@@ -314,8 +322,8 @@ bool can_be_scraped(std::string_view metric) {
     const auto lists = [&](std::span<const Alias> table) {
         return std::ranges::count(table, metric, &Alias::second) > 0;
     };
-    return lists(topic_meters) || lists(socket_gauges) || lists(volume_counters) || lists(host_gauges) ||
-           lists(cpu_modes) || std::ranges::count(derived_metrics, metric) > 0 ||
+    return lists(topic_meters) || lists(topic_gauges) || lists(socket_gauges) || lists(volume_counters) ||
+           lists(host_gauges) || lists(cpu_modes) || std::ranges::count(derived_metrics, metric) > 0 ||
            std::ranges::any_of(timed_requests,
                                [&](std::string_view request) { return is_request_time(metric, request); });
 }

@@ -5,6 +5,7 @@
 #include "services/metrics/documents.h"
 #include "services/metrics/exposition.h"
 #include "services/metrics/metrics_aggregator.h"
+#include "services/metrics/scraped_metrics.h"
 #include "support/test_program.h"
 
 #include <cmath>
@@ -63,6 +64,7 @@ private slots:
                      [](const auto& metric) { return metric.level != api::MetricLevel::riparium; }),
                  104);
         metrics::Sample sample = partition_leader_sample(5, 100);
+        sample.remote_threads.emplace();
         for (const char* kind : {"Produce", "FetchConsumer", "FetchFollower"})
             for (auto& part : sample.requests[kind].parts) part.add(1000);
         metrics::MetricsAggregator aggregator;
@@ -97,6 +99,35 @@ private slots:
               R"(log_LogFlushStats_Count{name="LogFlushRateAndTimeMs"} 4)",
               R"(log_LogFlushStats_Mean{name="LogFlushRateAndTimeMs"} 2)"})
             QVERIFY2(page.find("\nkafka_" + line + '\n') != page.npos, line.c_str());
+    }
+
+    void tiered_storage_metrics_follow_the_leader_and_count_each_byte_once() {
+        metrics::MetricsAggregator aggregator;
+        const auto report = [&](std::optional<metrics::RemoteLogSample> remote) {
+            metrics::Sample sample = partition_leader_sample(0, 0);
+            sample.remote_threads.emplace();
+            sample.replicas[0].second->leads = remote.has_value();
+            sample.replicas[0].second->remote = remote;
+            aggregator.take(sample);
+            aggregator.tick(committed_to(0), {});
+        };
+        report(metrics::RemoteLogSample{.size = 900, .copy_bytes = 900});
+        QCOMPARE(value_of(aggregator, "RemoteLogSizeBytes"), 900);
+        report(std::nullopt);
+        QCOMPARE(value_of(aggregator, "RemoteLogSizeBytes"), 0);
+        report(metrics::RemoteLogSample{.size = 2000, .copy_lag_segments = 3, .copy_bytes = 1000});
+        const api::Series copied{"RemoteCopyBytesPerSec", 1, "orders"};
+        const auto point = std::ranges::find(aggregator.points(), copied, &api::Point::series);
+        QVERIFY(point != aggregator.points().end());
+        QCOMPARE(point->value, 100);
+        QCOMPARE(metrics::find_metric(copied.metric)->min_monitoring_level(true),
+                 api::MetricLevel::per_topic_per_broker);
+        const std::string page = metrics::jmx_exposition(aggregator, {.id = 1}, true);
+        for (const std::string line : {R"(Count{name="RemoteCopyBytesPerSec",topic="orders"} 1000)",
+                                       R"(Value{name="RemoteCopyLagSegments"} 3)"})
+            QVERIFY2(page.find("\nkafka_server_BrokerTopicMetrics_" + line + '\n') != page.npos,
+                     line.c_str());
+        QCOMPARE(metrics::read_scraped_page(page).gauges.at({"RemoteLogSizeBytes", "orders"}), 2000);
     }
 
     void a_broker_without_samples_has_no_points_and_counters_reset_on_restart() {
