@@ -21,8 +21,9 @@ double retention_check_seconds(const ClusterLayout& layout) {
     return static_cast<double>(ms) / 1000;
 }
 
-/// The largest size in bytes that a replica reaches at `rate`; infinite if nothing limits it.
-double max_replica_size(const TopicRow& topic, double rate, double check_seconds) {
+/// The largest size in bytes that a replica reaches on its broker; infinite if nothing limits it.
+double max_replica_size(const TopicRow& topic, const PartitionRow& partition, double check_seconds) {
+    const double rate = partition.bytes_in_rate;
     // Brokers delete whole segments, and only at each retention check.
     const double segment = std::min(static_cast<double>(topic.segment_bytes),
                                     rate * static_cast<double>(topic.segment_ms) / 1000);
@@ -33,7 +34,15 @@ double max_replica_size(const TopicRow& topic, double rate, double check_seconds
     double retained = HUGE_VAL;
     if (topic.retention_ms >= 0) retained = rate * static_cast<double>(topic.retention_ms) / 1000;
     if (topic.retention_bytes >= 0) retained = std::min(retained, static_cast<double>(topic.retention_bytes));
-    return retained + overshoot;
+    double size = retained + overshoot;
+    // Local retention deletes only segments that have been copied, and does not wait for the retention check.
+    if (topic.remote_storage && (!partition.remote || partition.remote->store_error.empty())) {
+        if (topic.local_retention_ms >= 0)
+            size = std::min(size, rate * static_cast<double>(topic.local_retention_ms) / 1000 + segment);
+        if (topic.local_retention_bytes >= 0)
+            size = std::min(size, static_cast<double>(topic.local_retention_bytes) + segment);
+    }
+    return size;
 }
 
 /// Seconds until the replicas have used `free` bytes; infinite if they stop growing before that.
@@ -63,7 +72,7 @@ DiskForecast forecast_disks(const RowStore& rows) {
         const auto topic = rows.topics.find({key.topic});
         if (topic == rows.topics.end()) continue;
         const double room =
-            max_replica_size(topic->second, rate, check_seconds) - static_cast<double>(partition.size);
+            max_replica_size(topic->second, partition, check_seconds) - static_cast<double>(partition.size);
         for (const std::int32_t id : partition.replicas)
             by_broker[id].push_back({std::max(0.0, room) / rate, rate});
     }

@@ -52,6 +52,16 @@ private slots:
         topic.retention_bytes = 500'000;
         QCOMPARE(api::forecast_disks(rows).outcome, DiskOutcome::limited_by_retention);
     }
+    void local_retention_stops_the_growth_while_the_remote_store_works() {
+        api::RowStore rows = two_empty_disks();
+        api::TopicRow& topic = add_written_topic(rows, "orders", {1}, 100);
+        topic.local_retention_ms = 3'600'000;
+        QCOMPARE(api::forecast_disks(rows).outcome, DiskOutcome::fills);
+        topic.remote_storage = true;
+        QCOMPARE(api::forecast_disks(rows).outcome, DiskOutcome::limited_by_retention);
+        rows.partitions[{"orders", 0}].remote.emplace().store_error = "unavailable";
+        QCOMPARE(api::forecast_disks(rows).outcome, DiskOutcome::fills);
+    }
     void retention_frees_nothing_before_a_segment_rolls() {
         api::RowStore rows = two_empty_disks();
         api::TopicRow& topic = add_written_topic(rows, "orders", {1}, 100);
