@@ -81,6 +81,8 @@ std::span<const ListPrice> list_prices() {
         {"express.m7g.16xlarge", 13.056, true},
         {"ebs-gib-month", 0.10, true},
         {"throughput-mib-month", 0.08, true},
+        {"tiered-storage-gb-month", 0.06, true},
+        {"tiered-retrieval-gb", 0.0015, false},
         {"express-storage-gb-month", 0.10, true},
         {"express-in-gb", 0.01, true},
         {"cross-az-gb", 0.02, true},
@@ -150,6 +152,7 @@ std::vector<CostLine> provisioned_monthly_cost(const Usage& usage, const Rates& 
         lines.push_back({"ebs-gib-month", usage.brokers * usage.volume_gib});
         if (usage.provisioned_mib > included_mib)
             lines.push_back({"throughput-mib-month", usage.brokers * (usage.provisioned_mib - included_mib)});
+        for (const CostLine& line : remote_tier_monthly_cost(usage, rates)) lines.push_back(line);
     }
     const double crossing = usage.bytes_in + (usage.follower_fetching ? 0 : usage.bytes_out);
     lines.push_back({"cross-az-gb", gb_per_month(crossing) * (1 - 1 / std::max(1.0, usage.azs))});
@@ -163,6 +166,22 @@ std::vector<CostLine> serverless_monthly_cost(const Usage& usage, const Rates& r
                                 {"serverless-in-gb", gb_per_month(usage.bytes_in)},
                                 {"serverless-out-gb", gb_per_month(usage.bytes_out)}};
     return apply_rates(with_connectors(std::move(lines), usage), rates);
+}
+
+std::vector<CostLine> remote_tier_monthly_cost(const Usage& usage, const Rates& rates) {
+    if (usage.tiered_topics.empty()) return {};
+    double bytes = 0;
+    for (const TieredTopic& topic : usage.tiered_topics) bytes += topic.remote_bytes;
+    return apply_rates({{"tiered-storage-gb-month", bytes / gb},
+                        {"tiered-retrieval-gb", gb_per_month(usage.remote_bytes_out)}},
+                       rates);
+}
+
+std::vector<CostLine> avoided_volume_monthly_cost(const Usage& usage, const Rates& rates) {
+    double bytes = 0;
+    for (const TieredTopic& topic : usage.tiered_topics)
+        bytes += topic.remote_only_bytes * topic.replication_factor;
+    return apply_rates({{"ebs-gib-month", bytes / gb}}, rates);
 }
 
 std::optional<double> total_of(const std::vector<CostLine>& lines) {

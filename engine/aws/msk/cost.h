@@ -31,6 +31,18 @@ Rates rates_with(Rates edited);
 
 inline constexpr double hours_per_month = 730;
 
+/// Limits of a whole topic. Infinite if there is none.
+struct RetentionLimits {
+    double seconds = 0, bytes = 0;
+};
+
+struct TieredTopic {
+    double traffic_share = 0; ///< Its part of Usage::bytes_in, from 0 to 1.
+    double replication_factor = 1;
+    RetentionLimits total, local;
+    double remote_bytes = 0, remote_only_bytes = 0; ///< Without replication.
+};
+
 struct Usage {
     std::string instance_type;
     double brokers = 0, azs = 1, volume_gib = 0, provisioned_mib = 0;
@@ -40,6 +52,8 @@ struct Usage {
     double topics = 0, record_bytes = 0; ///< `record_bytes` is the mean size of a record, or 0 if unknown.
     double retention_s = 0;
     double connect_mcus = 0; ///< Of all MSK Connect workers.
+    std::vector<TieredTopic> tiered_topics;
+    double remote_bytes_out = 0; ///< Read from the remote tier per second.
 };
 
 struct CostLine {
@@ -51,6 +65,11 @@ struct CostLine {
 std::vector<CostLine> provisioned_monthly_cost(const Usage& usage, const Rates& rates);
 std::vector<CostLine> serverless_monthly_cost(const Usage& usage, const Rates& rates);
 std::optional<double> total_of(const std::vector<CostLine>& lines);
+
+/// The low-cost tier's part of provisioned_monthly_cost(). Empty without tiered topics.
+std::vector<CostLine> remote_tier_monthly_cost(const Usage& usage, const Rates& rates);
+/// The volume space that all replicas would need for the records that only the remote tier has.
+std::vector<CostLine> avoided_volume_monthly_cost(const Usage& usage, const Rates& rates);
 
 /// These two return the usage with the closest Standard or Express brokers. Express needs three AZs.
 Usage on_standard_brokers(Usage usage);

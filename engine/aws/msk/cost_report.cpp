@@ -1,5 +1,6 @@
 #include "aws/msk/cost_report.h"
 
+#include "api/analysis/tier_sizes.h"
 #include "aws/msk/catalogue.h"
 
 #include <algorithm>
@@ -33,15 +34,58 @@ JsonObject cost_comparison_json(const Usage& usage, const Rates& rates) {
     return out;
 }
 
+JsonObject tiered_saving_json(const Usage& usage, const Rates& rates) {
+    const auto remote = remote_tier_monthly_cost(usage, rates),
+               volumes = avoided_volume_monthly_cost(usage, rates);
+    const auto cost = total_of(remote), avoided = total_of(volumes);
+    return {{"remoteGb", remote.front().quantity},
+            {"remoteCost", amount(cost)},
+            {"volumeGib", volumes.front().quantity},
+            {"volumeCost", amount(avoided)},
+            {"saving", cost && avoided ? amount(*avoided - *cost) : Json()}};
+}
+
+/// Unlimited and longer retention count as one month.
+double capped_retention_seconds(std::int64_t ms) {
+    constexpr double month = hours_per_month * 3600;
+    return ms < 0 ? month : std::min(month, double(ms) / 1000);
+}
+
+/// Assumes that a topic's share of the traffic is its share of `stored_bytes`.
+TieredTopic tiered_topic_of(const api::RowStore& rows, const api::TopicRow& topic, double stored_bytes,
+                            const CostWhatIf& what_if) {
+    const auto limits = [&](std::int64_t ms, std::int64_t bytes) {
+        return RetentionLimits{capped_retention_seconds(ms),
+                               bytes < 0 ? HUGE_VAL : double(bytes) * topic.partitions};
+    };
+    return {.traffic_share = double(api::unreplicated_size(rows, topic)) / std::max(1.0, stored_bytes),
+            .replication_factor = double(what_if.replication_factor > 0 ? what_if.replication_factor
+                                                                        : topic.replication_factor),
+            .total = limits(topic.retention_ms, topic.retention_bytes),
+            .local = limits(api::local_retention(topic.local_retention_ms, topic.retention_ms),
+                            api::local_retention(topic.local_retention_bytes, topic.retention_bytes)),
+            .remote_bytes = double(topic.remote_size),
+            .remote_only_bytes = double(api::remote_only_size(rows, topic))};
+}
+
+/// Grows the topic to the size at which retention holds it.
+void project_tiers(TieredTopic& topic, double cluster_bytes_in) {
+    const auto retained = [&](const RetentionLimits& limits) {
+        return std::min(limits.bytes, cluster_bytes_in * topic.traffic_share * limits.seconds);
+    };
+    topic.remote_bytes = std::max(topic.remote_bytes, retained(topic.total));
+    topic.remote_only_bytes =
+        std::max(topic.remote_only_bytes, retained(topic.total) - retained(topic.local));
+}
+
 /// The average retention, weighted by topic size and capped at one month.
 double average_retention_seconds(const api::RowStore& rows) {
-    constexpr double month = hours_per_month * 3600;
     double bytes = 0, byte_seconds = 0;
     for (const auto& [key, topic] : rows.topics) {
         if (topic.internal || topic.cleanup_policy == "compact") continue;
-        bytes += double(topic.size);
-        byte_seconds += double(topic.size) *
-                        (topic.retention_ms < 0 ? month : std::min(month, double(topic.retention_ms) / 1000));
+        const auto size = double(api::unreplicated_size(rows, topic));
+        bytes += size;
+        byte_seconds += size * capped_retention_seconds(topic.retention_ms);
     }
     return bytes > 0 ? byte_seconds / bytes : 0;
 }
@@ -81,8 +125,11 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
         if (topic.internal) continue;
         ++usage.topics;
         usage.partitions += topic.partitions;
-        usage.stored_bytes += double(topic.size) / std::max(1, topic.replication_factor);
+        usage.stored_bytes += double(api::unreplicated_size(rows, topic));
     }
+    for (const auto& [key, topic] : rows.topics)
+        if (topic.remote_storage && !topic.internal)
+            usage.tiered_topics.push_back(tiered_topic_of(rows, topic, usage.stored_bytes, what_if));
     usage.connect_mcus = rows.cluster.connect.billed_mcus;
     usage.retention_s = average_retention_seconds(rows);
     return usage;
@@ -90,18 +137,18 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
 
 std::vector<api::ReadSeries> traffic_queries(std::int64_t until_s, std::int32_t span_s) {
     std::vector<api::ReadSeries> queries;
-    for (const char* metric :
-         {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec", "MessagesInPerSec"})
+    for (const char* metric : {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec",
+                               "MessagesInPerSec", "RemoteFetchBytesPerSec"})
         queries.push_back({{metric, api::Dimension::none}, until_s, span_s, std::max(1, span_s / 120)});
     return queries;
 }
 
 JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::SeriesResponse>& responses,
                        std::int64_t until_s) {
-    std::array<std::vector<double>, 4> timeseries;
+    std::array<std::vector<double>, 5> timeseries;
     for (std::size_t i = 0; i < timeseries.size(); ++i)
         if (!responses[i].timeseries.empty()) timeseries[i] = responses[i].timeseries[0].values;
-    const auto& [written, read, replicated, records] = timeseries;
+    const auto& [written, read, replicated, records, retrieved] = timeseries;
     const api::SeriesResponse& first = responses[0];
     const double steps = double(until_s + 1 - first.from_s) / first.step_s,
                  passed = std::clamp(steps + 1 - double(written.size()), 0.001, 1.0);
@@ -109,7 +156,10 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
     usage.bytes_out = mean_of(read, passed);
     if (const double rate = mean_of(records, passed); rate > 0) usage.record_bytes = usage.bytes_in / rate;
     usage.stored_bytes = std::max(usage.stored_bytes, usage.bytes_in * usage.retention_s);
+    usage.remote_bytes_out = mean_of(retrieved, passed);
+    for (TieredTopic& topic : usage.tiered_topics) project_tiers(topic, usage.bytes_in);
     JsonObject out = cost_comparison_json(usage, rates);
+    if (!usage.tiered_topics.empty()) out["tieredStorage"] = tiered_saving_json(usage, rates);
     for (std::size_t at = 0; at < std::min(written.size(), read.size()); ++at) {
         usage.bytes_in = written[at];
         usage.bytes_out = read[at];

@@ -24,8 +24,9 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
 /// The metrics that cost_report() needs, for the `span_s` seconds up to the epoch second `until_s`.
 std::vector<api::ReadSeries> traffic_queries(std::int64_t until_s, std::int32_t span_s);
 
-/// Returns the response of riparium:GetCost. It has one member for each of compare_monthly_costs(). REQUIRES:
-/// one response, which may be empty, for each of traffic_queries().
+/// Returns the response of riparium:GetCost. It has one member for each of compare_monthly_costs(), and
+/// "tieredStorage" with the saving if a topic is tiered.
+/// REQUIRES: one response, which may be empty, for each of traffic_queries().
 base::JsonObject cost_report(Usage usage, const Rates& rates,
                              const std::vector<api::SeriesResponse>& responses, std::int64_t until_s);
 

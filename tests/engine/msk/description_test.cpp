@@ -1,7 +1,7 @@
 #include "aws/msk/description.h"
 
 #include "aws/msk/catalogue.h"
-#include "aws/msk/cost.h"
+#include "aws/msk/cost_report.h"
 #include "aws/msk/export.h"
 #include "aws/msk/import.h"
 #include "support/test_program.h"
@@ -259,6 +259,37 @@ private slots:
             QCOMPARE(*msk::total_of(with[i].lines),
                      *msk::total_of(without[i].lines) +
                          (with[i].name.starts_with("kinesis") ? 0 : 4 * 730 * 0.11));
+    }
+
+    void tiered_storage_saves_the_volume_space_of_every_replica() {
+        constexpr std::int64_t gib = 1 << 30;
+        api::RowStore rows;
+        api::TopicRow& topic = rows.topics[{"t"}] = {.name = "t",
+                                                     .partitions = 1,
+                                                     .replication_factor = 3,
+                                                     .retention_ms = 1'000'000,
+                                                     .remote_storage = true,
+                                                     .remote_size = 100 * gib,
+                                                     .local_retention_ms = 100'000};
+        rows.partitions[{"t", 0}].remote = api::RemoteLogState{50, 99, topic.remote_size};
+        const auto report = [&](double written, double retrieved) {
+            std::vector<api::SeriesResponse> series(msk::traffic_queries(0, 1).size(), {0, 1});
+            series.front().timeseries.push_back({{}, {written}});
+            series.back().timeseries.push_back({{}, {retrieved}});
+            return msk::cost_report(*msk::usage_of({}, rows, {}), msk::default_rates(), series, 0);
+        };
+        const auto saving = [&](double written, double retrieved) {
+            return report(written, retrieved).at("tieredStorage").at("saving").as_double();
+        };
+        QCOMPARE(saving(0, 0), 50 * 3 * 0.10 - 100 * 0.06);
+        QCOMPARE(saving(gib, 0), 900 * 3 * 0.10 - 1000 * 0.06);
+        QCOMPARE(saving(0, 0) - saving(0, gib), 730 * 3600 * 0.0015);
+        topic.local_retention_bytes = 10 * gib;
+        QCOMPARE(saving(gib, 0), 990 * 3 * 0.10 - 1000 * 0.06);
+        const double tiered_total = report(0, 0).at("provisioned").at("total").as_double();
+        topic.remote_storage = false;
+        QCOMPARE(report(0, 0).at("provisioned").at("total").as_double(), tiered_total - 100 * 0.06);
+        QVERIFY(!report(0, 0).contains("tieredStorage"));
     }
 
     void both_options_cost_the_same_at_the_break_even_point() {

@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "session/local/security/account_file.h"
 
+#include <cmath>
 #include <fmt/format.h>
 
 namespace ctl {
@@ -47,6 +48,17 @@ std::string cost_number(const base::JsonObject& object, std::string_view name) {
     return number ? fmt::format("{:.2f}", *number) : "rate not set";
 }
 
+std::string tiered_saving_text(const base::JsonObject& tiered) {
+    const auto saving = base::real_at(tiered, "saving");
+    if (!saving) return {};
+    return fmt::format("\nTiered storage {} {:.2f} USD/month on Provisioned.\n"
+                       "{} GB in the low-cost tier cost {} with retrieval, and replace {} GiB of broker "
+                       "volumes that cost {}.\n",
+                       *saving < 0 ? "adds" : "saves", std::fabs(*saving), cost_number(tiered, "remoteGb"),
+                       cost_number(tiered, "remoteCost"), cost_number(tiered, "volumeGib"),
+                       cost_number(tiered, "volumeCost"));
+}
+
 std::string cost_text(const base::JsonObject& report, bool has_details) {
     constexpr std::pair<const char*, const char*> options[] = {{"provisioned", "Provisioned"},
                                                                {"express", "Express"},
@@ -67,13 +79,15 @@ std::string cost_text(const base::JsonObject& report, bool has_details) {
                       fmt::format("{:.2f}", rate * base::real_at(line, "quantity").value_or(0))});
         }
     }
-    return fmt::format(
-        "{}{}\nMean traffic: {:.0f} bytes/s written, {:.0f} bytes/s read.\n"
-        "Unless you have edited them, rates are list prices for {} as of {}.\n"
-        "Those of Serverless, MSK Connect, Kinesis and kafka.t3.small are from secondary sources, read {}.\n",
-        totals.text(), has_details ? '\n' + bill.text() : "", base::real_at(report, "bytesIn").value_or(0),
-        base::real_at(report, "bytesOut").value_or(0), msk::price_list_region, msk::price_list_date,
-        msk::secondary_prices_date);
+    return fmt::format("{}{}{}\nMean traffic: {:.0f} bytes/s written, {:.0f} bytes/s read.\n"
+                       "Unless you have edited them, rates are list prices for {} as of {}.\n"
+                       "Those of Serverless, MSK Connect, Kinesis, tiered retrieval and kafka.t3.small are "
+                       "from secondary sources, read {}.\n",
+                       totals.text(), has_details ? '\n' + bill.text() : "",
+                       tiered_saving_text(base::object_at(report, "tieredStorage")),
+                       base::real_at(report, "bytesIn").value_or(0),
+                       base::real_at(report, "bytesOut").value_or(0), msk::price_list_region,
+                       msk::price_list_date, msk::secondary_prices_date);
 }
 
 int show_cost(const Invocation& call) {
@@ -110,7 +124,7 @@ Commands cost_commands() {
           {"--broker-type", "TYPE", "Assume this instance type (default: the cluster's type in its AWS account, or kafka.m5.large)"},
           {"--follower-fetching", "", "Assume that consumers read in their own AZ"},
           {"--details", "", "List the items of each total"}, output_option},
-         "Shows provisioned, Express and Serverless clusters and Kinesis Data Streams side by side, in US dollars. Rates that you edit on the window's Cost page apply here too.\n  ripariumctl cost\n  ripariumctl cost --broker-type kafka.m7g.xlarge --details"},
+         "Shows provisioned, Express and Serverless clusters and Kinesis Data Streams side by side, in US dollars, and the saving of tiered topics. Rates that you edit on the window's Cost page apply here too.\n  ripariumctl cost\n  ripariumctl cost --broker-type kafka.m7g.xlarge --details"},
     };
 }
 // clang-format on
