@@ -592,7 +592,7 @@ const std::vector<Scene>& scenes() {
         for (const auto& family :
              {homeScenes(), topicScenes(), pageScenes(), securityScenes(), monitoringScenes(),
               accountScenes(), externalScenes(), migrationScenes(), pipelineScenes(), flowScenes(),
-              schemaScenes(), connectorScenes(), sqlScenes(), dialogScenes()})
+              schemaScenes(), connectorScenes(), sqlScenes(), storageScenes(), dialogScenes()})
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();

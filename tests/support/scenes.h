@@ -24,6 +24,11 @@ std::vector<Scene> schemaScenes();
 std::vector<Scene> connectorScenes();
 /// The part of scenes() that shows streaming SQL.
 std::vector<Scene> sqlScenes();
+/// The part of scenes() that shows tiered storage.
+std::vector<Scene> storageScenes();
+/// Shows a page of a cluster with the tiered topic "clicks" and the local topic "orders".
+ui::ClusterContext& showTieredCluster(WindowFixture& fixture, const QString& page,
+                                      const QStringList& path = {});
 
 /// Processes events and responses until the window is up to date.
 void settle(WindowFixture& fixture);

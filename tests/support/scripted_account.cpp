@@ -48,6 +48,7 @@ constexpr const char* account_responses_json = R"({
     {"item": "serverless-cluster-hour", "rate": 0.75, "source": "SECONDARY", "date": "2026-12"}]},
 "GetEstimate": {"provisioned": {"total": 746.76}, "serverless": {"total": 547.5}},
 "GetCost": {"bytesIn": 1200000, "bytesOut": 2400000, "replicationBytes": 2400000, "current": "provisioned", "breakEvenBytesIn": 480000,
+    "tieredStorage": {"remoteGb": 676, "remoteCost": 40.9, "volumeGib": 2016, "volumeCost": 201.6, "saving": 160.7},
     "provisioned": {"total": 864.24, "instanceType": "kafka.m7g.large", "brokers": 3, "lines": [
         {"item": "kafka.m7g.large", "quantity": 2190, "rate": 0.204}, {"item": "ebs-gib-month", "quantity": 3000, "rate": 0.1},
         {"item": "cross-az-gb", "quantity": 5874, "rate": 0.02}]},

@@ -36,6 +36,8 @@ void ScriptedSession::lift(api::FaultKey key) {
             if (broker.az == fault.az) revive(id);
         for (api::ControllerRow& row : controllers_)
             if (row.az == fault.az) set_controller(row, api::NodeState::online);
+    } else if (fault.kind == api::FaultKind::remote_store_unavailable) {
+        publish_store_error({});
     } else if (fault.kind == api::FaultKind::link) {
         links_[{fault.az, fault.to_az}].state = {};
         publish_link_rows();

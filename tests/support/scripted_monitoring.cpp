@@ -70,6 +70,17 @@ api::LogFilesResponse compacted_files(std::int64_t now_ms) {
     return result;
 }
 
+api::LogFilesResponse tiered_files(std::int64_t now_ms) {
+    api::LogFilesResponse result = compacted_files(now_ms);
+    result.compacted.reset();
+    for (api::StoredBatch& batch : result.batches) batch.records = 100;
+    for (api::SegmentFile& segment : result.segments)
+        segment.remote_location = fmt::format("s3://archive/clicks-0/{:020}.log", segment.base_offset);
+    result.segments.front().local = false;
+    result.segments.push_back({28'000, 310'000, now_ms});
+    return result;
+}
+
 } // namespace
 
 api::ResponseBody ScriptedSession::watch(const api::Command& command) {
@@ -123,7 +134,10 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     if (const auto* follow = command.get_if<api::FollowExchange>())
         return api::WireResponse{{sample_produce_exchange(follow->number, now_ms())}};
     if (topics_.empty()) return api::Done{};
-    if (command.is<api::ReadLogFiles>()) return compacted_files(now_ms());
+    if (const auto* read = command.get_if<api::ReadLogFiles>())
+        return topics_.contains(read->topic) && topics_.at(read->topic).remote_storage
+                   ? tiered_files(now_ms())
+                   : compacted_files(now_ms());
     if (!command.is<api::DescribeClients>()) return api::Done{};
     using enum api::ClientFinding::Kind;
     return api::ClientsResponse{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},

@@ -92,6 +92,8 @@ api::RequestId ScriptedSession::submit(api::Command command) {
     }
     if (command.is_one_of(api::SchemaCommands()))
         feed_.respond(request_id, run_schema_command(command));
+    else if (run_storage(command))
+        feed_.respond(request_id, api::Done{});
     else if (!run_connect(request_id, command) && !run_sql(request_id, command) &&
              !run_resources(request_id, command))
         run(request_id, command);

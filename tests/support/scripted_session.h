@@ -51,6 +51,8 @@ public:
     /// Simulates one second of traffic, which updates rates and totals.
     void tick();
     void add_topic(const std::string& name, std::int32_t partitions, std::int64_t records);
+    /// Enables tiered storage, and adds a topic of four partitions that are partly remote.
+    void add_tiered_topic(const std::string& name);
     void set_broker_state(std::int32_t broker, api::NodeState state);
 
     /// Sets the wall clock of the first second. The default is a fixed time.
@@ -117,6 +119,8 @@ private:
     api::ResponseBody run_schema_command(const api::Command& command);
     bool run_connect(api::RequestId request_id, const api::Command& command);
     bool run_sql(api::RequestId request_id, const api::Command& command);
+    bool run_storage(const api::Command& command);
+    void publish_store_error(const std::string& error);
     bool run_fault(const api::Command& command);
     bool is_removed_broker(const api::NodeRef& node) const;
     void lose(const api::NodeRef& node, api::FaultKind kind, api::NodeState state);

@@ -15,7 +15,8 @@ add_library(riparium_ui_test_support STATIC "${CMAKE_SOURCE_DIR}/tests/support/g
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_monitoring.cpp"
             "${CMAKE_SOURCE_DIR}/tests/support/scripted_session.h" "${CMAKE_SOURCE_DIR}/tests/support/flow_scenes.cpp"
-            "${CMAKE_SOURCE_DIR}/tests/support/scripted_sql.cpp" "${CMAKE_SOURCE_DIR}/tests/support/sql_scenes.cpp")
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_sql.cpp" "${CMAKE_SOURCE_DIR}/tests/support/sql_scenes.cpp"
+            "${CMAKE_SOURCE_DIR}/tests/support/scripted_storage.cpp" "${CMAKE_SOURCE_DIR}/tests/support/storage_scenes.cpp")
 target_include_directories(riparium_ui_test_support PUBLIC "${CMAKE_SOURCE_DIR}/tests")
 target_link_libraries(riparium_ui_test_support PUBLIC riparium_ui Qt6::Test)
 riparium_batches(riparium_ui_test_support 16 widgets)

@@ -27,6 +27,8 @@ QString approvalTitle(api::ApprovalKind kind) {
         return ApprovalDialog::tr("Run this shell command when an alarm changes state");
     case api::ApprovalKind::declared_connector:
         return ApprovalDialog::tr("Run this connector, which can read and write your files");
+    case api::ApprovalKind::remote_store:
+        return ApprovalDialog::tr("Copy records to this remote store (needed to start)");
     case api::ApprovalKind::webhook:
         return ApprovalDialog::tr("Call this webhook when an alarm changes state");
     case api::ApprovalKind::log_folder:

@@ -72,7 +72,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .icon = u"partition"_s,
                           .create = makePage<LogSegmentsPage>,
                           .section = PaneSection::inspect,
-                          .keywords = u"dump log, batches, index, tiered storage"_s,
+                          .keywords = u"dump log, batches, index, remote segments"_s,
                           .needs = &api::Capabilities::local_cluster});
     registry.add(PaneInfo{.id = u"logs"_s,
                           .title = WatchPanes::tr("Logs"),

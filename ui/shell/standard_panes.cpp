@@ -18,6 +18,7 @@
 #include "ui/features/search/search_panes.h"
 #include "ui/features/security/security_panes.h"
 #include "ui/features/sql/sql_page.h"
+#include "ui/features/storage/storage_page.h"
 #include "ui/features/timeline/timeline_panes.h"
 #include "ui/features/topics/topic_panes.h"
 #include "ui/features/transactions/transaction_panes.h"
@@ -32,6 +33,7 @@ void addStandardPanes(PaneRegistry& registry) {
     addFaultPanes(registry);
     addTopicPanes(registry);
     addPartitionPanes(registry);
+    addStoragePanes(registry);
     addRecordPanes(registry);
     addSearchPanes(registry);
     addSchemaPanes(registry);

@@ -247,6 +247,7 @@ struct SeverityClassifier {
     EventSeverity operator()(const api::StartupFindingReported&) const { return EventSeverity::warning; }
     EventSeverity operator()(const api::FaultStarted& event) const {
         const bool slow = event.fault.kind == api::FaultKind::disk_slow ||
+                          event.fault.kind == api::FaultKind::remote_store_slow ||
                           (event.fault.kind == api::FaultKind::link && !event.fault.link.cut);
         return slow ? EventSeverity::warning : EventSeverity::bad;
     }
@@ -303,6 +304,10 @@ QString faultUndoneMessage(const api::FaultRow& fault) {
         return EventText::tr("Disk of %1 is fast again").arg(node);
     case api::FaultKind::disk_full:
         return EventText::tr("Disk of %1 has free space again").arg(node);
+    case api::FaultKind::remote_store_slow:
+        return EventText::tr("The remote store is fast again");
+    case api::FaultKind::remote_store_unavailable:
+        return EventText::tr("The remote store is available again");
     case api::FaultKind::rule:
         return EventText::tr("Fault rule removed: %1").arg(ruleText(fault.rule));
     }
@@ -415,6 +420,10 @@ QString faultMessage(const api::FaultRow& fault) {
         return EventText::tr("Disk of %1 is slow: +%2 ms").arg(node).arg(fault.disk_delay_ms);
     case api::FaultKind::disk_full:
         return EventText::tr("Disk of %1 is full").arg(node);
+    case api::FaultKind::remote_store_slow:
+        return EventText::tr("The remote store is slow: +%1 ms").arg(fault.disk_delay_ms);
+    case api::FaultKind::remote_store_unavailable:
+        return EventText::tr("The remote store is unavailable");
     case api::FaultKind::power_lost:
         return EventText::tr("%1 lost power").arg(node);
     case api::FaultKind::rule:
@@ -441,6 +450,9 @@ QString undoFaultText(const api::FaultRow& fault) {
         return EventText::tr("Restore disk speed of %1").arg(node);
     case api::FaultKind::disk_full:
         return EventText::tr("Free the disk of %1").arg(node);
+    case api::FaultKind::remote_store_slow:
+    case api::FaultKind::remote_store_unavailable:
+        return EventText::tr("Restore the remote store");
     case api::FaultKind::rule:
         return EventText::tr("Remove rule");
     }
@@ -533,6 +545,11 @@ QString failureMessage(const api::Failed& failed) {
                                          QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())));
 }
 
+QString tieredSizeText(std::int64_t local, std::int64_t remote) {
+    return remote > 0 ? EventText::tr("%1 + %2 remote").arg(format::bytes(local), format::bytes(remote))
+                      : format::bytes(local);
+}
+
 QString topicContents(const api::TopicRow& topic) {
     return QStringList{partitionCountText(topic.partitions),
                        topic.records == 1
@@ -541,7 +558,7 @@ QString topicContents(const api::TopicRow& topic) {
                                  .arg(topic.records < 10'000
                                           ? format::number(topic.records)
                                           : format::shortNumber(static_cast<double>(topic.records))),
-                       format::bytes(topic.size)}
+                       tieredSizeText(topic.size, topic.remote_size)}
         .join(QStringLiteral(", "));
 }
 

@@ -38,5 +38,7 @@ QString brokerList(const std::vector<std::int32_t>& brokers);
 QString failureMessage(const api::Failed& failed);
 /// "6 partitions, 8.2 M records, 1.9 GiB".
 QString topicContents(const api::TopicRow& topic);
+/// "12 MiB + 1.2 GiB remote", or only the local size if the remote tier is empty.
+QString tieredSizeText(std::int64_t local, std::int64_t remote);
 
 } // namespace ui

@@ -83,11 +83,6 @@ void describeNodeProblem(const api::Problem& problem, qint64 nowMs, ProblemText&
         out.title = Problems::tr("The disk of %1 is full").arg(node);
         out.detail = Problems::tr("it rejects new records");
         break;
-    case ProblemKind::disk_nearly_full:
-        out.title = Problems::tr("The disk of %1 is nearly full or over capacity").arg(node);
-        out.detail = Problems::tr(
-            "increase storage or reduce retention; unlike MSK, the broker keeps accepting records");
-        break;
     case ProblemKind::disk_slow:
         out.title = Problems::tr("The disk of %1 is slow").arg(node);
         break;
@@ -107,6 +102,43 @@ void describeNodeProblem(const api::Problem& problem, qint64 nowMs, ProblemText&
     const QString affectedText = parts.join(u", "_s);
     if (!affectedText.isEmpty())
         out.detail = out.detail.isEmpty() ? affectedText : out.detail + u" · "_s + affectedText;
+}
+
+void describeVolumeProblem(const api::Problem& problem, const api::ClusterRow& cluster, ProblemText& out) {
+    const QString node = problem.node ? nodeName(*problem.node) : QString();
+    if (problem.kind == ProblemKind::volume_full) {
+        out.title = Problems::tr("The volume of %1 is full").arg(node);
+        out.detail = Problems::tr("it refuses writes until its storage grows or retention frees space");
+    } else {
+        out.title = Problems::tr("The disk of %1 is nearly full or over capacity").arg(node);
+        out.detail =
+            cluster.layout.enforce_volume_size || cluster.external
+                ? Problems::tr("increase storage or reduce retention before the broker refuses writes")
+                : Problems::tr(
+                      "increase storage or reduce retention; unlike MSK, the broker keeps accepting records");
+    }
+    if (cluster.external) return;
+    out.links.push_back({Problems::tr("Grow storage…"), Remedy::grow_storage, {}});
+    out.links.push_back({Problems::tr("Show storage"), Remedy::storage, {}});
+}
+
+void describeRemoteStoreProblem(const api::Problem& problem, ProblemText& out) {
+    if (problem.kind == ProblemKind::remote_store_slow) {
+        out.title = faultMessage({.kind = api::FaultKind::remote_store_slow, .disk_delay_ms = problem.total});
+        out.detail = Problems::tr("copies and reads of remote segments take longer");
+    } else if (problem.kind == ProblemKind::remote_segment_damaged) {
+        out.title = Problems::tr("A remote segment is missing or corrupt in %1")
+                        .arg(partitionSetText(problem.partitions));
+        out.detail = Problems::tr("consumers are blocked there until you restore it or delete its records");
+    } else {
+        out.title = problem.fault ? faultMessage({.kind = api::FaultKind::remote_store_unavailable})
+                                  : Problems::tr("The remote store is failing for %1")
+                                        .arg(partitionSetText(problem.partitions));
+        out.detail = Problems::tr(
+            "writes continue and uncopied segments stay on the brokers, but remote reads can fail");
+    }
+    if (!problem.fault && !problem.detail.empty()) out.detail += u" · "_s + qt(problem.detail);
+    out.links.push_back({Problems::tr("Show storage"), Remedy::storage, {}});
 }
 
 void describeQuorumProblem(const api::Problem& problem, ProblemText& out) {
@@ -243,6 +275,21 @@ void describeCorruptLog(const api::Problem& problem, ProblemText& out) {
     out.links.push_back(showPartitionsLink(problem));
 }
 
+void describeOverload(const api::Problem& problem, ProblemText& out) {
+    out.title = Problems::tr("The machine is overloaded");
+    out.detail =
+        Problems::tr("nodes waited for the CPU or the disk %1 % of the time, so requests and failure "
+                     "detection are slower. Stop other programs or reduce the load.")
+            .arg(problem.total);
+}
+
+void describeHangingTransaction(const api::Problem& problem, ProblemText& out) {
+    out.title = Problems::tr("Hanging transaction in %1").arg(partitionSetText(problem.partitions));
+    out.detail =
+        Problems::tr("no coordinator tracks it, and read_committed consumers are blocked until you abort it");
+    out.links.push_back({Problems::tr("Show transactions"), Remedy::transactions, {}});
+}
+
 QString firstFailingNames(const std::vector<std::string>& all) {
     QStringList names;
     for (const std::string& name : all) names << qt(name);
@@ -305,9 +352,17 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::broker_lost:
     case ProblemKind::controller_lost:
     case ProblemKind::disk_full:
-    case ProblemKind::disk_nearly_full:
     case ProblemKind::disk_slow:
         describeNodeProblem(problem, nowMs, out);
+        break;
+    case ProblemKind::disk_nearly_full:
+    case ProblemKind::volume_full:
+        describeVolumeProblem(problem, rows.cluster, out);
+        break;
+    case ProblemKind::remote_store_failing:
+    case ProblemKind::remote_store_slow:
+    case ProblemKind::remote_segment_damaged:
+        describeRemoteStoreProblem(problem, out);
         break;
     case ProblemKind::no_active_controller:
     case ProblemKind::quorum_at_minimum:
@@ -325,10 +380,7 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
         describeDataLoss(problem, nowMs, out);
         break;
     case ProblemKind::hanging_transaction:
-        out.title = Problems::tr("Hanging transaction in %1").arg(partitionSetText(problem.partitions));
-        out.detail = Problems::tr(
-            "no coordinator tracks it, and read_committed consumers are blocked until you abort it");
-        out.links.push_back({Problems::tr("Show transactions"), Remedy::transactions, {}});
+        describeHangingTransaction(problem, out);
         break;
     case ProblemKind::log_unreadable:
     case ProblemKind::coordinator_damaged:
@@ -351,11 +403,7 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
     case ProblemKind::sql_queries_failing:
         return sqlProblemText(problem, rows.cluster.sql);
     case ProblemKind::machine_overloaded:
-        out.title = Problems::tr("The machine is overloaded");
-        out.detail =
-            Problems::tr("nodes waited for the CPU or the disk %1 % of the time, so requests and failure "
-                         "detection are slower. Stop other programs or reduce the load.")
-                .arg(problem.total);
+        describeOverload(problem, out);
         break;
     case ProblemKind::key_disabled:
         out.title = Problems::tr("Key %1 is disabled").arg(problem.total);

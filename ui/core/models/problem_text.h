@@ -24,6 +24,8 @@ enum class Remedy {
     transactions,
     connectors,
     sql,
+    grow_storage, ///< Opens the dialog that grows the storage of Problem::node.
+    storage,      ///< Opens the Storage tab of the only affected topic, or else the Storage page.
 };
 struct ProblemLink {
     QString text;

@@ -344,6 +344,13 @@ void ConfigEditor::confirmIfDestructive(const ConfigModel::Changes& changes, std
         deletion.consequences =
             tr("Changing %1 can delete records permanently.").arg(destructiveKeys.join(u", "_s));
     }
+    const auto& topics = cluster_.bridge().topics();
+    if (const auto topic = topics.find({resource_.name});
+        topic != topics.end() && topic->second.remote_storage &&
+        destructiveKeys.contains(u"remote.storage.enable")) {
+        deletion.consequences = tr("All remote segments of the topic are deleted. This cannot be undone.");
+        return confirmDeletion(cluster_, this, deletion, std::move(then));
+    }
     if (api::endangers_schemas({resource_, changes})) {
         deletion.consequences += u' ' + schemasTopicWarning(resource_.name);
         return confirmDeletion(cluster_, this, deletion, std::move(then));

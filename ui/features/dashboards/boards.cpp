@@ -83,6 +83,27 @@ metrics::Dashboard standardDashboard(const QString& kind, const QString& subject
     return board;
 }
 
+metrics::Dashboard tieredStorageDashboard(const std::string& topicName) {
+    metrics::Dashboard board;
+    const auto add = [&](const QString& title, const char* metric, api::Statistic statistic = {}) {
+        const api::Selection what{metric, api::Dimension::broker, 0, topicName};
+        if (metrics::problem_of(what).empty()) board.charts.push_back({title.toStdString(), what, statistic});
+    };
+    add(Boards::tr("Remote size"), "RemoteLogSizeBytes");
+    add(Boards::tr("Size on disk"), "LogSizeBytes");
+    add(Boards::tr("Copy lag"), "RemoteCopyLagBytes", api::Statistic::maximum);
+    add(Boards::tr("Bytes copied"), "RemoteCopyBytesPerSec");
+    add(Boards::tr("Remote bytes read"), "RemoteFetchBytesPerSec");
+    add(Boards::tr("Remote reads"), "RemoteFetchRequestsPerSec");
+    add(Boards::tr("Copy errors"), "RemoteCopyErrorsPerSec", api::Statistic::maximum);
+    add(Boards::tr("Read errors"), "RemoteFetchErrorsPerSec", api::Statistic::maximum);
+    add(Boards::tr("Queued reads"), "RemoteLogReaderTaskQueueSize", api::Statistic::maximum);
+    add(Boards::tr("Copiers idle"), "RemoteLogManagerTasksAvgIdlePercent");
+    add(Boards::tr("Readers idle"), "RemoteLogReaderAvgIdlePercent");
+    add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed");
+    return board;
+}
+
 std::vector<metrics::Dashboard> customDashboards() {
     std::vector<metrics::Dashboard> all;
     for (const QVariant& text : QSettings().value("boards"_L1).toMap())

@@ -12,6 +12,8 @@ class TimeChart;
 
 /// `kind`: "cluster", or "broker", "topic", "group" with its id or name as `subject`.
 metrics::Dashboard standardDashboard(const QString& kind, const QString& subject);
+/// MSK's tiered storage metrics, for one topic or, if `topicName` is empty, for all.
+metrics::Dashboard tieredStorageDashboard(const std::string& topicName);
 std::vector<metrics::Dashboard> customDashboards();
 /// Saves a custom dashboard, replacing one with the same name.
 void saveDashboard(const metrics::Dashboard& board);

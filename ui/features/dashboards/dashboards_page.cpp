@@ -29,6 +29,13 @@ namespace {
 
 constexpr auto customDashboardPrefix = "own:"_L1;
 
+Choice::Items tieredTopicItems(const SessionBridge& bridge) {
+    Choice::Items items{{DashboardsPage::tr("All topics"), QString()}};
+    for (const auto& [key, topic] : bridge.topics())
+        if (topic.remote_storage) items.emplaceBack(qt(topic.name), qt(topic.name));
+    return items;
+}
+
 } // namespace
 
 DashboardsPage::DashboardsPage(ClusterContext& cluster, QWidget* parent)
@@ -139,7 +146,8 @@ void DashboardsPage::fillDashboardCombo() {
     Choice::Items items{{tr("Cluster"), u"cluster"_s},
                         {tr("Broker"), u"broker"_s},
                         {tr("Topic"), u"topic"_s},
-                        {tr("Group"), u"group"_s}};
+                        {tr("Group"), u"group"_s},
+                        {tr("Tiered storage"), u"tiered"_s}};
     for (const metrics::Dashboard& board : customDashboards())
         items.emplaceBack(qt(board.name), customDashboardPrefix + qt(board.name));
     dashboardCombo_->setItems(items);
@@ -147,10 +155,11 @@ void DashboardsPage::fillDashboardCombo() {
 
 void DashboardsPage::fillResourceCombo() {
     const SessionBridge& bridge = cluster_.bridge();
-    resourceCombo_->setItems(kind() == "broker"_L1  ? brokerItems(bridge)
-                             : kind() == "topic"_L1 ? topicItems(bridge)
-                             : kind() == "group"_L1 ? groupItems(bridge)
-                                                    : Choice::Items());
+    resourceCombo_->setItems(kind() == "broker"_L1   ? brokerItems(bridge)
+                             : kind() == "topic"_L1  ? topicItems(bridge)
+                             : kind() == "group"_L1  ? groupItems(bridge)
+                             : kind() == "tiered"_L1 ? tieredTopicItems(bridge)
+                                                     : Choice::Items());
     resourceCombo_->setVisible(resourceCombo_->count() > 0);
 }
 
@@ -161,7 +170,9 @@ void DashboardsPage::showDashboard() {
     }
     QSettings().setValue("dashboards/board"_L1, kind());
     metrics::Dashboard board;
-    if (kind() == "cluster"_L1 || resourceCombo_->count() > 0)
+    if (kind() == "tiered"_L1)
+        board = tieredStorageDashboard(resourceCombo_->text());
+    else if (kind() == "cluster"_L1 || resourceCombo_->count() > 0)
         board = standardDashboard(kind(), qt(resourceCombo_->text()));
     if (cluster_.isExternal()) // The charts that need a Prometheus port may stay empty.
         std::ranges::stable_partition(

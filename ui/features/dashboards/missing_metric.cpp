@@ -17,6 +17,8 @@ struct MissingMetricText {
 
 QString missingMetricReason(const api::ClusterRow& cluster, const api::Selection& what) {
     using enum metrics::MissingMetric::Cause;
+    if (!cluster.external && !cluster.layout.tiered_storage && what.metric.starts_with("Remote"))
+        return MissingMetricText::tr("Tiered storage is off. Enable it on the Storage page.");
     const auto missing = cluster.external ? metrics::explain_missing(what, *cluster.external) : std::nullopt;
     if (!missing) return {};
     switch (missing->cause) {

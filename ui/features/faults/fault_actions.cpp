@@ -1,6 +1,7 @@
 #include "ui/features/faults/fault_actions.h"
 
 #include "api/commands/fault_commands.h"
+#include "api/commands/storage_commands.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
@@ -48,7 +49,10 @@ NodeFaultState nodeFaultStateOf(const ClusterContext& cluster, const NodeRef& no
         now.disk = row.disk;
     };
     if (node.kind == api::NodeKind::broker) {
-        if (const auto found = rows.brokers.find({node.id}); found != rows.brokers.end()) read(found->second);
+        if (const auto found = rows.brokers.find({node.id}); found != rows.brokers.end()) {
+            read(found->second);
+            if (found->second.volume_full) now.disk = api::DiskState::ok; // It is not an injected fault.
+        }
     } else if (const auto found = rows.controllers.find({node.id}); found != rows.controllers.end()) {
         read(found->second);
     }
@@ -204,6 +208,27 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
     return make.take();
 }
 
+std::vector<ActionInfo> remoteStoreFaults(const ClusterContext& cluster) {
+    if (!cluster.layout().tiered_storage) return {};
+    using State = api::RemoteStoreState;
+    State now = State::ok;
+    for (const auto& [key, fault] : cluster.bridge().faults()) {
+        if (fault.kind == FaultKind::remote_store_slow) now = State::slow;
+        if (fault.kind == FaultKind::remote_store_unavailable) now = State::unavailable;
+    }
+    FaultActionBuilder make(cluster, u"remote_store"_s, Faults::tr("Remote store"));
+    const QString already = now == State::ok ? Faults::tr("The remote store has no fault.")
+                                             : Faults::tr("This fault is already active.");
+    const auto set = [&](State state, const QString& verb, const QString& text, const QString& title) {
+        make.command(verb, 0, text, title, now == state ? already : QString(), api::SetRemoteStore{state});
+    };
+    set(State::slow, u"slow"_s, Faults::tr("Slow (+1 s)"), Faults::tr("Slow the remote store"));
+    set(State::unavailable, u"unavailable"_s, Faults::tr("Unavailable"),
+        Faults::tr("Make the remote store unavailable"));
+    set(State::ok, u"ok"_s, Faults::tr("Restore"), Faults::tr("Restore the remote store"));
+    return make.take();
+}
+
 std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
     if (cluster.isExternal()) return {};
     std::vector<ActionInfo> all;
@@ -217,6 +242,7 @@ std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
     for (const auto& [key, row] : rows.brokers) add(nodeFaults(cluster, {api::NodeKind::broker, key.id}));
     for (const auto& [key, row] : rows.controllers)
         add(nodeFaults(cluster, {api::NodeKind::controller, key.id}));
+    add(remoteStoreFaults(cluster));
     return all;
 }
 

@@ -13,7 +13,9 @@ std::vector<ActionInfo> nodeFaults(const ClusterContext& cluster, const api::Nod
 std::vector<ActionInfo> azFaults(const ClusterContext& cluster, const std::string& az);
 /// The faults of the link between two AZs, in both directions.
 std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::string& a, const std::string& b);
-/// All faults, with a submenu for each AZ, link and node.
+/// Empty unless the cluster has tiered storage.
+std::vector<ActionInfo> remoteStoreFaults(const ClusterContext& cluster);
+/// All faults, with a submenu for each AZ, link and node, and for the remote store.
 std::vector<ActionInfo> allFaults(const ClusterContext& cluster);
 
 /// Adds the actions by their short titles, with separators between groups and tooltips on disabled ones.

@@ -106,28 +106,6 @@ void exportToKafka(ClusterContext* cluster, QWidget* window) {
     openDialog(*cluster, dialog);
 }
 
-void growStorage(ClusterContext& cluster, std::int32_t broker, QWidget* window) {
-    constexpr int gib = 30;
-    constexpr int max_gib = 16'384;
-    const auto row = cluster.bridge().brokers().find(api::BrokerKey{broker});
-    if (row == cluster.bridge().brokers().end()) return;
-    const int now = static_cast<int>(row->second.disk_size >> gib);
-    auto* dialog = new QInputDialog(window);
-    dialog->setObjectName(u"growStorage"_s);
-    dialog->setWindowTitle(Operations::tr("Storage of broker %1").arg(broker));
-    dialog->setLabelText(
-        Operations::tr("New size in GiB (now %1). As on MSK, storage can only grow.").arg(now));
-    dialog->setInputMode(QInputDialog::IntInput);
-    dialog->setIntRange(std::min(now + 1, max_gib), max_gib);
-    dialog->setIntValue(std::min(2 * now, max_gib));
-    dialog->setOkButtonText(Operations::tr("Grow"));
-    QObject::connect(dialog, &QInputDialog::intValueSelected, &cluster, [&cluster, broker, window](int size) {
-        const api::GrowStorage command{broker, static_cast<std::int64_t>(size) << gib};
-        submitOrReport(cluster, command, window);
-    });
-    openDialog(cluster, dialog);
-}
-
 void addReplicaActions(PaneRegistry& registry) {
     registry.add(ActionInfo{.id = u"cluster.elect_preferred"_s,
                             .title = Operations::tr("Elect preferred leaders"),
@@ -154,6 +132,28 @@ void addReplicaActions(PaneRegistry& registry) {
 }
 
 } // namespace
+
+void growStorage(ClusterContext& cluster, std::int32_t broker, QWidget* window) {
+    constexpr int gib = 30;
+    constexpr int max_gib = 16'384;
+    const auto row = cluster.bridge().brokers().find(api::BrokerKey{broker});
+    if (row == cluster.bridge().brokers().end()) return;
+    const int now = static_cast<int>(row->second.disk_size >> gib);
+    auto* dialog = new QInputDialog(window);
+    dialog->setObjectName(u"growStorage"_s);
+    dialog->setWindowTitle(Operations::tr("Storage of broker %1").arg(broker));
+    dialog->setLabelText(
+        Operations::tr("New size in GiB (now %1). As on MSK, storage can only grow.").arg(now));
+    dialog->setInputMode(QInputDialog::IntInput);
+    dialog->setIntRange(std::min(now + 1, max_gib), max_gib);
+    dialog->setIntValue(std::min(2 * now, max_gib));
+    dialog->setOkButtonText(Operations::tr("Grow"));
+    QObject::connect(dialog, &QInputDialog::intValueSelected, &cluster, [&cluster, broker, window](int size) {
+        const api::GrowStorage command{broker, static_cast<std::int64_t>(size) << gib};
+        submitOrReport(cluster, command, window);
+    });
+    openDialog(cluster, dialog);
+}
 
 std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_t broker) {
     const QString reason = reassignDisabledReason(cluster);

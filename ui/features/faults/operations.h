@@ -10,6 +10,8 @@ namespace ui {
 
 void addOperations(PaneRegistry& registry);
 
+/// Asks for a larger size of the broker's storage.
+void growStorage(ClusterContext& cluster, std::int32_t broker, QWidget* window);
 /// The actions that grow a broker's storage, drain it or remove it.
 std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_t broker);
 /// Adds links to the pages of a broker, and its brokerActions().

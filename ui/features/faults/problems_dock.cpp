@@ -10,6 +10,7 @@
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/painting.h"
 #include "ui/features/faults/fault_actions.h"
+#include "ui/features/faults/operations.h"
 #include "ui/features/faults/what_if_dialog.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 
@@ -62,6 +63,13 @@ ProblemText pipelineProblemText(const Pipeline& pipeline) {
             {{.text = ProblemsDock::tr("Show pipeline"), .remedy = {}}}};
 }
 
+void showStorageOf(ClusterContext& cluster, const api::PartitionSet& set) {
+    if (!set.named.empty() &&
+        std::ranges::count(set.named, set.named.front().topic, &api::PartitionKey::topic) == set.count)
+        return cluster.go(u"topic"_s, {QString::fromStdString(set.named.front().topic), u"storage"_s});
+    cluster.go(u"storage"_s);
+}
+
 std::size_t registryProblemCount(const ClusterContext& cluster) {
     return cluster.isRunning() && !cluster.bridge().cluster().schema_registry.problem.empty() ? 1 : 0;
 }
@@ -101,6 +109,11 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::certificates:
         cluster.go(u"security"_s, {u"certificates"_s});
         return;
+    case Remedy::grow_storage:
+        if (problem.node) growStorage(cluster, problem.node->id, window);
+        return;
+    case Remedy::storage:
+        return showStorageOf(cluster, problem.partitions);
     case Remedy::sql:
         cluster.navigator().open({cluster.key(), u"sql"_s, {}});
         return;

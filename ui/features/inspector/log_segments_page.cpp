@@ -27,6 +27,15 @@ QString transactionStatusText(const api::StoredBatch& batch, const std::vector<a
     return LogSegmentsPage::tr("in a transaction");
 }
 
+LineCell segmentStateCell(const api::SegmentFile& segment, bool isLast, bool isTiered) {
+    if (!segment.remote_location.empty() || !segment.local)
+        return {segment.local ? LogSegmentsPage::tr("local and remote") : LogSegmentsPage::tr("remote only"),
+                {},
+                qt(segment.remote_location)};
+    if (isLast) return {LogSegmentsPage::tr("active")};
+    return {isTiered ? LogSegmentsPage::tr("local only") : LogSegmentsPage::tr("closed")};
+}
+
 LineCell timeCell(qint64 ms) {
     if (ms < 0) return countCell(ms);
     return {format::timeWithDate(ms, QDateTime::currentMSecsSinceEpoch()), ms, format::absoluteTime(ms)};
@@ -132,7 +141,8 @@ void LogSegmentsPage::seek(std::int64_t offset) {
 
 void LogSegmentsPage::open(const QStringList& path) {
     updateSelectors();
-    if (!path.isEmpty()) topic_->choose(path.last());
+    if (!path.isEmpty()) topic_->choose(path.value(1, path.last()));
+    if (path.size() > 2) partition_->setValue(path[2].toInt());
 }
 
 void LogSegmentsPage::updateSelectors() {
@@ -174,6 +184,8 @@ void LogSegmentsPage::read(std::int64_t segment, std::vector<std::int64_t> pages
 }
 
 void LogSegmentsPage::showSegments() {
+    const auto topic = cluster_.bridge().topics().find({request_.topic});
+    const bool isTiered = topic != cluster_.bridge().topics().end() && topic->second.remote_storage;
     std::vector<Line> lines;
     for (const api::SegmentFile& it : files_.segments)
         lines.push_back({QString::number(it.base_offset),
@@ -181,15 +193,18 @@ void LogSegmentsPage::showSegments() {
                           idCell(it.base_offset),
                           {format::bytes(it.size), qint64{it.size}},
                           timeCell(it.modified_ms),
-                          {&it == &files_.segments.back() ? tr("active") : tr("closed")}}});
+                          segmentStateCell(it, &it == &files_.segments.back(), isTiered)}});
     for (QWidget* part : std::initializer_list<QWidget*>{directoryLabel_, segments_, notes_, offset_,
                                                          previousButton_, nextButton_})
         part->setVisible(!lines.empty());
     segments_->set(std::move(lines));
     if (segments_->key() != QString::number(files_.segment))
         segments_->select(QString::number(files_.segment));
-    directoryLabel_->setText(qt(files_.folder));
+    const auto shown = std::ranges::find(files_.segments, files_.segment, &api::SegmentFile::base_offset);
+    directoryLabel_->setText(
+        qt(shown != files_.segments.end() && !shown->local ? shown->remote_location : files_.folder));
     QStringList notes;
+    if (!files_.remote_error.empty() && !files_.batches.empty()) notes << qt(files_.remote_error);
     if (const auto& it = files_.compacted)
         notes << tr("Compaction at %1 left %2 of %3 records, %4 of %5.")
                      .arg(timeCell(it->at_ms).text, format::number(it->records_after),
@@ -246,7 +261,7 @@ void LogSegmentsPage::showBatches() {
                  pageStarts_.size() > 1 ? QString() : tr("These are the first batches of the segment."));
     enableUnless(nextButton_,
                  files_.next_position >= 0 ? QString() : tr("These are the last batches of the segment."));
-    const QString why = consumeDisabledReason(cluster_) + poller_->failure();
+    const QString why = consumeDisabledReason(cluster_) + poller_->failure() + qt(files_.remote_error);
     batches_->empty().set(u"partition"_s, tr("No batches to show"),
                           why.isEmpty() ? tr("Log files are created when the first record is written.") : why,
                           {});

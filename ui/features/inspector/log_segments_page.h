@@ -1,5 +1,5 @@
 // The Log segments page: one replica's segments, batches, index entries and control records on disk, and the
-// effect of compaction. Path: {"topic", NAME}. UI thread.
+// effect of compaction. Path: {"topic", NAME} or {"topic", NAME, PARTITION}. UI thread.
 #pragma once
 
 #include "api/commands/wire_commands.h"

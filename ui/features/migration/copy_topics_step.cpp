@@ -1,6 +1,7 @@
 #include "ui/features/migration/copy_topics_step.h"
 
 #include "api/analysis/sql_topics.h"
+#include "api/analysis/tier_sizes.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/card.h"
@@ -99,7 +100,7 @@ void CopyTopicsStep::refresh() {
         const QString name = qt(key.name);
         const auto matches = [&name](const QRegularExpression& it) { return it.match(name).hasMatch(); };
         if (isNeverCopied(row) || std::ranges::none_of(expressions, matches)) continue;
-        const std::int64_t bytes = row.size / std::max(1, row.replication_factor);
+        const std::int64_t bytes = api::unreplicated_size(source_->rows(), row);
         matching_.push_back({name, row.records, bytes});
         lines.push_back({name,
                          {{name, {}, name},

@@ -41,6 +41,8 @@ QString itemText(const QString& item) {
         {u"serverless-in-gb"_s, CostPage::tr("Serverless: GB written")},
         {u"serverless-out-gb"_s, CostPage::tr("Serverless: GB read")},
         {u"ebs-gib-month"_s, CostPage::tr("Volumes: GiB")},
+        {u"tiered-storage-gb-month"_s, CostPage::tr("Tiered storage: GB stored")},
+        {u"tiered-retrieval-gb"_s, CostPage::tr("Tiered storage: GB retrieved")},
         {u"cross-az-gb"_s, CostPage::tr("Cross-AZ client traffic: GB")},
         {u"throughput-mib-month"_s, CostPage::tr("Provisioned throughput: MiB/s")},
         {u"express-storage-gb-month"_s, CostPage::tr("Express: GB stored")},
@@ -68,6 +70,21 @@ QString rateSourceText(const QJsonValue& rate) {
             : source == "PRICE_LIST"_L1 ? CostPage::tr("AWS price list of %1")
                                         : CostPage::tr("Secondary source, read %1"))
         .arg(rate["date"_L1].toString());
+}
+
+QString tieredSavingText(const QJsonValue& tiered) {
+    if (!tiered["saving"_L1].isDouble()) return {};
+    const double saving = tiered["saving"_L1].toDouble();
+    const auto size = [&](QLatin1StringView key) {
+        return format::bytes(std::llround(tiered[key].toDouble() * (1 << 30)));
+    };
+    return (saving < 0 ? CostPage::tr("Tiered storage adds %1 a month to Provisioned.")
+                       : CostPage::tr("Tiered storage saves %1 a month on Provisioned."))
+               .arg(moneyText(std::fabs(saving))) +
+           u' ' +
+           CostPage::tr("%1 in the low-cost tier (%2 with retrieval) replace %3 of broker volumes (%4).")
+               .arg(size("remoteGb"_L1), moneyText(tiered["remoteCost"_L1]), size("volumeGib"_L1),
+                    moneyText(tiered["volumeCost"_L1]));
 }
 
 QString totalsText(const QJsonObject& cost) {
@@ -149,6 +166,11 @@ QWidget* CostPage::makeComparison() {
         for (QLabel* label : {title, labels.total, labels.detail}) grid->addWidget(label, row++, column);
         grid->setColumnStretch(column, 1);
     }
+    card->body()->addWidget(tieredSavingLabel_ = new QLabel(card));
+    tieredSavingLabel_->setWordWrap(true);
+    tieredSavingLabel_->setToolTip(tr("Sizes are projected from the traffic and the retention, for at most "
+                                      "one month. Volumes hold every replica."));
+    tieredSavingLabel_->hide();
     return card;
 }
 
@@ -190,6 +212,8 @@ void CostPage::showComparison(const QJsonObject& cost) {
         labels->detail->setText(details.join(u'\n'));
         ++labels;
     }
+    tieredSavingLabel_->setText(tieredSavingText(cost["tieredStorage"_L1]));
+    tieredSavingLabel_->setVisible(!tieredSavingLabel_->text().isEmpty());
 }
 
 void CostPage::showCost(const QJsonObject& cost) {

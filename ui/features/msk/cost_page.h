@@ -32,7 +32,7 @@ private:
         QLabel *total, *detail;
     };
     std::vector<OptionLabels> options_; ///< One for each compared option.
-    QLabel* noteLabel_;
+    QLabel *noteLabel_, *tieredSavingLabel_ = nullptr;
     TableCard *bill_, *rateTable_;
     QPushButton* edit_;
     TimeChart* chart_;

@@ -99,6 +99,8 @@ void MskClusterDialog::buildForm() {
     brokers_ = number(tr("Brokers per zone"), 10, 1);
     storage_ = number(tr("Storage per broker"), 16'384, 100);
     storage_->setSuffix(u" GiB"_s);
+    form_->addRow(QString(), tiered_ = new QCheckBox(tr("Tiered storage"), this));
+    tiered_->setToolTip(u"StorageMode=TIERED"_s);
     unauthenticated_ = new QCheckBox(tr("Unauthenticated"), this);
     unauthenticated_->setChecked(true);
     iam_ = new QCheckBox(u"IAM"_s, this);
@@ -148,6 +150,7 @@ void MskClusterDialog::updateForm() {
     for (int row = 2; row < form_->rowCount(); ++row) form_->setRowVisible(row, !serverless);
     form_->setRowVisible(form_->rowCount() - 1, serverless);
     form_->setRowVisible(storage_, !serverless && !express);
+    form_->setRowVisible(tiered_, !serverless && !express);
     errorLabel_->hide();
     layout()->activate();
     resize(width(), heightForWidth(width()));
@@ -177,7 +180,7 @@ QJsonObject MskClusterDialog::request() const {
         brokers["storageInfo"_L1] =
             QJsonObject{{u"ebsStorageInfo"_s, QJsonObject{{u"volumeSize"_s, storage_->value()}}}};
     const QJsonObject exporter{{u"enabledInBroker"_s, prometheus_->isChecked()}};
-    in["provisioned"_L1] = QJsonObject{
+    QJsonObject provisioned{
         {u"brokerNodeGroupInfo"_s, brokers},
         {u"kafkaVersion"_s, qt(version_->text())},
         {u"numberOfBrokerNodes"_s, zones_->number() * brokers_->value()},
@@ -190,6 +193,8 @@ QJsonObject MskClusterDialog::request() const {
          QJsonObject{{u"unauthenticated"_s, enabled(unauthenticated_->isChecked())},
                      {u"sasl"_s, QJsonObject{{u"iam"_s, enabled(iam_->isChecked())},
                                              {u"scram"_s, enabled(scram_->isChecked())}}}}}};
+    if (!tiered_->isHidden() && tiered_->isChecked()) provisioned["storageMode"_L1] = u"TIERED"_s;
+    in["provisioned"_L1] = provisioned;
     return in;
 }
 

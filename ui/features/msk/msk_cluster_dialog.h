@@ -34,7 +34,7 @@ private:
     QLineEdit* name_;
     Choice *clusterType_, *version_, *brokerType_, *zones_, *encryption_, *monitoring_;
     QSpinBox *brokers_, *storage_;
-    QCheckBox *unauthenticated_, *iam_, *scram_, *prometheus_;
+    QCheckBox *unauthenticated_, *iam_, *scram_, *prometheus_, *tiered_;
     QLabel *price_, *errorLabel_;
     QPushButton* create_;
 };

@@ -32,6 +32,7 @@ QList<std::pair<QString, QString>> consoleSummaryFields() {
             {MskPage::tr("Broker type"), brokers + u"instanceType"_s},
             {MskPage::tr("Brokers"), u"provisioned.numberOfBrokerNodes"_s},
             {MskPage::tr("GiB per broker"), brokers + u"storageInfo.ebsStorageInfo.volumeSize"_s},
+            {MskPage::tr("Storage mode"), u"provisioned.storageMode"_s},
             {MskPage::tr("Zones"), brokers + u"zoneIds"_s},
             {MskPage::tr("Subnets"), brokers + u"clientSubnets"_s},
             {MskPage::tr("Unauthenticated access"), authPrefix + u"unauthenticated.enabled"_s},

@@ -217,6 +217,9 @@ QString PartitionsModel::toolTip(const api::PartitionRow& row, int column) const
     case size:
         if (!isKnown(bridge_.cluster(), api::DataKind::log_sizes))
             return dataUnavailableReason(bridge_.cluster(), api::DataKind::log_sizes);
+        if (row.remote)
+            return tr("%1 bytes on the leader, %2 in the remote store")
+                .arg(format::number(row.size), format::number(row.remote->size));
         return tr("%1 bytes on the leader").arg(format::number(row.size));
     }
     return {};

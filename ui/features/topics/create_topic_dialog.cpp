@@ -2,11 +2,15 @@
 
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/topic_rules.h"
+#include "ui/core/panes/reasons.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/pair_table.h"
 #include "ui/features/configuration/config_rules.h"
-#include "ui/features/topics/quantity_edit.h"
+#include "ui/features/configuration/quantity_edit.h"
+#include "ui/features/storage/tiering_fields.h"
+#include "ui/features/storage/topic_tiering.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -199,14 +203,39 @@ void CreateTopicDialog::buildConfigs() {
     cleanup_->addItem(tr("delete: remove old records by time and size"), u"delete"_s);
     cleanup_->addItem(tr("compact: keep the newest record of each key"), u"compact"_s);
     cleanup_->addItem(tr("compact and delete: both"), u"compact,delete"_s);
-    addField(tr("Cleanup policy"), cleanup_)->hide();
+    buildTiering();
     messageSize_ = new QuantityEdit(Quantity::bytes, {mebi, 5 * mebi, 10 * mebi, 50 * mebi}, this);
     messageHint_ = addField(tr("Max message size"), messageSize_);
     for (QuantityEdit* edit : {retentionTime_, retentionSize_, messageSize_})
         connect(edit, &QuantityEdit::changed, this, &CreateTopicDialog::check);
 }
 
+void CreateTopicDialog::buildTiering() {
+    tiered_ = new QCheckBox(tr("Tiered storage"), this);
+    tiered_->setObjectName(u"tieredTopic"_s);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(12);
+    line->addWidget(cleanup_, 1);
+    line->addWidget(tiered_);
+    addField(tr("Cleanup policy"), cleanup_, line)->hide();
+    column_->addWidget(tiering_ = new TieringFields(nullptr, this));
+    tiering_->hide();
+    const auto followPolicy = [this] {
+        enableUnless(tiered_,
+                     tieringUnavailableReason(cluster_, cleanup_->currentData().toString().toStdString()),
+                     tr("Move old segments to the remote store (remote.storage.enable). The retention then "
+                        "covers both tiers."));
+        if (!tiered_->isEnabled()) tiered_->setChecked(false);
+    };
+    followPolicy();
+    connect(cleanup_, &QComboBox::currentIndexChanged, this, followPolicy);
+    connect(tiered_, &QCheckBox::toggled, tiering_, &QWidget::setVisible);
+    connect(tiered_, &QCheckBox::toggled, this, &CreateTopicDialog::check);
+    connect(tiering_, &TieringFields::changed, this, &CreateTopicDialog::check);
+}
+
 QString CreateTopicDialog::overridesProblem() const {
+    if (tiered_->isChecked() && !tiering_->problem().isEmpty()) return tiering_->problem();
     for (const PairTable::Pair& pair : overrides_->pairs()) {
         if (pair.key.trimmed().isEmpty()) return tr("A setting needs a key.");
         api::ConfigEntry entry;
@@ -264,6 +293,11 @@ api::CreateTopic CreateTopicDialog::command() const {
     put("retention.ms", retentionTime_);
     put("retention.bytes", retentionSize_);
     put("max.message.bytes", messageSize_);
+    if (tiered_->isChecked()) {
+        command.configs["remote.storage.enable"] = "true";
+        for (const auto& [key, value] : tiering_->changes())
+            if (value) command.configs[key] = *value;
+    }
     if (cleanup_->currentIndex() > 0)
         command.configs["cleanup.policy"] = cleanup_->currentData().toString().toStdString();
     for (const PairTable::Pair& pair : overrides_->pairs())

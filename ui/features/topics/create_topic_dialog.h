@@ -8,6 +8,7 @@
 #include <QDialog>
 #include <QTimer>
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
@@ -21,6 +22,7 @@ namespace ui {
 
 class PairTable;
 class QuantityEdit;
+class TieringFields;
 
 class CreateTopicDialog : public QDialog {
     Q_OBJECT
@@ -37,6 +39,7 @@ private:
     void buildFields();
     void buildPartitions();
     void buildConfigs();
+    void buildTiering();
     QLabel* addField(const QString& title, QWidget* field, QLayout* line = nullptr);
     /// Enlarges the dialog to fit its fields, up to the screen size.
     void growToFit();
@@ -62,6 +65,8 @@ private:
     QuantityEdit* retentionSize_ = nullptr;
     QLabel* retentionHint_ = nullptr;
     QComboBox* cleanup_ = nullptr;
+    QCheckBox* tiered_ = nullptr;
+    TieringFields* tiering_ = nullptr;
     QuantityEdit* messageSize_ = nullptr;
     QLabel* messageHint_ = nullptr;
     PairTable* overrides_ = nullptr;

@@ -1,6 +1,7 @@
 #include "ui/features/topics/topic_pane.h"
 
 #include "ui/core/models/data_status.h"
+#include "ui/core/models/event_text.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -11,6 +12,7 @@
 #include "ui/features/partitions/partitions_tab.h"
 #include "ui/features/records/produce_draft.h"
 #include "ui/features/records/records_tab.h"
+#include "ui/features/storage/storage_tab.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -25,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 constexpr auto lastTab = "topic/tab"_L1;
-const QStringList tabNames{u"records"_s, u"partitions"_s, u"configuration"_s, u"consumers"_s};
+const QStringList tabNames{u"records"_s, u"partitions"_s, u"configuration"_s, u"consumers"_s, u"storage"_s};
 } // namespace
 
 TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
@@ -106,7 +108,8 @@ void TopicPane::showTopic(const QString& name) {
         tabs_->addTab(partitions_, tr("Partitions"));
         tabs_->addTab(config_, tr("Configuration"));
         tabs_->addTab(new ConsumersTab(cluster_, name, tabs_), tr("Consumers"));
-        tabs_->setCurrentIndex(std::clamp<int>(tab, recordsTab, consumersTab));
+        tabs_->addTab(new StorageTab(cluster_, name, tabs_), tr("Storage"));
+        tabs_->setCurrentIndex(std::clamp<int>(tab, recordsTab, storageTab));
     }
     connect(partitions_, &PartitionsTab::partitionActivated, this, [this](int partition) {
         tabs_->setCurrentIndex(recordsTab);
@@ -136,7 +139,8 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
                            cluster_.bridge().topics().contains({"__transaction_state"})))
         parts.last() = tr("at most %1").arg(parts.last());
     if (!isKnown(cluster_.bridge().cluster(), api::DataKind::offsets)) parts.removeLast();
-    if (isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes)) parts << format::bytes(it.size);
+    if (isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes))
+        parts << tieredSizeText(it.size, it.remote_size);
     if (it.records_in_rate >= 0.5) parts << tr("%1 in").arg(format::recordRate(it.records_in_rate));
     return parts.join(u" · "_s);
 }

@@ -1,6 +1,6 @@
 #pragma once
-// The page of a topic: a summary line and the Records, Partitions, Configuration and Consumers tabs. The page
-// is reused, and its tabs are recreated for each topic. UI thread.
+// The page of a topic: a summary line and the Records, Partitions, Configuration, Consumers and Storage tabs.
+// The page is reused, and its tabs are recreated for each topic. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
@@ -33,7 +33,7 @@ public:
     PartitionsTab* partitions() { return partitions_; }
 
 private:
-    enum Tab { recordsTab, partitionsTab, configTab, consumersTab };
+    enum Tab { recordsTab, partitionsTab, configTab, consumersTab, storageTab };
 
     void showTopic(const QString& name);
     void refresh();

@@ -1,9 +1,11 @@
 #include "ui/features/topics/topics_model.h"
 
 #include "ui/core/models/data_status.h"
+#include "ui/core/models/event_text.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
+#include "ui/features/storage/tier_lines.h"
 
 #include <QDateTime>
 #include <cmath>
@@ -40,7 +42,7 @@ std::pair<int, int> changedColumnRange(const api::TopicRow& a, const api::TopicR
         a.internal != b.internal,
         a.partitions != b.partitions,
         a.records != b.records,
-        a.size != b.size,
+        a.size != b.size || a.remote_size != b.remote_size,
         a.bytes_in_rate != b.bytes_in_rate || a.records_in_rate != b.records_in_rate,
         a.retention_ms != b.retention_ms || a.retention_bytes != b.retention_bytes ||
             a.cleanup_policy != b.cleanup_policy,
@@ -137,7 +139,7 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
                     : QString()) +
                format::number(row.records);
     case size:
-        return format::bytes(row.size);
+        return tieredSizeText(row.size, row.remote_size);
     case rate:
         return row.bytes_in_rate < 0.5 ? QString(format::none) : format::byteRate(row.bytes_in_rate);
     case retention:
@@ -161,11 +163,15 @@ QString TopicsModel::toolTip(const api::TopicRow& row, int column) const {
                    ? QString()
                    : tr("High watermark minus log start offset: at most this many, since compaction removes "
                         "some.");
+    case size:
+        return row.remote_storage ? tr("The local size counts every replica. The remote store has one copy.")
+                                  : QString();
     case rate:
         return tr("Incoming: %1").arg(format::recordRate(row.records_in_rate));
     case retention:
         if (row.cleanup_policy.empty())
             return dataUnavailableReason(bridge_.cluster(), api::DataKind::topic_configs);
+        if (row.remote_storage) return tierRetentionText(row);
         return tr("retention.ms %1, retention.bytes %2").arg(row.retention_ms).arg(row.retention_bytes);
     case lastRecord:
         if (!row.last_record_ms) return row.records > 0 ? QString() : tr("There is no record yet.");
@@ -181,7 +187,7 @@ QVariant TopicsModel::sortValue(const api::TopicRow& row, int column) const {
     case records:
         return static_cast<qlonglong>(row.records);
     case size:
-        return static_cast<qlonglong>(row.size);
+        return static_cast<qlonglong>(row.size + row.remote_size);
     case rate:
         return row.bytes_in_rate;
     // Unlimited retention sorts after every finite value.
@@ -246,7 +252,7 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
 
 QByteArray TopicsModel::csv(const std::vector<api::TopicRow>& rows) {
     QByteArray out = "name,partitions,replication_factor,records,size_bytes,bytes_in_per_second,retention_ms,"
-                     "retention_bytes,cleanup_policy,last_record_ms\r\n";
+                     "retention_bytes,cleanup_policy,last_record_ms,remote_size_bytes\r\n";
     for (const api::TopicRow& row : rows) {
         out += csvField(QString::fromStdString(row.name)) + ',' + QByteArray::number(row.partitions) + ',' +
                QByteArray::number(row.replication_factor) + ',' + QByteArray::number(qint64{row.records}) +
@@ -256,7 +262,7 @@ QByteArray TopicsModel::csv(const std::vector<api::TopicRow>& rows) {
                QByteArray::number(qint64{row.retention_bytes}) + ',' +
                csvField(QString::fromStdString(row.cleanup_policy)) + ',';
         if (row.last_record_ms) out += QByteArray::number(qint64{*row.last_record_ms});
-        out += "\r\n";
+        out += ',' + QByteArray::number(qint64{row.remote_size}) + "\r\n";
     }
     return out;
 }

@@ -3,6 +3,7 @@
 
 #include "api/analysis/sql_topics.h"
 #include "ui/core/models/data_status.h"
+#include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -114,6 +115,7 @@ void TopicsPane::buildTable() {
     table_->horizontalHeader()->setSortIndicator(TopicsModel::name, Qt::AscendingOrder);
     table_->setUp(&filter_, {-130, 80, 88, 78, 92, 84, 80, 90}, true);
     table_->fitTexts();
+    table_->growWithCells(TopicsModel::size, 30);
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(TopicsModel::rate, new RateDelegate(table_));
     connect(table_, &DataTable::rowActivated, this, &TopicsPane::openCurrent);
@@ -143,19 +145,21 @@ void TopicsPane::buildTable() {
 }
 
 QString TopicsPane::summary() const {
-    qint64 topics = 0, partitions = 0, bytes = 0;
+    qint64 topics = 0, partitions = 0, bytes = 0, remoteBytes = 0;
     for (int row = 0; row < model_.rowCount(); ++row) {
         const api::TopicRow& topic = model_.topic(row);
         if (topic.internal && !showInternal_->isChecked()) continue;
         ++topics;
         partitions += topic.partitions;
         bytes += topic.size;
+        remoteBytes += topic.remote_size;
     }
     if (topics == 0) return {};
     const QString all =
         QStringList{topics == 1 ? tr("1 topic") : tr("%1 topics").arg(format::number(topics)),
                     partitions == 1 ? tr("1 partition") : tr("%1 partitions").arg(format::number(partitions)),
-                    textIfKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes, format::bytes(bytes))}
+                    textIfKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes,
+                                tieredSizeText(bytes, remoteBytes))}
             .join(u" · "_s);
     if (filter_.rowCount() == topics) return all;
     return tr("%1 of %2").arg(format::number(filter_.rowCount()), all);

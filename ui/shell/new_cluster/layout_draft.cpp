@@ -18,6 +18,18 @@ std::string azName(std::size_t index) {
     return std::string(1, static_cast<char>('a' + index));
 }
 
+/// Copies the settings that neither a preset nor Undo changes.
+void keepDraftOptions(const api::ClusterLayout& from, api::ClusterLayout& to) {
+    to.name = from.name;
+    to.address_range = from.address_range;
+    to.listeners = from.listeners;
+    to.schema_registry = from.schema_registry;
+    to.sql_servers = from.sql_servers;
+    to.connect_workers = from.connect_workers;
+    to.tiered_storage = from.tiered_storage;
+    to.enforce_volume_size = from.enforce_volume_size;
+}
+
 } // namespace
 
 LayoutDraft::LayoutDraft(QObject* parent) : QObject(parent) {
@@ -31,12 +43,7 @@ void LayoutDraft::usePreset(const QString& name) {
     if (!made || preset() == name) return;
     pushUndoStep(tr("preset changed"));
     const std::int64_t storage = storageGib() * gib;
-    made->name = layout_.name;
-    made->address_range = layout_.address_range;
-    made->listeners = layout_.listeners;
-    made->schema_registry = layout_.schema_registry;
-    made->sql_servers = layout_.sql_servers;
-    made->connect_workers = layout_.connect_workers;
+    keepDraftOptions(layout_, *made);
     layout_ = std::move(*made);
     for (api::AzLayout& az : layout_.azs)
         for (api::BrokerLayout& broker : az.brokers) broker.storage_bytes = storage;
@@ -62,6 +69,11 @@ void LayoutDraft::setName(const QString& name) {
 
 void LayoutDraft::setAddressRange(int range) {
     layout_.address_range = range;
+    emit changed();
+}
+
+void LayoutDraft::setTieredStorage(std::optional<api::RemoteStoreConfig> store) {
+    layout_.tiered_storage = std::move(store);
     emit changed();
 }
 
@@ -150,12 +162,7 @@ int LayoutDraft::azOf(int id) const {
 
 void LayoutDraft::undo() {
     if (undoHistory_.empty()) return;
-    // Undo does not affect the name, the listeners, the schema registry, Kafka Connect or SQL.
-    undoHistory_.back().layout.name = layout_.name;
-    undoHistory_.back().layout.listeners = layout_.listeners;
-    undoHistory_.back().layout.schema_registry = layout_.schema_registry;
-    undoHistory_.back().layout.sql_servers = layout_.sql_servers;
-    undoHistory_.back().layout.connect_workers = layout_.connect_workers;
+    keepDraftOptions(layout_, undoHistory_.back().layout);
     layout_ = std::move(undoHistory_.back().layout);
     undoHistory_.pop_back();
     emit changed();

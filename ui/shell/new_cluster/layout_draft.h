@@ -35,6 +35,9 @@ public:
     /// Not recorded in the undo history.
     void setKafkaConnect(bool enabled) { layout_.connect_workers = enabled ? 1 : 0; }
     void setSql(bool enabled) { layout_.sql_servers = enabled ? 1 : 0; }
+    /// Not recorded in the undo history.
+    void setTieredStorage(std::optional<api::RemoteStoreConfig> store);
+    void setEnforceVolumeSize(bool enabled) { layout_.enforce_volume_size = enabled; }
 
     /// Adds a broker with the lowest free id and returns the id, or 0 if there are already 30 brokers.
     int addBroker(int az);

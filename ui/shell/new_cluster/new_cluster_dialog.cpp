@@ -3,6 +3,7 @@
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
+#include "ui/features/storage/remote_store_fields.h"
 #include "ui/shell/new_cluster/draft_canvas.h"
 #include "ui/shell/new_cluster/layout_panels.h"
 #include "ui/shell/open_clusters.h"
@@ -162,8 +163,10 @@ QWidget* NewClusterDialog::buildForm() {
     storage_->setSuffix(tr(" GiB"));
     storage_->setValue(draft_.storageGib());
     storage_->setMinimumWidth(fontMetrics().averageCharWidth() * 16);
-    auto* storageNote = new QLabel(tr("nominal size for usage figures; no space is reserved"), form);
-    style::setTone(storageNote, style::Tone::muted);
+    storage_->setToolTip(tr("The size of each broker's volume. No disk space is reserved."));
+    QCheckBox* volumeLimit = makeVolumeLimitCheckBox(form);
+    connect(volumeLimit, &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
+    tieredCheckBox_ = new QCheckBox(tr("Tiered storage"), form);
 
     auto* grid = new QGridLayout(form);
     grid->setContentsMargins(24, 14, 24, 6);
@@ -188,7 +191,8 @@ QWidget* NewClusterDialog::buildForm() {
     auto* storageRow = new QHBoxLayout;
     storageRow->setSpacing(12);
     storageRow->addWidget(storage_);
-    storageRow->addWidget(storageNote, 1);
+    storageRow->addWidget(volumeLimit);
+    storageRow->addWidget(tieredCheckBox_, 1, Qt::AlignLeft);
     grid->addLayout(storageRow, 4, 1, 1, 2);
     grid->addWidget(buildOptions(), 5, 0, 1, 3);
     grid->setColumnStretch(2, 1);
@@ -228,6 +232,24 @@ QWidget* NewClusterDialog::buildOptions() {
     return options;
 }
 
+QWidget* NewClusterDialog::buildRemoteStore() {
+    tieredCheckBox_->setObjectName(u"tieredStorage"_s);
+    tieredCheckBox_->setToolTip(
+        tr("Lets topics move old segments to a folder or to S3 (remote.log.storage.system.enable). You can "
+           "also enable it later on the Storage page."));
+    auto* card = new Card(tr("Tiered storage"), this);
+    card->body()->addWidget(remoteStore_ = new RemoteStoreFields({}, card));
+    card->hide();
+    const auto apply = [this, card] {
+        const bool isOn = tieredCheckBox_->isChecked();
+        card->setVisible(isOn);
+        draft_.setTieredStorage(isOn ? std::optional(remoteStore_->config()) : std::nullopt);
+    };
+    connect(tieredCheckBox_, &QCheckBox::toggled, this, apply);
+    connect(remoteStore_, &RemoteStoreFields::changed, this, apply);
+    return card;
+}
+
 QWidget* NewClusterDialog::buildBody() {
     auto* content = new QWidget;
     content->setProperty("ground", u"none"_s);
@@ -236,6 +258,7 @@ QWidget* NewClusterDialog::buildBody() {
     clients_ = new ClientsCard(content);
     auto* side = new QVBoxLayout;
     side->setSpacing(12);
+    side->addWidget(buildRemoteStore());
     side->addWidget(faultTolerance_);
     side->addWidget(clients_);
     side->addStretch(1);
@@ -365,6 +388,7 @@ void NewClusterDialog::refresh() {
                           .arg(draft_.storageGib()));
     const bool folderBad = folder_->property("invalid").toBool();
     QString why = name;
+    if (why.isEmpty() && layout.tiered_storage) why = remoteStore_->problem();
     if (why.isEmpty() && !problems.empty()) why = QString::fromStdString(problems.front().message);
     if (why.isEmpty() && folderBad) why = tr("The data folder cannot be written: choose another one.");
     const bool showInFooter =

@@ -18,6 +18,7 @@ namespace ui {
 class ClientsCard;
 class DraftCanvas;
 class FaultToleranceCard;
+class RemoteStoreFields;
 
 class NewClusterDialog : public QDialog {
     Q_OBJECT
@@ -42,6 +43,7 @@ private:
     QWidget* buildHeader();
     QWidget* buildForm();
     QWidget* buildOptions();
+    QWidget* buildRemoteStore();
     QWidget* buildBody();
     QWidget* buildFooter();
     void refresh();
@@ -59,6 +61,8 @@ private:
     QLabel* freeSpaceLabel_ = nullptr;
     QSpinBox* storage_ = nullptr;
     QCheckBox* requireTlsCheckBox_ = nullptr;
+    QCheckBox* tieredCheckBox_ = nullptr;
+    RemoteStoreFields* remoteStore_ = nullptr;
     DraftCanvas* canvas_ = nullptr;
     FaultToleranceCard* faultTolerance_ = nullptr;
     ClientsCard* clients_ = nullptr;

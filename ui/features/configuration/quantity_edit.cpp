@@ -1,4 +1,4 @@
-#include "ui/features/topics/quantity_edit.h"
+#include "ui/features/configuration/quantity_edit.h"
 
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"

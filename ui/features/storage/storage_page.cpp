@@ -1,0 +1,175 @@
+#include "ui/features/storage/storage_page.h"
+
+#include "api/commands/storage_commands.h"
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/form_dialog.h"
+#include "ui/core/panes/page_actions.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/panes/reasons.h"
+#include "ui/core/style/format.h"
+#include "ui/core/style/theme.h"
+#include "ui/core/widgets/banner.h"
+#include "ui/core/widgets/elided_label.h"
+#include "ui/core/widgets/table_card.h"
+#include "ui/features/faults/fault_actions.h"
+#include "ui/features/storage/remote_store_fields.h"
+#include "ui/features/storage/tier_lines.h"
+
+#include <QCheckBox>
+#include <QFormLayout>
+#include <QMenu>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
+    dashboardButton_ = makeButton(tr("Metrics"), "tieredDashboard", this,
+                                  [this] { cluster_.go(u"dashboards"_s, {u"tiered"_s}); });
+    style::setKind(dashboardButton_, "link"_L1);
+    faultsButton_ = makeButton(tr("Inject a fault…"), "remoteStoreFaults", this, [this] {
+        auto* menu = new QMenu(this);
+        fillMenu(*menu, cluster_, remoteStoreFaults(cluster_), window());
+        popUp(menu, faultsButton_->mapToGlobal(faultsButton_->rect().bottomLeft()));
+    });
+    storeButton_ = makeButton({}, "chooseRemoteStore", this, [this] { chooseStore(); });
+    QVBoxLayout* column = beginPage(this, tr("Storage"), {}, {dashboardButton_, faultsButton_, storeButton_});
+    storeLabel_ = new ElidedLabel(Qt::ElideMiddle, this);
+    style::setTone(storeLabel_, style::Tone::muted);
+    volumeLimit_ = makeVolumeLimitCheckBox(this);
+    column->addLayout(lineOf({storeLabel_}, {volumeLimit_}));
+    column->addWidget(banner_ = new Banner(this));
+    list_ = new TableCard(u"storage-topics"_s, tr("Tiers by topic"),
+                          withTierColumns({{tr("Topic")}, {tr("Local retention")}}),
+                          {-160, 130, 85, 85, 85, 100, 120}, this);
+    column->addWidget(list_, 1);
+    connectSignals();
+    showSettings();
+}
+
+void StoragePage::connectSignals() {
+    connect(volumeLimit_, &QCheckBox::clicked, this, [this](bool on) {
+        volumeLimit_->setChecked(!on); // It follows the cluster's row, so it stays true after an error.
+        submitOrReport(cluster_, api::EnforceVolumeSize{on}, window());
+    });
+    connect(&list_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        cluster_.go(u"topic"_s, {index.data(LinesModel::keyRole).toString(), u"storage"_s});
+    });
+    connect(&list_->empty(), &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
+    refreshTimer_.setSingleShot(true);
+    connect(&refreshTimer_, &QTimer::timeout, this, &StoragePage::refresh);
+    const auto refreshSoon = [this] {
+        if (isVisible() && !refreshTimer_.isActive()) refreshTimer_.start(500);
+    };
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &StoragePage::showSettings);
+    connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, refreshSoon);
+    connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, refreshSoon);
+    connect(&cluster_.bridge(), &SessionBridge::partitionsChanged, this, refreshSoon);
+}
+
+void StoragePage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    refresh();
+}
+
+void StoragePage::refresh() {
+    list_->set(cluster_.isRunning() ? topicTierLines(cluster_.bridge().rows()) : std::vector<Line>());
+    const QString reason = topicAdminDisabledReason(cluster_);
+    list_->empty().set(
+        u"storage"_s, tr("No topics to show"),
+        reason.isEmpty()
+            ? tr("This page shows how much of each topic is on the brokers and in the remote store.")
+            : reason,
+        reason.isEmpty() ? tr("Create topic…") : QString());
+}
+
+void StoragePage::showSettings() {
+    const auto& store = cluster_.layout().tiered_storage;
+    if (store) {
+        QString location =
+            qt(store->location.empty() ? cluster_.bridge().cluster().data_dir + "/remote-storage"
+                                       : store->location);
+        if (!store->s3_endpoint.empty()) location += u" (%1)"_s.arg(qt(store->s3_endpoint));
+        storeLabel_->setText(tr("Remote store: %1").arg(location));
+    } else {
+        storeLabel_->setText(tr("Tiered storage is off: all records are on the brokers."));
+    }
+    for (QWidget* button : {dashboardButton_, faultsButton_}) button->setVisible(store.has_value());
+    storeButton_->setText(store ? tr("Change store…") : tr("Enable tiered storage…"));
+    style::setKind(storeButton_, store ? ""_L1 : "primary"_L1);
+    enableUnless(storeButton_, pendingStore_ ? tr("A change of the remote store is in progress.") : QString(),
+                 u"remote.log.storage.system.enable"_s);
+    volumeLimit_->setChecked(cluster_.layout().enforce_volume_size);
+    if (pendingStore_) showProgress();
+}
+
+void StoragePage::showProgress() {
+    const api::ClusterRow& row = cluster_.bridge().cluster();
+    if (row.layout.tiered_storage != pendingStore_ || !row.maintenance)
+        return banner_->progress(tr("Setting up the remote store…"));
+    if (storeDialog_) storeDialog_->accept(); // The store has passed its check.
+    banner_->progress(tr("Restarting the nodes one at a time: %1 of %2 done")
+                          .arg(row.maintenance->done)
+                          .arg(row.maintenance->total));
+}
+
+void StoragePage::chooseStore() {
+    const auto store = cluster_.layout().tiered_storage;
+    QString what = store ? tr("The store can be changed only if no remote segment would be left behind.")
+                         : tr("Topics can then move their old segments to the remote store. As on MSK, this "
+                              "cannot be turned off again.");
+    if (cluster_.isRunning()) what += u' ' + tr("The nodes restart one at a time.");
+    auto* dialog = new FormDialog(
+        cluster_, store ? tr("Change the remote store") : tr("Enable tiered storage"), what, window());
+    storeDialog_ = dialog;
+    auto* fields = new RemoteStoreFields(store.value_or(api::RemoteStoreConfig()), dialog);
+    fields->setMinimumWidth(fontMetrics().averageCharWidth() * 64);
+    dialog->form().addRow(fields);
+    dialog->layout()->setSizeConstraint(QLayout::SetFixedSize);
+    connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
+    dialog->openWithAsyncAction(store ? tr("Save") : tr("Enable"), "primary"_L1,
+                                [this, fields](const auto& done) {
+                                    if (const QString problem = fields->problem(); !problem.isEmpty())
+                                        return done(problem);
+                                    enable(fields->config(), done);
+                                });
+}
+
+void StoragePage::enable(const api::RemoteStoreConfig& store,
+                         const std::function<void(const QString&)>& reportToDialog) {
+    pendingStore_ = store;
+    showSettings();
+    cluster_.bridge().submit(
+        api::EnableTieredStorage{store}, this, [this, reportToDialog](const api::ResponseBody& response) {
+            pendingStore_.reset();
+            showSettings();
+            banner_->hide();
+            const auto* failed = response.get_if<api::Failed>();
+            if (storeDialog_ && storeDialog_->isVisible())
+                reportToDialog(failed ? failureMessage(*failed) : QString());
+            else if (failed)
+                banner_->showMessage(Banner::Kind::bad, failureMessage(*failed));
+            if (!failed)
+                banner_->showMessage(
+                    Banner::Kind::info,
+                    tr("Tiered storage is on. Open a topic to tier it, or create a tiered topic."));
+        });
+}
+
+void addStoragePanes(PaneRegistry& registry) {
+    registry.add(PaneInfo{.id = u"storage"_s,
+                          .title = StoragePage::tr("Storage"),
+                          .order = 27,
+                          .icon = u"storage"_s,
+                          .create = makePage<StoragePage>,
+                          .keywords = u"tiered storage, remote store, copy lag, volumes"_s,
+                          .needs = &api::Capabilities::local_cluster});
+    registry.add(pageAction(u"storage.enable"_s, StoragePage::tr("Enable tiered storage…"),
+                            u"change remote store, KIP-405"_s, {u"storage"_s, {}, u"chooseRemoteStore"_s}));
+    registry.add(resourceAction(ResourceType::topic, u"topic.storage"_s,
+                                StoragePage::tr("Show topic storage"),
+                                u"tiering, remote.storage.enable, offload"_s, {u"storage"_s}));
+}
+
+} // namespace ui

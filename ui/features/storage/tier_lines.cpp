@@ -1,0 +1,129 @@
+#include "ui/features/storage/tier_lines.h"
+
+#include "api/analysis/tier_sizes.h"
+#include "ui/core/models/quantity.h"
+#include "ui/core/style/format.h"
+#include "ui/features/storage/tier_bar.h"
+
+#include <QCoreApplication>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct TierLines {
+    Q_DECLARE_TR_FUNCTIONS(ui::TierLines)
+};
+
+QString retentionLimitsText(qint64 ms, qint64 bytes) {
+    const QString time = quantityText(Quantity::duration, ms), size = quantityText(Quantity::bytes, bytes);
+    return bytes < 0 ? time : ms < 0 ? size : TierLines::tr("%1 or %2").arg(time, size);
+}
+
+LineCell localRetentionCell(const api::TopicRow& topic) {
+    if (!topic.remote_storage) return {QString(format::none), qulonglong{0}};
+    const qint64 ms = api::local_retention(topic.local_retention_ms, topic.retention_ms);
+    // Unlimited retention sorts after every finite value.
+    return {retentionLimitsText(ms, api::local_retention(topic.local_retention_bytes, topic.retention_bytes)),
+            static_cast<qulonglong>(ms), u"local.retention.ms, local.retention.bytes"_s};
+}
+
+LineCell tierStateCell(const TierTotals& totals) {
+    const api::RemoteLogState& remote = totals.remote;
+    if (!remote.segment_error.empty()) return {TierLines::tr("Damaged"), {}, totals.error(), true};
+    if (!remote.store_error.empty()) return {TierLines::tr("Store failing"), {}, totals.error(), true};
+    if (totals.offline) return {TierLines::tr("No leader"), {}, {}, true};
+    if (remote.copy_disabled) return {TierLines::tr("Copy disabled"), {}, u"remote.log.copy.disable=true"_s};
+    if (remote.copy_lag_segments > 0) return {TierLines::tr("Copying")};
+    return {remote.segments > 0 ? TierLines::tr("Up to date") : TierLines::tr("Nothing to copy")};
+}
+
+Line withTierCells(Line line, const TierTotals& totals, bool isTiered) {
+    const api::RemoteLogState& remote = totals.remote;
+    const auto add = [&](const QString& text, const QVariant& order, const QString& toolTip) {
+        line.cells.push_back(isTiered ? LineCell{text, order, toolTip}
+                                      : LineCell{QString(format::none), order});
+    };
+    line.cells.push_back({format::bytes(totals.localSize), qint64{totals.localSize},
+                          TierLines::tr("The size of one replica")});
+    add(format::bytes(remote.size), qint64{remote.size},
+        TierLines::tr("Remote segments: %1").arg(format::number(remote.segments)));
+    add(format::bytes(remote.copy_lag_bytes), qint64{remote.copy_lag_bytes},
+        TierLines::tr("Closed segments that are not copied yet: %1")
+            .arg(format::number(remote.copy_lag_segments)));
+    add(format::byteRate(remote.fetch_bytes_rate), remote.fetch_bytes_rate, u"RemoteFetchBytesPerSec"_s);
+    line.cells.push_back(isTiered
+                             ? tierStateCell(totals)
+                             : LineCell{TierLines::tr("Not tiered"), {}, u"remote.storage.enable=false"_s});
+    return line;
+}
+
+} // namespace
+
+void TierTotals::add(const api::PartitionRow& row) {
+    localSize += row.size;
+    offline = offline || row.leader < 0;
+    if (!row.remote) return;
+    remoteOnlyRecords += std::max<std::int64_t>(0, row.remote->local_log_start_offset - row.log_start_offset);
+    remote.size += row.remote->size;
+    remote.segments += row.remote->segments;
+    remote.copy_lag_bytes += row.remote->copy_lag_bytes;
+    remote.copy_lag_segments += row.remote->copy_lag_segments;
+    remote.fetch_bytes_rate += row.remote->fetch_bytes_rate;
+    remote.copy_disabled = row.remote->copy_disabled;
+    if (remote.store_error.empty()) remote.store_error = row.remote->store_error;
+    if (remote.segment_error.empty()) remote.segment_error = row.remote->segment_error;
+}
+
+QString TierTotals::error() const {
+    return qt(remote.segment_error + '\n' + remote.store_error).trimmed();
+}
+
+TierTotals tierTotalsOf(const api::RowStore& rows, const std::string& topic) {
+    TierTotals totals;
+    for (auto at = rows.partitions.lower_bound({topic, 0});
+         at != rows.partitions.end() && at->first.topic == topic; ++at)
+        totals.add(at->second);
+    return totals;
+}
+
+std::vector<LinesModel::Column> withTierColumns(std::vector<LinesModel::Column> first) {
+    for (const QString& title : {TierLines::tr("Local"), TierLines::tr("Remote"), TierLines::tr("Copy lag"),
+                                 TierLines::tr("Remote reads")})
+        first.push_back({title, true});
+    first.push_back({TierLines::tr("State")});
+    return first;
+}
+
+std::vector<Line> partitionTierLines(const api::RowStore& rows, const std::string& topic) {
+    std::vector<Line> lines;
+    for (auto at = rows.partitions.lower_bound({topic, 0});
+         at != rows.partitions.end() && at->first.topic == topic; ++at) {
+        TierTotals totals;
+        totals.add(at->second);
+        lines.push_back(withTierCells(
+            {format::id(at->first.partition), {idCell(at->first.partition), tierBarCell(at->second)}}, totals,
+            true));
+    }
+    return lines;
+}
+
+std::vector<Line> topicTierLines(const api::RowStore& rows) {
+    std::vector<Line> lines;
+    for (const auto& [key, topic] : rows.topics) {
+        if (topic.internal) continue;
+        const QString name = qt(topic.name);
+        lines.push_back(withTierCells({name, {{name, {}, name}, localRetentionCell(topic)}},
+                                      tierTotalsOf(rows, topic.name), topic.remote_storage));
+    }
+    return lines;
+}
+
+QString tierRetentionText(const api::TopicRow& topic) {
+    return TierLines::tr("Local retention: %1 · Total retention: %2")
+        .arg(localRetentionCell(topic).text, retentionLimitsText(topic.retention_ms, topic.retention_bytes));
+}
+
+} // namespace ui

@@ -1,0 +1,110 @@
+#include "ui/features/storage/topic_tiering.h"
+
+#include "api/analysis/destructive_configs.h"
+#include "ui/core/models/event_text.h"
+#include "ui/core/panes/confirm_deletion.h"
+#include "ui/core/panes/dialogs.h"
+#include "ui/core/panes/page_parts.h"
+#include "ui/core/style/format.h"
+#include "ui/core/widgets/banner.h"
+#include "ui/features/storage/tier_lines.h"
+#include "ui/features/storage/tiering_fields.h"
+
+#include <QCoreApplication>
+#include <QDialog>
+
+namespace ui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct TopicTiering {
+    Q_DECLARE_TR_FUNCTIONS(ui::TopicTiering)
+};
+
+/// Amazon MSK has this key in place of remote.log.delete.on.disable.
+constexpr const char* mskDisablePolicyKey = "remote.log.msk.disable.policy";
+
+QString remoteDeletionWarning(const ClusterContext& cluster, const std::string& topic) {
+    QString warning =
+        TopicTiering::tr("All remote segments of the topic are deleted. This cannot be undone.");
+    if (const TierTotals totals = tierTotalsOf(cluster.bridge().rows(), topic); totals.remoteOnlyRecords > 0)
+        warning += u' ' + TopicTiering::tr("Records that exist only there and will be lost: %1.")
+                              .arg(format::number(totals.remoteOnlyRecords));
+    return warning;
+}
+
+void confirmDisablingTiering(ClusterContext& cluster, const std::string& topic, bool isMsk, Banner* banner) {
+    api::AlterConfig change{{api::ConfigResource::topic, topic}, {{"remote.storage.enable", "false"}}};
+    change.changes[isMsk ? mskDisablePolicyKey : "remote.log.delete.on.disable"] = isMsk ? "Delete" : "true";
+    Deletion deletion{qt(topic), TopicTiering::tr("Disable tiering for %1?").arg(qt(topic)),
+                      remoteDeletionWarning(cluster, topic), TopicTiering::tr("Delete remote data")};
+    if (isMsk)
+        deletion.consequences += u' ' + TopicTiering::tr("On MSK, this topic can never be tiered again.");
+    confirmDeletion(cluster, banner, deletion,
+                    [&cluster, change, banner] { submitOrShowError(cluster, change, banner); });
+}
+
+} // namespace
+
+QString tieringUnavailableReason(const ClusterContext& cluster, std::string_view cleanupPolicy) {
+    if (cleanupPolicy.find("compact") != std::string_view::npos)
+        return TopicTiering::tr("A compacted topic cannot be tiered.");
+    if (cluster.isExternal() || cluster.layout().tiered_storage) return {};
+    return TopicTiering::tr("Enable tiered storage for the cluster first, on the Storage page.");
+}
+
+void editTopicTiering(ClusterContext& cluster, const api::TopicRow& topic, QWidget* window) {
+    auto* dialog = new QDialog(window);
+    dialog->setObjectName(u"topicTiering"_s);
+    const QString name = qt(topic.name),
+                  verb = topic.remote_storage ? TopicTiering::tr("Save") : TopicTiering::tr("Enable tiering");
+    QVBoxLayout* column = beginDialog(
+        dialog, TopicTiering::tr("Tiered storage for %1").arg(name),
+        TopicTiering::tr("Closed segments are copied to the remote store. They leave the brokers after the "
+                         "local retention, and are deleted after the total retention."));
+    auto* fields = new TieringFields(&topic, dialog);
+    auto* banner = new Banner(dialog);
+    column->addWidget(fields);
+    column->addWidget(banner);
+    column->setSizeConstraint(QLayout::SetFixedSize);
+    QObject::connect(fields, &TieringFields::changed, banner, &QWidget::hide);
+    endDialog(dialog, verb, "primary"_L1, [=, &cluster] {
+        if (const QString problem = fields->problem(); !problem.isEmpty())
+            return banner->showMessage(Banner::Kind::bad, problem);
+        api::AlterConfig change{{api::ConfigResource::topic, topic.name}, fields->changes()};
+        const bool canDelete = std::ranges::any_of(
+            change.changes, [](const auto& it) { return !it.second || api::can_delete_records(it.first); });
+        if (!topic.remote_storage) change.changes["remote.storage.enable"] = "true";
+        if (change.changes.empty()) return dialog->accept();
+        const auto send = [=, &cluster] {
+            submitOrShowError(cluster, change, banner, [dialog] { dialog->accept(); });
+        };
+        if (!canDelete) return send();
+        confirmDeletionInProduction(cluster, dialog,
+                                    {name, TopicTiering::tr("Change the retention of %1?").arg(name),
+                                     TopicTiering::tr("A shorter retention deletes records permanently."),
+                                     verb},
+                                    send);
+    });
+    openDialog(cluster, dialog);
+}
+
+void disableTopicTiering(ClusterContext& cluster, const std::string& topic, Banner* banner) {
+    if (!cluster.isExternal())
+        return confirmDisablingTiering(
+            cluster, topic, cluster.layout().broker_config.contains("riparium.kafka.version"), banner);
+    const auto described = [&cluster, topic, banner](const api::ResponseBody& response) {
+        if (const auto* failed = response.get_if<api::Failed>())
+            banner->showMessage(Banner::Kind::bad, failureMessage(*failed));
+        if (const auto* config = response.get_if<api::ConfigResponse>())
+            confirmDisablingTiering(
+                cluster, topic,
+                std::ranges::count(config->entries, mskDisablePolicyKey, &api::ConfigEntry::name) > 0,
+                banner);
+    };
+    cluster.bridge().submit(api::DescribeConfig{{api::ConfigResource::topic, topic}}, banner, described);
+}
+
+} // namespace ui
