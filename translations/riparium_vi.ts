@@ -71,6 +71,46 @@
         <source>Max partition lag</source>
         <translation>Độ trễ partition lớn nhất</translation>
     </message>
+    <message>
+        <source>Remote size</source>
+        <translation>Dung lượng từ xa</translation>
+    </message>
+    <message>
+        <source>Copy lag</source>
+        <translation>Chờ sao chép</translation>
+    </message>
+    <message>
+        <source>Bytes copied</source>
+        <translation>Byte đã sao chép</translation>
+    </message>
+    <message>
+        <source>Remote bytes read</source>
+        <translation>Byte đọc từ xa</translation>
+    </message>
+    <message>
+        <source>Remote reads</source>
+        <translation>Đọc từ xa</translation>
+    </message>
+    <message>
+        <source>Copy errors</source>
+        <translation>Lỗi sao chép</translation>
+    </message>
+    <message>
+        <source>Read errors</source>
+        <translation>Lỗi đọc</translation>
+    </message>
+    <message>
+        <source>Queued reads</source>
+        <translation>Lượt đọc đang chờ</translation>
+    </message>
+    <message>
+        <source>Copiers idle</source>
+        <translation>Luồng sao chép rảnh</translation>
+    </message>
+    <message>
+        <source>Readers idle</source>
+        <translation>Luồng đọc rảnh</translation>
+    </message>
 </context>
 <context>
     <name>ConfigRules</name>
@@ -632,6 +672,30 @@
     <message>
         <source>Broker %1 is now the controller</source>
         <translation>Broker %1 hiện là controller</translation>
+    </message>
+    <message>
+        <source>The remote store is fast again</source>
+        <translation>Kho từ xa đã nhanh trở lại</translation>
+    </message>
+    <message>
+        <source>The remote store is available again</source>
+        <translation>Kho từ xa đã khả dụng trở lại</translation>
+    </message>
+    <message>
+        <source>The remote store is slow: +%1 ms</source>
+        <translation>Kho từ xa chậm: +%1 ms</translation>
+    </message>
+    <message>
+        <source>The remote store is unavailable</source>
+        <translation>Kho từ xa không khả dụng</translation>
+    </message>
+    <message>
+        <source>Restore the remote store</source>
+        <translation>Khôi phục kho từ xa</translation>
+    </message>
+    <message>
+        <source>%1 + %2 remote</source>
+        <translation>%1 + %2 từ xa</translation>
     </message>
 </context>
 <context>
@@ -1813,6 +1877,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Accept connections from other machines (after a restart)</source>
         <translation>Chấp nhận kết nối từ máy khác (sau khi khởi động lại)</translation>
+    </message>
+    <message>
+        <source>Copy records to this remote store (needed to start)</source>
+        <translation>Sao chép bản ghi vào kho từ xa này (cần để khởi động)</translation>
     </message>
 </context>
 <context>
@@ -3725,6 +3793,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Changing %1 can delete records permanently.</source>
         <translation>Thay đổi %1 có thể xóa vĩnh viễn các bản ghi.</translation>
+    </message>
+    <message>
+        <source>All remote segments of the topic are deleted. This cannot be undone.</source>
+        <translation>Mọi segment từ xa của topic sẽ bị xóa. Không thể hoàn tác.</translation>
     </message>
 </context>
 <context>
@@ -6025,6 +6097,30 @@ Bảng cho biết những việc còn lại.</translation>
         <source>US dollars per unit, from the AWS price list for your region. Leave empty to restore the list price.</source>
         <translation>Đô la Mỹ mỗi đơn vị, theo bảng giá AWS cho region của bạn. Để trống để khôi phục giá niêm yết.</translation>
     </message>
+    <message>
+        <source>Tiered storage: GB stored</source>
+        <translation>Lưu trữ phân tầng: GB lưu trữ</translation>
+    </message>
+    <message>
+        <source>Tiered storage: GB retrieved</source>
+        <translation>Lưu trữ phân tầng: GB truy xuất</translation>
+    </message>
+    <message>
+        <source>Tiered storage adds %1 a month to Provisioned.</source>
+        <translation>Lưu trữ phân tầng làm Provisioned tốn thêm %1 mỗi tháng.</translation>
+    </message>
+    <message>
+        <source>Tiered storage saves %1 a month on Provisioned.</source>
+        <translation>Lưu trữ phân tầng tiết kiệm %1 mỗi tháng cho Provisioned.</translation>
+    </message>
+    <message>
+        <source>%1 in the low-cost tier (%2 with retrieval) replace %3 of broker volumes (%4).</source>
+        <translation>%1 ở tầng chi phí thấp (%2 gồm truy xuất) thay cho %3 ổ đĩa broker (%4).</translation>
+    </message>
+    <message>
+        <source>Sizes are projected from the traffic and the retention, for at most one month. Volumes hold every replica.</source>
+        <translation>Dung lượng được dự tính từ lưu lượng và thời hạn giữ, tối đa một tháng. Ổ đĩa chứa mọi replica.</translation>
+    </message>
 </context>
 <context>
     <name>ui::CreateTopicDialog</name>
@@ -6127,6 +6223,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Creating the topic…</source>
         <translation>Đang tạo topic…</translation>
+    </message>
+    <message>
+        <source>Tiered storage</source>
+        <translation>Lưu trữ phân tầng</translation>
+    </message>
+    <message>
+        <source>Move old segments to the remote store (remote.storage.enable). The retention then covers both tiers.</source>
+        <translation>Chuyển segment cũ sang kho từ xa (remote.storage.enable). Khi đó thời hạn giữ áp dụng cho cả hai tầng.</translation>
     </message>
 </context>
 <context>
@@ -6374,6 +6478,14 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>Enable open monitoring on the cluster itself. Then edit the connection to add its ports.</source>
         <translation>Hãy bật open monitoring trên chính cluster đó. Sau đó sửa kết nối để thêm các cổng của nó.</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>Mọi topic</translation>
+    </message>
+    <message>
+        <source>Tiered storage</source>
+        <translation>Lưu trữ phân tầng</translation>
     </message>
 </context>
 <context>
@@ -7643,6 +7755,42 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>No faults are active.</source>
         <translation>Không có sự cố nào.</translation>
+    </message>
+    <message>
+        <source>Remote store</source>
+        <translation>Kho từ xa</translation>
+    </message>
+    <message>
+        <source>The remote store has no fault.</source>
+        <translation>Kho từ xa không có sự cố.</translation>
+    </message>
+    <message>
+        <source>This fault is already active.</source>
+        <translation>Sự cố này đang diễn ra.</translation>
+    </message>
+    <message>
+        <source>Slow (+1 s)</source>
+        <translation>Chậm (+1 s)</translation>
+    </message>
+    <message>
+        <source>Slow the remote store</source>
+        <translation>Làm chậm kho từ xa</translation>
+    </message>
+    <message>
+        <source>Unavailable</source>
+        <translation>Không khả dụng</translation>
+    </message>
+    <message>
+        <source>Make the remote store unavailable</source>
+        <translation>Làm kho từ xa không khả dụng</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Khôi phục</translation>
+    </message>
+    <message>
+        <source>Restore the remote store</source>
+        <translation>Khôi phục kho từ xa</translation>
     </message>
 </context>
 <context>
@@ -10083,6 +10231,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>Log files are created when the first record is written.</source>
         <translation>Tệp log được tạo khi bản ghi đầu tiên được ghi.</translation>
     </message>
+    <message>
+        <source>local and remote</source>
+        <translation>cục bộ và từ xa</translation>
+    </message>
+    <message>
+        <source>remote only</source>
+        <translation>chỉ từ xa</translation>
+    </message>
+    <message>
+        <source>local only</source>
+        <translation>chỉ cục bộ</translation>
+    </message>
 </context>
 <context>
     <name>ui::LogsPage</name>
@@ -10658,6 +10818,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The brokers&apos; Prometheus ports report no values for this metric.</source>
         <translation>Cổng Prometheus của các broker không báo giá trị nào cho chỉ số này.</translation>
     </message>
+    <message>
+        <source>Tiered storage is off. Enable it on the Storage page.</source>
+        <translation>Lưu trữ phân tầng đang tắt. Hãy bật ở trang Lưu trữ.</translation>
+    </message>
 </context>
 <context>
     <name>ui::MovesModel</name>
@@ -10787,6 +10951,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>On AWS, without traffic: %1 a month</source>
         <translation>Trên AWS, chưa tính lưu lượng: %1 mỗi tháng</translation>
+    </message>
+    <message>
+        <source>Tiered storage</source>
+        <translation>Lưu trữ phân tầng</translation>
     </message>
 </context>
 <context>
@@ -11102,6 +11270,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>AWS would reject this cluster: %1</source>
         <translation>AWS sẽ từ chối cụm này: %1</translation>
     </message>
+    <message>
+        <source>Storage mode</source>
+        <translation>Chế độ lưu trữ</translation>
+    </message>
 </context>
 <context>
     <name>ui::MskPanes</name>
@@ -11365,10 +11537,6 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <translation>Chọn loại máy, phiên bản, dung lượng và kiểm soát truy cập, rồi xem giá</translation>
     </message>
     <message>
-        <source>nominal size for usage figures; no space is reserved</source>
-        <translation>dung lượng danh nghĩa để tính mức dùng; không giữ chỗ</translation>
-    </message>
-    <message>
         <source>Require TLS and client authentication</source>
         <translation>Yêu cầu TLS và xác thực máy khách</translation>
     </message>
@@ -11399,6 +11567,18 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>Runs a worker on port 8083. It needs Java 17 or later, and a download from the Connectors page.</source>
         <translation>Chạy một worker trên cổng 8083. Cần Java 17 trở lên và tải về ở trang Connector.</translation>
+    </message>
+    <message>
+        <source>The size of each broker&apos;s volume. No disk space is reserved.</source>
+        <translation>Dung lượng ổ đĩa của mỗi broker. Không chiếm trước chỗ trên đĩa.</translation>
+    </message>
+    <message>
+        <source>Tiered storage</source>
+        <translation>Lưu trữ phân tầng</translation>
+    </message>
+    <message>
+        <source>Lets topics move old segments to a folder or to S3 (remote.log.storage.system.enable). You can also enable it later on the Storage page.</source>
+        <translation>Cho phép topic chuyển segment cũ sang thư mục hoặc S3 (remote.log.storage.system.enable). Bạn cũng có thể bật sau ở trang Lưu trữ.</translation>
     </message>
 </context>
 <context>
@@ -12142,6 +12322,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
     <message>
         <source>In assignment order. ★ preferred leader; filled: leader; outlined: in sync; hatched: catching up; dashed ✕: offline. The colour shows the AZ</source>
         <translation>Theo thứ tự phân công. ★ leader ưu tiên; tô đặc: leader; viền: đồng bộ; gạch chéo: đang bắt kịp; nét đứt ✕: ngoại tuyến. Màu cho biết AZ</translation>
+    </message>
+    <message>
+        <source>%1 bytes on the leader, %2 in the remote store</source>
+        <translation>%1 byte trên leader, %2 trong kho từ xa</translation>
     </message>
 </context>
 <context>
@@ -13392,6 +13576,46 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>
             <numerusform>%n connector đang lỗi</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The volume of %1 is full</source>
+        <translation>Ổ đĩa của %1 đã đầy</translation>
+    </message>
+    <message>
+        <source>it refuses writes until its storage grows or retention frees space</source>
+        <translation>broker từ chối ghi cho đến khi được tăng dung lượng hoặc dữ liệu hết hạn giữ được xóa</translation>
+    </message>
+    <message>
+        <source>increase storage or reduce retention before the broker refuses writes</source>
+        <translation>hãy tăng dung lượng hoặc giảm thời hạn giữ trước khi broker từ chối ghi</translation>
+    </message>
+    <message>
+        <source>Grow storage…</source>
+        <translation>Tăng dung lượng…</translation>
+    </message>
+    <message>
+        <source>Show storage</source>
+        <translation>Xem lưu trữ</translation>
+    </message>
+    <message>
+        <source>copies and reads of remote segments take longer</source>
+        <translation>việc sao chép và đọc segment từ xa mất nhiều thời gian hơn</translation>
+    </message>
+    <message>
+        <source>A remote segment is missing or corrupt in %1</source>
+        <translation>Một segment từ xa bị thiếu hoặc hỏng trong %1</translation>
+    </message>
+    <message>
+        <source>consumers are blocked there until you restore it or delete its records</source>
+        <translation>consumer bị chặn tại đó cho đến khi bạn khôi phục segment hoặc xóa các bản ghi của nó</translation>
+    </message>
+    <message>
+        <source>The remote store is failing for %1</source>
+        <translation>Kho từ xa đang lỗi với %1</translation>
+    </message>
+    <message>
+        <source>writes continue and uncopied segments stay on the brokers, but remote reads can fail</source>
+        <translation>vẫn ghi được và segment chưa sao chép vẫn ở trên broker, nhưng đọc từ xa có thể thất bại</translation>
     </message>
 </context>
 <context>
@@ -15125,6 +15349,81 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Schema Registry stores all schemas in this topic. If its records are deleted, consumers cannot decode the data that was written with those schemas.</source>
         <translation>Schema Registry lưu mọi schema trong topic này. Nếu các bản ghi của nó bị xóa, consumer không thể giải mã dữ liệu đã ghi bằng các schema đó.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RemoteStoreFields</name>
+    <message>
+        <source>Remote store</source>
+        <translation>Kho từ xa</translation>
+    </message>
+    <message>
+        <source>In the data folder</source>
+        <translation>Trong thư mục dữ liệu</translation>
+    </message>
+    <message>
+        <source>Another folder</source>
+        <translation>Thư mục khác</translation>
+    </message>
+    <message>
+        <source>S3 bucket</source>
+        <translation>Bucket S3</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Thư mục</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>Chọn…</translation>
+    </message>
+    <message>
+        <source>Bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpoint</translation>
+    </message>
+    <message>
+        <source>The URL of another S3 server, such as http://localhost:9000</source>
+        <translation>URL của máy chủ S3 khác, ví dụ http://localhost:9000</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>from the profile</source>
+        <translation>theo hồ sơ</translation>
+    </message>
+    <message>
+        <source>AWS profile</source>
+        <translation>Hồ sơ AWS</translation>
+    </message>
+    <message>
+        <source>default credentials</source>
+        <translation>thông tin xác thực mặc định</translation>
+    </message>
+    <message>
+        <source>A profile in ~/.aws. The cluster stores only its name.</source>
+        <translation>Một hồ sơ trong ~/.aws. Cụm chỉ lưu tên hồ sơ.</translation>
+    </message>
+    <message>
+        <source>Enter the absolute path of the remote store&apos;s folder.</source>
+        <translation>Nhập đường dẫn tuyệt đối của thư mục kho từ xa.</translation>
+    </message>
+    <message>
+        <source>Enter the name of the bucket.</source>
+        <translation>Nhập tên bucket.</translation>
+    </message>
+    <message>
+        <source>Refuse writes on a full volume</source>
+        <translation>Từ chối ghi khi ổ đĩa đầy</translation>
+    </message>
+    <message>
+        <source>As on MSK, a broker whose logs reach its storage size takes no writes until the storage grows (enforce_volume_size)</source>
+        <translation>Như trên MSK, broker có log chạm mức dung lượng sẽ không nhận ghi cho đến khi được tăng dung lượng (enforce_volume_size)</translation>
     </message>
 </context>
 <context>
@@ -18438,6 +18737,176 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     </message>
 </context>
 <context>
+    <name>ui::StoragePage</name>
+    <message>
+        <source>Metrics</source>
+        <translation>Chỉ số</translation>
+    </message>
+    <message>
+        <source>Inject a fault…</source>
+        <translation>Gây sự cố…</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Lưu trữ</translation>
+    </message>
+    <message>
+        <source>Tiers by topic</source>
+        <translation>Các tầng theo topic</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Local retention</source>
+        <translation>Thời hạn giữ cục bộ</translation>
+    </message>
+    <message>
+        <source>No topics to show</source>
+        <translation>Không có topic để hiện</translation>
+    </message>
+    <message>
+        <source>This page shows how much of each topic is on the brokers and in the remote store.</source>
+        <translation>Trang này cho biết mỗi topic có bao nhiêu dữ liệu trên broker và trong kho từ xa.</translation>
+    </message>
+    <message>
+        <source>Create topic…</source>
+        <translation>Tạo topic…</translation>
+    </message>
+    <message>
+        <source>Remote store: %1</source>
+        <translation>Kho từ xa: %1</translation>
+    </message>
+    <message>
+        <source>Tiered storage is off: all records are on the brokers.</source>
+        <translation>Lưu trữ phân tầng đang tắt: mọi bản ghi đều ở trên broker.</translation>
+    </message>
+    <message>
+        <source>Change store…</source>
+        <translation>Đổi kho…</translation>
+    </message>
+    <message>
+        <source>Enable tiered storage…</source>
+        <translation>Bật lưu trữ phân tầng…</translation>
+    </message>
+    <message>
+        <source>A change of the remote store is in progress.</source>
+        <translation>Đang thay đổi kho từ xa.</translation>
+    </message>
+    <message>
+        <source>Setting up the remote store…</source>
+        <translation>Đang thiết lập kho từ xa…</translation>
+    </message>
+    <message>
+        <source>Restarting the nodes one at a time: %1 of %2 done</source>
+        <translation>Đang lần lượt khởi động lại các nút: xong %1 trên %2</translation>
+    </message>
+    <message>
+        <source>The store can be changed only if no remote segment would be left behind.</source>
+        <translation>Chỉ đổi được kho khi không có segment từ xa nào bị bỏ lại.</translation>
+    </message>
+    <message>
+        <source>Topics can then move their old segments to the remote store. As on MSK, this cannot be turned off again.</source>
+        <translation>Khi đó topic có thể chuyển segment cũ sang kho từ xa. Như trên MSK, đã bật thì không thể tắt.</translation>
+    </message>
+    <message>
+        <source>The nodes restart one at a time.</source>
+        <translation>Các nút sẽ lần lượt khởi động lại.</translation>
+    </message>
+    <message>
+        <source>Change the remote store</source>
+        <translation>Đổi kho từ xa</translation>
+    </message>
+    <message>
+        <source>Enable tiered storage</source>
+        <translation>Bật lưu trữ phân tầng</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Bật</translation>
+    </message>
+    <message>
+        <source>Tiered storage is on. Open a topic to tier it, or create a tiered topic.</source>
+        <translation>Đã bật lưu trữ phân tầng. Hãy mở một topic để phân tầng, hoặc tạo topic phân tầng.</translation>
+    </message>
+    <message>
+        <source>Show topic storage</source>
+        <translation>Xem lưu trữ của topic</translation>
+    </message>
+</context>
+<context>
+    <name>ui::StorageTab</name>
+    <message>
+        <source>Edit retention…</source>
+        <translation>Sửa thời hạn giữ…</translation>
+    </message>
+    <message>
+        <source>Disable tiering…</source>
+        <translation>Tắt phân tầng…</translation>
+    </message>
+    <message>
+        <source>Tiers by partition</source>
+        <translation>Các tầng theo partition</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Offsets</source>
+        <translation>Offset</translation>
+    </message>
+    <message>
+        <source>Delete the remote segments (remote.storage.enable=false)</source>
+        <translation>Xóa các segment từ xa (remote.storage.enable=false)</translation>
+    </message>
+    <message>
+        <source>No segment has been copied yet. A segment is copied once it closes, at %1 or after %2.</source>
+        <translation>Chưa có segment nào được sao chép. Segment được sao chép khi đóng, lúc đạt %1 hoặc sau %2.</translation>
+    </message>
+    <message>
+        <source>Set a shorter local retention to free space on the brokers.</source>
+        <translation>Đặt thời hạn giữ cục bộ ngắn hơn để giải phóng dung lượng trên broker.</translation>
+    </message>
+    <message>
+        <source>This topic is not tiered</source>
+        <translation>Topic này chưa phân tầng</translation>
+    </message>
+    <message>
+        <source>No tiers to show</source>
+        <translation>Không có tầng để hiện</translation>
+    </message>
+    <message>
+        <source>This topic is tiered</source>
+        <translation>Topic này đã phân tầng</translation>
+    </message>
+    <message>
+        <source>Kafka&apos;s protocol reports only local sizes. The Tiered storage dashboard reads remote sizes from the brokers&apos; Prometheus ports.</source>
+        <translation>Giao thức Kafka chỉ báo dung lượng cục bộ. Bảng theo dõi Lưu trữ phân tầng đọc dung lượng từ xa qua cổng Prometheus của broker.</translation>
+    </message>
+    <message>
+        <source>Internal topics stay on the brokers.</source>
+        <translation>Topic nội bộ luôn ở trên broker.</translation>
+    </message>
+    <message>
+        <source>Tiered storage moves old segments to a folder or to S3. Consumers still read every offset.</source>
+        <translation>Lưu trữ phân tầng chuyển segment cũ sang thư mục hoặc S3. Consumer vẫn đọc được mọi offset.</translation>
+    </message>
+    <message>
+        <source>Enable tiering…</source>
+        <translation>Bật phân tầng…</translation>
+    </message>
+    <message>
+        <source>Enable for the cluster first…</source>
+        <translation>Bật cho cụm trước…</translation>
+    </message>
+</context>
+<context>
     <name>ui::StreamDialog</name>
     <message>
         <source>Create a Firehose stream</source>
@@ -18673,6 +19142,135 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Soft-delete</source>
         <translation>Xóa mềm</translation>
+    </message>
+</context>
+<context>
+    <name>ui::TierBar</name>
+    <message>
+        <source>Remote: %1, local: %2</source>
+        <translation>Từ xa: %1, cục bộ: %2</translation>
+    </message>
+    <message>
+        <source>remote</source>
+        <translation>từ xa</translation>
+    </message>
+    <message>
+        <source>local</source>
+        <translation>cục bộ</translation>
+    </message>
+</context>
+<context>
+    <name>ui::TierLines</name>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 hoặc %2</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>Bị hỏng</translation>
+    </message>
+    <message>
+        <source>Store failing</source>
+        <translation>Kho đang lỗi</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>Không có leader</translation>
+    </message>
+    <message>
+        <source>Copy disabled</source>
+        <translation>Đã tắt sao chép</translation>
+    </message>
+    <message>
+        <source>Copying</source>
+        <translation>Đang sao chép</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Đã chép đủ</translation>
+    </message>
+    <message>
+        <source>Nothing to copy</source>
+        <translation>Chưa cần chép</translation>
+    </message>
+    <message>
+        <source>The size of one replica</source>
+        <translation>Kích thước của một replica</translation>
+    </message>
+    <message>
+        <source>Remote segments: %1</source>
+        <translation>Số segment từ xa: %1</translation>
+    </message>
+    <message>
+        <source>Closed segments that are not copied yet: %1</source>
+        <translation>Số segment đã đóng chưa được sao chép: %1</translation>
+    </message>
+    <message>
+        <source>Not tiered</source>
+        <translation>Chưa phân tầng</translation>
+    </message>
+    <message>
+        <source>Local</source>
+        <translation>Cục bộ</translation>
+    </message>
+    <message>
+        <source>Remote</source>
+        <translation>Từ xa</translation>
+    </message>
+    <message>
+        <source>Copy lag</source>
+        <translation>Chờ sao chép</translation>
+    </message>
+    <message>
+        <source>Remote reads</source>
+        <translation>Đọc từ xa</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Trạng thái</translation>
+    </message>
+    <message>
+        <source>Local retention: %1 · Total retention: %2</source>
+        <translation>Thời hạn giữ cục bộ: %1 · Tổng: %2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::TieringFields</name>
+    <message>
+        <source>Total retention</source>
+        <translation>Tổng thời hạn giữ</translation>
+    </message>
+    <message>
+        <source>Limits each partition across both tiers.</source>
+        <translation>Giới hạn mỗi partition trên cả hai tầng.</translation>
+    </message>
+    <message>
+        <source>Local retention</source>
+        <translation>Thời hạn giữ cục bộ</translation>
+    </message>
+    <message>
+        <source>Limits what brokers keep of each partition after copying it. By default, it equals the total retention.</source>
+        <translation>Giới hạn phần broker giữ lại của mỗi partition sau khi sao chép. Mặc định bằng tổng thời hạn giữ.</translation>
+    </message>
+    <message>
+        <source>Roll a segment after</source>
+        <translation>Đóng segment sau</translation>
+    </message>
+    <message>
+        <source>Only closed segments are copied to the remote store.</source>
+        <translation>Chỉ segment đã đóng mới được sao chép sang kho từ xa.</translation>
+    </message>
+    <message>
+        <source>Tier within seconds</source>
+        <translation>Phân tầng trong vài giây</translation>
+    </message>
+    <message>
+        <source>Fill in small values for a demonstration. They are below Amazon MSK&apos;s minimums.</source>
+        <translation>Điền các giá trị nhỏ để minh họa. Chúng thấp hơn mức tối thiểu của Amazon MSK.</translation>
+    </message>
+    <message>
+        <source>or</source>
+        <translation>hoặc</translation>
     </message>
 </context>
 <context>
@@ -19172,6 +19770,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <source>Consumers</source>
         <translation>Consumer</translation>
     </message>
+    <message>
+        <source>Storage</source>
+        <translation>Lưu trữ</translation>
+    </message>
 </context>
 <context>
     <name>ui::TopicPicker</name>
@@ -19205,6 +19807,61 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Could not search %1: %2</source>
         <translation>Không thể tìm trong %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>ui::TopicTiering</name>
+    <message>
+        <source>All remote segments of the topic are deleted. This cannot be undone.</source>
+        <translation>Mọi segment từ xa của topic sẽ bị xóa. Không thể hoàn tác.</translation>
+    </message>
+    <message>
+        <source>Records that exist only there and will be lost: %1.</source>
+        <translation>Số bản ghi chỉ có ở đó và sẽ bị mất: %1.</translation>
+    </message>
+    <message>
+        <source>Disable tiering for %1?</source>
+        <translation>Tắt phân tầng cho %1?</translation>
+    </message>
+    <message>
+        <source>Delete remote data</source>
+        <translation>Xóa dữ liệu từ xa</translation>
+    </message>
+    <message>
+        <source>On MSK, this topic can never be tiered again.</source>
+        <translation>Trên MSK, topic này sẽ không thể phân tầng lại.</translation>
+    </message>
+    <message>
+        <source>A compacted topic cannot be tiered.</source>
+        <translation>Không thể phân tầng topic dùng compact.</translation>
+    </message>
+    <message>
+        <source>Enable tiered storage for the cluster first, on the Storage page.</source>
+        <translation>Hãy bật lưu trữ phân tầng cho cụm trước, ở trang Lưu trữ.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Lưu</translation>
+    </message>
+    <message>
+        <source>Enable tiering</source>
+        <translation>Bật phân tầng</translation>
+    </message>
+    <message>
+        <source>Tiered storage for %1</source>
+        <translation>Lưu trữ phân tầng cho %1</translation>
+    </message>
+    <message>
+        <source>Closed segments are copied to the remote store. They leave the brokers after the local retention, and are deleted after the total retention.</source>
+        <translation>Segment đã đóng được sao chép sang kho từ xa. Chúng rời broker sau thời hạn giữ cục bộ và bị xóa sau tổng thời hạn giữ.</translation>
+    </message>
+    <message>
+        <source>Change the retention of %1?</source>
+        <translation>Thay đổi chế độ lưu giữ của %1?</translation>
+    </message>
+    <message>
+        <source>A shorter retention deletes records permanently.</source>
+        <translation>Thời hạn giữ ngắn hơn sẽ xóa vĩnh viễn bản ghi.</translation>
     </message>
 </context>
 <context>
@@ -19260,6 +19917,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Incoming: %1</source>
         <translation>Ghi vào: %1</translation>
+    </message>
+    <message>
+        <source>The local size counts every replica. The remote store has one copy.</source>
+        <translation>Dung lượng cục bộ tính mọi replica. Kho từ xa chỉ có một bản.</translation>
     </message>
 </context>
 <context>
