@@ -1953,6 +1953,14 @@ Bảng cho biết những việc còn lại.</translation>
         <source>IDs in your scripts that exist only on AWS are listed here.</source>
         <translation>Các ID trong script chỉ tồn tại trên AWS được liệt kê ở đây.</translation>
     </message>
+    <message>
+        <source>Enforce volume size</source>
+        <translation>Áp dụng giới hạn ổ đĩa</translation>
+    </message>
+    <message>
+        <source>A broker with a full volume refuses writes until its storage grows.</source>
+        <translation>Broker có ổ đĩa đầy từ chối ghi cho đến khi được tăng dung lượng.</translation>
+    </message>
 </context>
 <context>
     <name>ui::AzCanvas</name>
@@ -2197,6 +2205,10 @@ Bảng cho biết những việc còn lại.</translation>
     <message>
         <source>%1 at %2</source>
         <translation>%1 tại %2</translation>
+    </message>
+    <message>
+        <source>volume full</source>
+        <translation>ổ đĩa đầy</translation>
     </message>
 </context>
 <context>
@@ -11667,6 +11679,10 @@ Bấm để cắt, làm chậm hoặc nối lại</translation>
         <source>The broker does not report the size of its disk.</source>
         <translation>Broker không báo dung lượng đĩa của nó.</translation>
     </message>
+    <message>
+        <source>%1, volume full</source>
+        <translation>%1, ổ đĩa đầy</translation>
+    </message>
 </context>
 <context>
     <name>ui::Notices</name>
@@ -18803,10 +18819,6 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Đang lần lượt khởi động lại các nút: xong %1 trên %2</translation>
     </message>
     <message>
-        <source>The store can be changed only if no remote segment would be left behind.</source>
-        <translation>Chỉ đổi được kho khi không có segment từ xa nào bị bỏ lại.</translation>
-    </message>
-    <message>
         <source>Topics can then move their old segments to the remote store. As on MSK, this cannot be turned off again.</source>
         <translation>Khi đó topic có thể chuyển segment cũ sang kho từ xa. Như trên MSK, đã bật thì không thể tắt.</translation>
     </message>
@@ -18837,6 +18849,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>Show topic storage</source>
         <translation>Xem lưu trữ của topic</translation>
+    </message>
+    <message>
+        <source>The location can be changed only while the cluster is stopped, and if no remote segment would be left behind.</source>
+        <translation>Chỉ đổi được vị trí khi cụm đã dừng và không có segment từ xa nào bị bỏ lại.</translation>
     </message>
 </context>
 <context>
@@ -19921,6 +19937,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
     <message>
         <source>The local size counts every replica. The remote store has one copy.</source>
         <translation>Dung lượng cục bộ tính mọi replica. Kho từ xa chỉ có một bản.</translation>
+    </message>
+    <message>
+        <source>Local + remote</source>
+        <translation>Cục bộ + từ xa</translation>
     </message>
 </context>
 <context>

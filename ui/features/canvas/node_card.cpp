@@ -210,6 +210,7 @@ void BrokerCard::paintTraffic(QPainter& painter, const QRectF& rect, const QStri
 
 QString BrokerCard::diskText(bool isShort) const {
     if (row_.disk == api::DiskState::full) return tr("disk full");
+    if (row_.volume_full) return tr("volume full");
     const bool known = measured_.diskUsed &&
                        (row_.state != api::NodeState::offline || row_.disk_used > 0 || row_.replicas > 0);
     const QString used = known ? format::bytes(row_.disk_used) : QString(format::none);

@@ -49,10 +49,7 @@ NodeFaultState nodeFaultStateOf(const ClusterContext& cluster, const NodeRef& no
         now.disk = row.disk;
     };
     if (node.kind == api::NodeKind::broker) {
-        if (const auto found = rows.brokers.find({node.id}); found != rows.brokers.end()) {
-            read(found->second);
-            if (found->second.volume_full) now.disk = api::DiskState::ok; // It is not an injected fault.
-        }
+        if (const auto found = rows.brokers.find({node.id}); found != rows.brokers.end()) read(found->second);
     } else if (const auto found = rows.controllers.find({node.id}); found != rows.controllers.end()) {
         read(found->second);
     }

@@ -39,6 +39,8 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
         tr("Throttle clients to the throughput that AWS documents for the type (none for t3.small)."));
     add(u"skipCooldown"_s, tr("Skip storage cooldown"),
         tr("Allow another storage increase without waiting six hours."));
+    add(u"enforceVolumeSize"_s, tr("Enforce volume size"),
+        tr("A broker with a full volume refuses writes until its storage grows."));
     column->addLayout(grid);
     column->addWidget(substitutions_ = new TableCard(u"mskNotes"_s, tr("Substitutions"),
                                                      {{tr("Time")}, {tr("API call")}, {tr("Substitution")}},

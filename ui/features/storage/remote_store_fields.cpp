@@ -87,6 +87,7 @@ QCheckBox* makeVolumeLimitCheckBox(QWidget* parent) {
     box->setObjectName(u"enforceVolumeSize"_s);
     box->setToolTip(RemoteStoreFields::tr("As on MSK, a broker whose logs reach its storage size takes no "
                                           "writes until the storage grows (enforce_volume_size)"));
+    box->setAccessibleDescription(box->toolTip());
     return box;
 }
 

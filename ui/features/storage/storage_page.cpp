@@ -50,7 +50,7 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
 
 void StoragePage::connectSignals() {
     connect(volumeLimit_, &QCheckBox::clicked, this, [this](bool on) {
-        volumeLimit_->setChecked(!on); // It follows the cluster's row, so it stays true after an error.
+        volumeLimit_->setChecked(!on); // It follows the cluster's row, so it stays correct after an error.
         submitOrReport(cluster_, api::EnforceVolumeSize{on}, window());
     });
     connect(&list_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
@@ -100,6 +100,7 @@ void StoragePage::showSettings() {
     style::setKind(storeButton_, store ? ""_L1 : "primary"_L1);
     enableUnless(storeButton_, pendingStore_ ? tr("A change of the remote store is in progress.") : QString(),
                  u"remote.log.storage.system.enable"_s);
+    enableUnless(volumeLimit_, notRunningReason(cluster_), volumeLimit_->accessibleDescription());
     volumeLimit_->setChecked(cluster_.layout().enforce_volume_size);
     if (pendingStore_) showProgress();
 }
@@ -116,10 +117,11 @@ void StoragePage::showProgress() {
 
 void StoragePage::chooseStore() {
     const auto store = cluster_.layout().tiered_storage;
-    QString what = store ? tr("The store can be changed only if no remote segment would be left behind.")
+    QString what = store ? tr("The location can be changed only while the cluster is stopped, and if no "
+                              "remote segment would be left behind.")
                          : tr("Topics can then move their old segments to the remote store. As on MSK, this "
                               "cannot be turned off again.");
-    if (cluster_.isRunning()) what += u' ' + tr("The nodes restart one at a time.");
+    if (cluster_.isRunning() && !store) what += u' ' + tr("The nodes restart one at a time.");
     auto* dialog = new FormDialog(
         cluster_, store ? tr("Change the remote store") : tr("Enable tiered storage"), what, window());
     storeDialog_ = dialog;

@@ -1,7 +1,6 @@
 #include "ui/features/topics/topics_model.h"
 
 #include "ui/core/models/data_status.h"
-#include "ui/core/models/event_text.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
@@ -139,7 +138,8 @@ QString TopicsModel::text(const api::TopicRow& row, int column) const {
                     : QString()) +
                format::number(row.records);
     case size:
-        return tieredSizeText(row.size, row.remote_size);
+        return format::bytes(row.size) +
+               (row.remote_size > 0 ? QStringLiteral(" + ") + format::bytes(row.remote_size) : QString());
     case rate:
         return row.bytes_in_rate < 0.5 ? QString(format::none) : format::byteRate(row.bytes_in_rate);
     case retention:
@@ -237,7 +237,7 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
     case records:
         return tr("Records");
     case size:
-        return tr("Size");
+        return bridge_.cluster().layout.tiered_storage ? tr("Local + remote") : tr("Size");
     case rate:
         return tr("In");
     case retention:

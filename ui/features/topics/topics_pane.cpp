@@ -115,7 +115,7 @@ void TopicsPane::buildTable() {
     table_->horizontalHeader()->setSortIndicator(TopicsModel::name, Qt::AscendingOrder);
     table_->setUp(&filter_, {-130, 80, 88, 78, 92, 84, 80, 90}, true);
     table_->fitTexts();
-    table_->growWithCells(TopicsModel::size, 30);
+    if (cluster_.layout().tiered_storage) table_->fit(TopicsModel::size, u"888 MiB + 888 MiB"_s);
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(TopicsModel::rate, new RateDelegate(table_));
     connect(table_, &DataTable::rowActivated, this, &TopicsPane::openCurrent);
