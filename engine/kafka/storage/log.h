@@ -84,9 +84,7 @@ public:
                          bool for_sending = false);
 
     /// Whether a segment ends between these records. REQUIRES: from < limit.
-    bool rolled_between(Offset from, Offset limit) const {
-        return segment_holding(from) != segment_holding(Offset(limit.value - 1));
-    }
+    bool rolled_between(Offset from, Offset limit) const;
 
     /// Finds the first record at or after this timestamp, below `limit`. `search`, if set, decodes batches.
     TimestampResult find_by_timestamp(base::TimestampMs time, Offset limit, TimestampSearch* search = {});
@@ -185,7 +183,6 @@ public:
 
 private:
     friend class LogTiering;
-
     struct Staged {
         base::Buffer batch;
         records::BatchHeader header;
@@ -213,12 +210,9 @@ private:
     Result<> rebuild_producers(bool from_newest);
     Result<> replay_producers(Offset from);
     void load_aborted(const fs::path& file, Offset base);
-    Result<> enrich_producers();
     Result<> drop_segments_from(std::size_t first);
     /// Whether `offset` is valid where `expected` was due. A gap in synced data cannot be crash damage.
-    bool may_follow(Offset expected, Offset offset) const {
-        return offset == expected || (offset > expected && (has_gaps_ || offset <= recovery_point_));
-    }
+    bool may_follow(Offset expected, Offset offset) const;
 
     // log.cpp
     AppendResult stage(base::Buffer batch, const records::BatchHeader& header);
@@ -249,12 +243,6 @@ private:
     // log_read.cpp
     Result<Offset> read_file_part(Offset from, std::size_t max_bytes, Offset limit, bool force_first,
                                   bool for_sending, base::Buffers& out);
-    struct Run;
-    std::optional<Run> run_in_file(Segment& segment, const Segment::Place& place, std::uint64_t wanted,
-                                   Offset limit);
-    TimestampResult first_in_segment(Segment& segment, base::TimestampMs timestamp, Offset limit,
-                                     TimestampSearch& search);
-    TimestampResult latest_below(Segment& segment, Offset limit, TimestampSearch& search);
 
     // log_compaction.cpp
     Result<bool> is_overdue(std::size_t first_dirty);

@@ -66,21 +66,13 @@ BatchPrefix whole_batches(Bytes run, Offset from, Offset limit) {
     return whole;
 }
 
-} // namespace
-
-/// A range of whole batches: its size and the offset after it.
-struct Log::Run {
-    std::size_t bytes = 0;
-    Offset next;
-};
-
 /// Uses the index to find whole batches within `wanted` bytes without reading them, for zero-copy sending.
 /// Returns nullopt if the range is too small to be worthwhile.
-std::optional<Log::Run> Log::run_in_file(Segment& segment, const Segment::Place& place, std::uint64_t wanted,
-                                         Offset limit) {
+std::optional<BatchPrefix> run_in_file(Segment& segment, const Segment::Place& place, std::uint64_t wanted,
+                                       Offset limit, const LogConfig& config) {
     if (place.header.total_size() >= wanted)
-        return Run{place.header.total_size(), Offset(place.header.next_offset())};
-    const auto index = segment.index(config_);
+        return BatchPrefix{place.header.total_size(), Offset(place.header.next_offset())};
+    const auto index = segment.index(config);
     if (!index) return std::nullopt;
     const auto boundary = (*index)->last_before(static_cast<std::int64_t>(place.position + wanted),
                                                 limit.value - segment.base_offset().value);
@@ -88,7 +80,13 @@ std::optional<Log::Run> Log::run_in_file(Segment& segment, const Segment::Place&
     const auto at = segment.header_at(*boundary);
     if (!at || at->base_offset <= place.header.base_offset || at->base_offset > limit.value)
         return std::nullopt;
-    return Run{static_cast<std::size_t>(*boundary - place.position), Offset(at->base_offset)};
+    return BatchPrefix{static_cast<std::size_t>(*boundary - place.position), Offset(at->base_offset)};
+}
+
+} // namespace
+
+bool Log::rolled_between(Offset from, Offset limit) const {
+    return segment_holding(from) != segment_holding(Offset(limit.value - 1));
 }
 
 /// Reads from one segment. Returns the offset after what was added to `out`; `from` when nothing fits.
@@ -114,7 +112,7 @@ Result<Offset> Log::read_file_part(Offset from, std::size_t max_bytes, Offset li
     }
     wanted = static_cast<std::size_t>(std::min<std::uint64_t>(wanted, segment.size() - place->position));
     if (for_sending && wanted >= min_sendfile_bytes && (*file)->descriptor() >= 0) {
-        if (const auto run = run_in_file(segment, *place, wanted, limit)) {
+        if (const auto run = run_in_file(segment, *place, wanted, limit, config_)) {
             segment.remember(run->next, place->position + run->bytes);
             touch(segment);
             out.push_back(base::Buffer::in_file({*file, (*file)->descriptor(), place->position}, run->bytes));
@@ -138,24 +136,6 @@ Result<Offset> Log::read_file_part(Offset from, std::size_t max_bytes, Offset li
 
 // ---- timestamps
 
-Result<std::optional<TimestampOffset>> Log::find_by_timestamp(base::TimestampMs timestamp, Offset limit,
-                                                              records::TimestampSearch* search) {
-    records::TimestampSearch direct;
-    limit = std::min(limit, log_end_offset_);
-    files_.used();
-    for (std::size_t i = segment_holding(log_start_offset_); i < segments_.size(); ++i) {
-        Segment& segment = *segments_[i];
-        if (segment.base_offset() >= limit) break;
-        const auto latest = segment.latest(config_);
-        if (!latest) return latest.error();
-        if (latest->timestamp < timestamp) continue;
-        auto found = first_in_segment(segment, timestamp, limit, search ? *search : direct);
-        touch(segment);
-        if (!found || *found) return found;
-    }
-    return std::optional<TimestampOffset>();
-}
-
 namespace {
 
 Result<base::Buffer> read_batch(File& file, const BatchScanner& at) {
@@ -172,11 +152,18 @@ std::optional<TimestampOffset> with_epoch(const std::optional<records::Timestamp
                            LeaderEpoch(header.partition_leader_epoch)};
 }
 
-} // namespace
+/// Searches segments by timestamp, within the offsets [start, limit).
+struct SegmentSearch {
+    const LogConfig& config;
+    Offset start, limit;
+    records::TimestampSearch& search;
 
-Result<std::optional<TimestampOffset>> Log::first_in_segment(Segment& segment, base::TimestampMs timestamp,
-                                                             Offset limit, records::TimestampSearch& search) {
-    const auto index = segment.index(config_);
+    TimestampResult first_in(Segment& segment, base::TimestampMs timestamp) const;
+    TimestampResult latest_in(Segment& segment) const;
+};
+
+TimestampResult SegmentSearch::first_in(Segment& segment, base::TimestampMs timestamp) const {
+    const auto index = segment.index(config);
     if (!index) return index.error();
     auto file = segment.file();
     if (!file) return file.error();
@@ -186,12 +173,11 @@ Result<std::optional<TimestampOffset>> Log::first_in_segment(Segment& segment, b
         const auto step = scanner.next();
         if (!step) return step.error();
         if (*step != BatchScanner::Step::batch || scanner.header().base_offset >= limit.value) break;
-        if (scanner.header().max_timestamp < timestamp ||
-            scanner.header().last_offset() < log_start_offset_.value)
+        if (scanner.header().max_timestamp < timestamp || scanner.header().last_offset() < start.value)
             continue;
         const auto batch = read_batch(**file, scanner);
         if (!batch) return batch.error();
-        const auto found = search.first_at_or_after(*batch, timestamp, log_start_offset_.value);
+        const auto found = search.first_at_or_after(*batch, timestamp, start.value);
         if (!found) return found.error();
         if (*found && (*found)->offset < limit.value) return with_epoch(*found, scanner.header());
         if (*found) break; // beyond the limit
@@ -199,35 +185,15 @@ Result<std::optional<TimestampOffset>> Log::first_in_segment(Segment& segment, b
     return std::optional<TimestampOffset>();
 }
 
-Result<std::optional<TimestampOffset>> Log::max_timestamp(Offset limit, records::TimestampSearch* search) {
-    records::TimestampSearch direct;
-    limit = std::min(limit, log_end_offset_);
-    files_.used();
-    std::optional<TimestampOffset> best;
-    for (std::size_t i = segment_holding(log_start_offset_); i < segments_.size(); ++i) {
-        Segment& segment = *segments_[i];
-        if (segment.base_offset() >= limit) break;
-        const auto latest = segment.latest(config_);
-        if (!latest) return latest.error();
-        if (latest->timestamp < 0 || (best && latest->timestamp <= best->timestamp)) continue;
-        const auto found = latest_below(segment, limit, search ? *search : direct);
-        touch(segment);
-        if (!found) return found.error();
-        if (*found && (!best || (*found)->timestamp > best->timestamp)) best = *found;
-    }
-    return best;
-}
-
-Result<std::optional<TimestampOffset>> Log::latest_below(Segment& segment, Offset limit,
-                                                         records::TimestampSearch& search) {
+TimestampResult SegmentSearch::latest_in(Segment& segment) const {
     auto file = segment.file();
     if (!file) return file.error();
-    const auto latest = segment.latest(config_);
+    const auto latest = segment.latest(config);
     if (!latest) return latest.error();
     // The index identifies the batch if it is within the readable range. Otherwise scan every batch.
-    const bool known = latest->batch_last_offset < limit && latest->batch_last_offset >= log_start_offset_;
-    Offset from = known ? latest->batch_last_offset : std::max(log_start_offset_, segment.base_offset());
-    const auto place = segment.find(from, config_);
+    const bool known = latest->batch_last_offset < limit && latest->batch_last_offset >= start;
+    Offset from = known ? latest->batch_last_offset : std::max(start, segment.base_offset());
+    const auto place = segment.find(from, config);
     if (!place) return place.error();
     if (!*place) return std::optional<TimestampOffset>();
     std::optional<TimestampOffset> best;
@@ -245,6 +211,47 @@ Result<std::optional<TimestampOffset>> Log::latest_below(Segment& segment, Offse
         if (candidate && candidate->timestamp >= 0 && (!best || candidate->timestamp > best->timestamp))
             best = candidate;
         if (known) break;
+    }
+    return best;
+}
+
+} // namespace
+
+Result<std::optional<TimestampOffset>> Log::find_by_timestamp(base::TimestampMs timestamp, Offset limit,
+                                                              records::TimestampSearch* search) {
+    records::TimestampSearch direct;
+    limit = std::min(limit, log_end_offset_);
+    const SegmentSearch range{config_, log_start_offset_, limit, search ? *search : direct};
+    files_.used();
+    for (std::size_t i = segment_holding(log_start_offset_); i < segments_.size(); ++i) {
+        Segment& segment = *segments_[i];
+        if (segment.base_offset() >= limit) break;
+        const auto latest = segment.latest(config_);
+        if (!latest) return latest.error();
+        if (latest->timestamp < timestamp) continue;
+        auto found = range.first_in(segment, timestamp);
+        touch(segment);
+        if (!found || *found) return found;
+    }
+    return std::optional<TimestampOffset>();
+}
+
+Result<std::optional<TimestampOffset>> Log::max_timestamp(Offset limit, records::TimestampSearch* search) {
+    records::TimestampSearch direct;
+    limit = std::min(limit, log_end_offset_);
+    const SegmentSearch range{config_, log_start_offset_, limit, search ? *search : direct};
+    files_.used();
+    std::optional<TimestampOffset> best;
+    for (std::size_t i = segment_holding(log_start_offset_); i < segments_.size(); ++i) {
+        Segment& segment = *segments_[i];
+        if (segment.base_offset() >= limit) break;
+        const auto latest = segment.latest(config_);
+        if (!latest) return latest.error();
+        if (latest->timestamp < 0 || (best && latest->timestamp <= best->timestamp)) continue;
+        const auto found = range.latest_in(segment);
+        touch(segment);
+        if (!found) return found.error();
+        if (*found && (!best || (*found)->timestamp > best->timestamp)) best = *found;
     }
     return best;
 }

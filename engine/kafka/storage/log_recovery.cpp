@@ -12,6 +12,33 @@
 #include <algorithm>
 
 namespace storage {
+namespace {
+
+/// A snapshot has only each producer's last batch. This adds earlier ones from near the end of the log.
+Result<> enrich_producers(ProducerState& producers, Segment& active, const LogConfig& config,
+                          base::TimestampMs now) {
+    if (producers.empty() || active.size() == 0) return {};
+    const auto index = active.index(config);
+    if (!index) return index.error();
+    auto file = active.file();
+    if (!file) return file.error();
+    constexpr std::size_t reach = 16; // Index entries. The limit keeps startup fast with many logs.
+    const auto& entries = (*index)->offset_entries();
+    const std::uint64_t from =
+        entries.size() <= reach ? 0 : static_cast<std::uint64_t>((entries.end() - reach)->position);
+    ProducerState seen;
+    BatchScanner scanner(*file, from, active.size(), BatchScanner::Read::headers);
+    for (;;) {
+        const auto step = scanner.next();
+        if (!step) return step.error();
+        if (*step != BatchScanner::Step::batch) break;
+        seen.record(scanner.header(), now);
+    }
+    producers.merge_earlier_batches(seen);
+    return {};
+}
+
+} // namespace
 
 Result<std::unique_ptr<Log>> Log::open(Disk& disk, const base::Clock& clock, fs::path folder,
                                        TopicPartition partition, LogConfig config, OpenOptions options) {
@@ -99,6 +126,10 @@ bool Log::load_epochs() {
     if (!decoded) return false;
     epochs_ = std::move(*decoded);
     return true;
+}
+
+bool Log::may_follow(Offset expected, Offset offset) const {
+    return offset == expected || (offset > expected && (has_gaps_ || offset <= recovery_point_));
 }
 
 Result<> Log::recover(bool clean, bool epochs_known) {
@@ -246,33 +277,11 @@ Result<> Log::rebuild_producers(bool from_newest) {
         auto decoded = bytes ? ProducerState::decode_snapshot(*bytes, clock_.wall_ms()) : std::nullopt;
         if (!decoded) continue;
         producers_ = std::move(*decoded);
-        return from_newest && at == log_end_offset_ ? enrich_producers() : replay_producers(at);
+        if (!from_newest || at != log_end_offset_) return replay_producers(at);
+        return enrich_producers(producers_, active(), config_, clock_.wall_ms());
     }
     if (tiering_) tiering_->restore_producers();
     return replay_producers(segments_.front()->base_offset());
-}
-
-/// A snapshot has only each producer's last batch. This adds earlier ones from near the end of the log.
-Result<> Log::enrich_producers() {
-    if (producers_.empty() || active().size() == 0) return {};
-    const auto index = active().index(config_);
-    if (!index) return index.error();
-    auto file = active().file();
-    if (!file) return file.error();
-    constexpr std::size_t reach = 16; // Index entries. The limit keeps startup fast with many logs.
-    const auto& entries = (*index)->offset_entries();
-    const std::uint64_t from =
-        entries.size() <= reach ? 0 : static_cast<std::uint64_t>((entries.end() - reach)->position);
-    ProducerState seen;
-    BatchScanner scanner(*file, from, active().size(), BatchScanner::Read::headers);
-    for (;;) {
-        const auto step = scanner.next();
-        if (!step) return step.error();
-        if (*step != BatchScanner::Step::batch) break;
-        seen.record(scanner.header(), clock_.wall_ms());
-    }
-    producers_.merge_earlier_batches(seen);
-    return {};
 }
 
 Result<> Log::replay_producers(Offset from) {

@@ -25,7 +25,7 @@ using kafka::ErrorCode;
 namespace {
 namespace tier_restart {
 
-constexpr std::int64_t earliest = -2, earliest_local = -4, earliest_pending_upload = -6;
+constexpr std::int64_t earliest_overall = -2, earliest_local = -4, earliest_pending_upload = -6;
 constexpr std::int16_t list_offsets_version = 11, offset_for_leader_epoch_version = 4;
 constexpr base::Duration min_backoff = std::chrono::milliseconds(10), max_backoff = std::chrono::seconds(1);
 
@@ -78,7 +78,7 @@ void TierStateMachine::on_pending_upload_offset(Offset offset, LeaderEpoch epoch
 void TierStateMachine::on_local_start(Offset offset, LeaderEpoch epoch) {
     state_.local_start = offset;
     epoch_ = epoch;
-    list_offset(tier_restart::earliest, &TierStateMachine::on_log_start);
+    list_offset(tier_restart::earliest_overall, &TierStateMachine::on_log_start);
 }
 
 void TierStateMachine::on_log_start(Offset offset, LeaderEpoch) {
