@@ -4,6 +4,7 @@
 #include "io/net/liveness_clock.h"
 #include "kafka/broker/api_handlers.h"
 #include "kafka/broker/log/checkpoints.h"
+#include "kafka/broker/log/log_shutdown.h"
 #include "kafka/broker/tiered/reads/remote_reads.h"
 #include "kafka/broker/tiered/remote_log_manager.h"
 #include "kafka/metadata/configs/configs.h"
@@ -177,8 +178,9 @@ void Broker::close(std::function<void()> stopped) {
     partitions_.clear();
     leaderless_.clear();
     services_.disk_pool.run([this, closing, stopped = std::move(stopped)] {
+        const base::log::NodeScope scope(config_.name);
         // Do not mark a clean shutdown unless every log was opened.
-        if (log_dir_ && opened_) close_logs(*closing);
+        if (log_dir_ && opened_) close_log_dir(std::move(log_dir_), *channel_, std::move(*closing));
         // A flush may still be running on another thread, or be delayed by a slow-disk fault.
         services_.disk_pool.drop([&loop = services_.loop, stopped] { loop.post(stopped); });
     });
@@ -208,23 +210,6 @@ void Broker::destroy_components() {
     produce_.reset();
     interceptor_.reset();
     meter_.reset();
-}
-
-void Broker::close_logs(std::vector<ClosingLog>& closing) {
-    const base::log::NodeScope node(config_.name);
-    std::vector<storage::Log*> logs;
-    for (const ClosingLog& entry : closing) logs.push_back(entry.log.get());
-    base::Result<> closed = channel_->close_log();
-    if (const auto others = log_dir_->close_logs(logs); closed) closed = others;
-    std::vector<storage::CheckpointRow> rows;
-    for (const ClosingLog& entry : closing)
-        rows.push_back({entry.log->partition(), entry.log->recovery_point(), entry.high_watermark,
-                        entry.log->log_start_offset()});
-    closing.clear();
-    if (closed) closed = log_dir_->close(rows, channel_->broker_epoch());
-    if (!closed)
-        base::log::warn("storage", "the log directory was not closed cleanly: {}", closed.error().detail);
-    log_dir_.reset();
 }
 
 void Broker::on_disk_failed(const Error& error) {

@@ -172,11 +172,6 @@ private:
         base::Buffer frame;
     };
 
-    struct ClosingLog {
-        std::unique_ptr<storage::Log> log;
-        base::Offset high_watermark;
-    };
-
     base::Result<Partition*> leader_in(const metadata::TopicInfo& topic, std::int32_t index);
     void metadata_changed(const metadata::ImageDelta& delta) override;
     void state_changed(api::NodeState state) override;
@@ -199,7 +194,6 @@ private:
     void checkpoint_truncated();
     void sync_before_commit(Partition& partition);
     void on_directory_created(Partition& partition);
-    base::Instant throttled_until(const Partition& partition, std::int64_t bytes);
     void serve_early_requests();
     void adopt(Partition& partition, FoundLog found);
     void mark_stray(const storage::TopicPartition& name, FoundLog found);
@@ -214,7 +208,6 @@ private:
     void close(std::function<void()> stopped);
     /// Destroys the components that act on partitions. The partitions and the log directory remain.
     void destroy_components();
-    void close_logs(std::vector<ClosingLog>& closing);
 
     node::Config config_;
     std::span<const node::ApiHandler<BrokerContext>> client_apis_; ///< Those of the selected Kafka release.

@@ -11,6 +11,21 @@ namespace broker {
 
 using kafka::ErrorCode;
 
+namespace {
+
+base::Instant throttled_until(BrokerContext& broker, const Partition& partition, std::int64_t bytes) {
+    ReplicationThrottle& throttle = broker.replicas().throttle();
+    const auto side = ReplicationThrottle::Side::follower;
+    if (bytes == 0 || !throttle.applies(side, partition.key())) return {};
+    const auto& isr = partition.assignment().isr;
+    if (std::ranges::find(isr, broker.config().id) != isr.end()) return {};
+    const base::Instant now = broker.loop().turn_time();
+    throttle.budget(side).take(bytes, now);
+    return throttle.budget(side).available_at(now);
+}
+
+} // namespace
+
 void Broker::apply_effects(Partition& partition, const Partition::Effects& effects) {
     if (effects.refused) on_write_failed(partition.log(), *effects.refused);
     produce_->respond(effects.completed);
@@ -48,7 +63,7 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
         base::log::warn("broker", "{} from broker {}: {}", partition.name().text(),
                         partition.assignment().leader.value, done.detail);
     if (partition.awaits_sync() && !done.truncated) return base::Instant::max(); // See sync_before_commit().
-    const base::Instant throttled = throttled_until(partition, done.bytes);
+    const base::Instant throttled = throttled_until(*this, partition, done.bytes);
     // The truncation may have removed only an empty epoch, in which case no records were lost.
     if (!done.truncated || done.truncated_to == end)
         return std::max(throttled, partition.follower()->fetch_at());
@@ -91,16 +106,6 @@ void Broker::on_disk_changed() {
 void Broker::on_directory_created(Partition& partition) {
     if (partition.has_staged()) produce_->stage(partition);
     if (partition.follower()) fetchers_->follow(partition, partition.assignment().leader);
-}
-
-base::Instant Broker::throttled_until(const Partition& partition, std::int64_t bytes) {
-    const auto side = ReplicationThrottle::Side::follower;
-    if (bytes == 0 || !throttle_.applies(side, partition.key())) return {};
-    const auto& isr = partition.assignment().isr;
-    if (std::ranges::find(isr, config_.id) != isr.end()) return {};
-    const base::Instant now = services_.loop.turn_time();
-    throttle_.budget(side).take(bytes, now);
-    return throttle_.budget(side).available_at(now);
 }
 
 /// The old recovery point covers truncated bytes, so fetching resumes only after a new checkpoint.

@@ -60,6 +60,13 @@ TopicsToDelete parse_topics_to_delete(const wire::DeleteTopicsRequest& request, 
     return named;
 }
 
+base::Result<> admit_deletion(const TopicInfo& topic, const ConfigLayers& broker,
+                              const MutationQuota& quota) {
+    const auto deletable = protect_remote_log_metadata(topic.name, "delete");
+    if (!deletable && broker_boolean("remote.log.storage.system.enable", broker)) return deletable;
+    return quota ? quota(topic.partitions.size()) : base::Result<>();
+}
+
 } // namespace
 
 Decision<wire::DeleteTopicsResponse> ControllerCore::delete_topics(const wire::DeleteTopicsRequest& request,
@@ -95,10 +102,8 @@ Decision<wire::DeleteTopicsResponse> ControllerCore::delete_topics(const wire::D
                 invalid_delete("The provided topic name maps to an ID that was already supplied."));
         }
     }
-    const bool tiered = broker_boolean("remote.log.storage.system.enable", layers(nullptr));
     for (const auto& [id, name] : targets) {
-        auto allowed = tiered ? protect_remote_log_metadata(name, "delete") : base::Result<>();
-        if (allowed && quota) allowed = quota(image_.topic(id)->partitions.size());
+        const auto allowed = admit_deletion(*image_.topic(id), layers(nullptr), quota);
         if (!allowed) {
             add_delete_topic_result(response, name, id, allowed);
             continue;

@@ -29,16 +29,19 @@ void add_election_result(ElectResponse::ReplicaElectionResult& topic, PartitionI
     result.error_message = outcome.error().detail;
 }
 
+base::Result<> check_election(const TopicInfo& topic, const PartitionInfo& p, bool preferred) {
+    if (preferred ? p.leader == p.replicas.front() : p.leader != base::no_broker)
+        return base::Error(ErrorCode::election_not_needed);
+    if (preferred) return {};
+    return protect_remote_log_metadata(topic.name, "elect an unclean leader of");
+}
+
 } // namespace
 
 base::Result<> ControllerCore::elect(const TopicInfo& topic, PartitionIndex index, bool preferred,
                                      Records& records) const {
     const PartitionInfo& p = topic.partitions[static_cast<std::size_t>(index.value)];
-    if (preferred ? p.leader == p.replicas.front() : p.leader != base::no_broker)
-        return base::Error(ErrorCode::election_not_needed);
-    if (const auto ok = protect_remote_log_metadata(topic.name, "elect an unclean leader of");
-        !ok && !preferred)
-        return base::Error(ErrorCode::eligible_leaders_not_available, ok.error().detail);
+    if (const auto ok = check_election(topic, p, preferred); !ok) return ok;
     PartitionTarget target(p);
     if (preferred)
         target.election = Election::preferred;
