@@ -1,0 +1,216 @@
+// Real brokers copy segments to a store in memory, and keep the metadata in `__remote_log_metadata`.
+#include "kafka/broker/tiered/remote_tier.h"
+#include "kafka/records/builder.h"
+#include "kafka/remote_storage/stores/fault_store.h"
+#include "kafka/tiering/remote_log.h"
+#include "support/memory_store.h"
+#include "support/node_rig.h"
+#include "support/test_program.h"
+
+#include <QTest>
+
+using namespace std::chrono_literals;
+
+namespace {
+namespace tiered_broker {
+
+constexpr int timeout = 60'000;
+const std::string metadata_topic = "__remote_log_metadata";
+
+struct Stores {
+    std::shared_ptr<test::MemoryStore> memory = std::make_shared<test::MemoryStore>();
+    std::shared_ptr<remote_storage::FaultStore> faults = std::make_shared<remote_storage::FaultStore>(memory);
+};
+
+/// Has the topic "orders" with one partition. Its records leave the brokers as soon as they are copied.
+struct Cluster : Stores, test_support::NodeFixture {
+    explicit Cluster(std::int32_t brokers)
+        : NodeFixture(brokers,
+                      {{"remote.log.storage.system.enable", "true"},
+                       {"remote.log.manager.task.interval.ms", "10"},
+                       {"remote.log.manager.task.retry.backoff.ms", "10"},
+                       {"remote.log.reader.threads", "1"},
+                       {"remote.log.reader.max.pending.tasks", "1"},
+                       {"replica.fetch.wait.max.ms", "20"}},
+                      node::Config().max_metadata_delay, faults) {
+        QTRY_VERIFY_WITH_TIMEOUT(ready(), timeout);
+    }
+
+    bool create_topic(std::int16_t replicas = 1) {
+        client::NewTopic topic;
+        topic.name = "orders";
+        topic.partitions = 1;
+        topic.replication_factor = replicas;
+        topic.configs = {{"remote.storage.enable", "true"}, {"local.retention.ms", "1"}};
+        return run(client().create_topic(topic)).has_value();
+    }
+    base::Result<client::Produced> produce(const std::string& topic = "orders") {
+        client::ProducerRecord record;
+        record.topic = topic;
+        record.partition = 0;
+        record.value.emplace(1000, base::Byte{'x'});
+        return run(client().produce_one(record));
+    }
+    /// Whether the broker has had records, and has none left on its disk.
+    bool offloaded(std::int32_t id) {
+        return on_loop([&] {
+            const broker::Partition* here = replica(id, "orders", 0);
+            return here && here->log_end().value > 0 && here->local_log_start() == here->log_end();
+        });
+    }
+    bool produce_and_offload() {
+        // The first attempt may use a connection to a broker that has stopped.
+        return QTest::qWaitFor([this] { return produce().has_value(); }, timeout) &&
+               QTest::qWaitFor([this] { return offloaded(leader("orders", 0)); }, timeout);
+    }
+    api::RemoteLogState remote() {
+        const auto report = reports().partition(leader("orders", 0), "orders", 0);
+        return report.value_or(node::PartitionReport()).remote.value_or(api::RemoteLogState());
+    }
+    /// The number of unfinished copies that broker 1 knows.
+    std::size_t copying() {
+        return on_loop(
+            [&] { return broker(1).remote_tier()->remote_log(*replica(1, "orders", 0)).copying().size(); });
+    }
+};
+
+template <class T>
+kafka::ErrorCode code_of(const base::Result<T>& result) {
+    return result ? kafka::ErrorCode::none : result.error().code;
+}
+
+} // namespace tiered_broker
+} // namespace
+
+class RemoteLogManagerTest : public QObject {
+    Q_OBJECT
+    using Cluster = tiered_broker::Cluster;
+    static constexpr int timeout = tiered_broker::timeout;
+
+private slots:
+    void tiering_starts_with_a_broker_down_and_continues_under_a_new_leader() {
+        Cluster rig(3);
+        rig.stop(3);
+        QVERIFY(rig.create_topic(3) && rig.produce_and_offload());
+        QCOMPARE(rig.partition(tiered_broker::metadata_topic, 49).value().replicas.size(), std::size_t{3});
+        rig.start(3);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1) && rig.offloaded(2) && rig.offloaded(3), timeout);
+        rig.stop(rig.leader("orders", 0));
+        QVERIFY(rig.produce_and_offload());
+        QTRY_COMPARE_WITH_TIMEOUT(rig.remote().highest_remote_offset, 1, timeout);
+        QCOMPARE(rig.remote().segments, 2);
+        QVERIFY(rig.run(rig.client().delete_topic("orders")));
+        QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
+    }
+
+    void metadata_is_committed_only_after_every_in_sync_replica_has_synced_it() {
+        using tiered_broker::metadata_topic;
+        for (const std::int32_t brokers : {1, 2}) {
+            std::atomic<int> unsynced = -1;
+            Cluster rig(brokers);
+            QVERIFY(rig.create_topic());
+            QTRY_VERIFY_WITH_TIMEOUT(rig.on_loop([&] {
+                return rig.replica(1, metadata_topic, 49) && rig.replica(brokers, metadata_topic, 49);
+            }),
+                                     timeout);
+            const std::int32_t leader = rig.leader(metadata_topic, 0);
+            rig.loop().run([&] {
+                records::BatchBuilder batch;
+                batch.add(0, std::nullopt, base::as_bytes("not a metadata record"));
+                broker::Partition& led = *rig.replica(leader, metadata_topic, 0);
+                rig.broker(leader).produce().append(
+                    led, std::move(batch).build(), [&rig, &led, &unsynced](kafka::ErrorCode) {
+                        unsynced = static_cast<int>(
+                            std::ranges::count_if(led.assignment().isr, [&](base::BrokerId id) {
+                                return rig.replica(id.value, metadata_topic, 0)
+                                           ->log()
+                                           ->recovery_point()
+                                           .value == 0;
+                            }));
+                    });
+            });
+            QTRY_VERIFY_WITH_TIMEOUT(unsynced >= 0, timeout);
+            QCOMPARE(unsynced.load(), 0);
+        }
+    }
+
+    void clients_cannot_damage_the_metadata_topic() {
+        using enum kafka::ErrorCode;
+        using tiered_broker::code_of, tiered_broker::metadata_topic;
+        Cluster rig(1);
+        client::ClusterClient& admin = rig.client();
+        client::NewTopic expiring;
+        expiring.name = metadata_topic;
+        QCOMPARE(code_of(rig.run(admin.create_topic(expiring))), invalid_config);
+        QVERIFY(rig.create_topic() && rig.produce_and_offload());
+        QCOMPARE(rig.on_loop([&] { return rig.broker(1).records_in().total(); }), 1);
+        QCOMPARE(rig.on_loop([&] { return rig.broker(1).bytes_out().total(); }), 0);
+        QCOMPARE(code_of(rig.produce(metadata_topic)), invalid_topic_exception);
+        QCOMPARE(code_of(rig.run(admin.delete_topic(metadata_topic))), invalid_topic_exception);
+        QCOMPARE(code_of(rig.run(admin.delete_records(metadata_topic, 0, -1))), invalid_topic_exception);
+        QCOMPARE(code_of(rig.run(admin.create_partitions(metadata_topic, 51))), invalid_topic_exception);
+        QCOMPARE(code_of(rig.run(admin.alter_topic_config(metadata_topic, {{"retention.ms", "1"}}))),
+                 invalid_config);
+        QVERIFY(rig.run(
+            admin.alter_topic_config(metadata_topic, {{"leader.replication.throttled.replicas", "*"}})));
+    }
+
+    void the_metadata_topic_gets_no_unclean_leader() {
+        using tiered_broker::metadata_topic;
+        Cluster rig(2);
+        rig.stop(1);
+        QVERIFY(rig.create_topic() && rig.produce_and_offload());
+        rig.kill(2);
+        rig.start(1);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.online(1) && rig.leader(metadata_topic, 0) == -1, timeout);
+        QCOMPARE(tiered_broker::code_of(rig.run(rig.client().elect_leaders(true, {{metadata_topic, 0}}))),
+                 kafka::ErrorCode::invalid_topic_exception);
+    }
+
+    void a_failing_store_is_reported_and_the_next_leader_replaces_the_unfinished_copy() {
+        Cluster rig(1);
+        rig.faults->set_fault({.unavailable = true});
+        QVERIFY(rig.create_topic() && rig.produce());
+        QTRY_VERIFY_WITH_TIMEOUT(rig.copying() == 1 && rig.remote().copy_lag_segments == 1 &&
+                                     !rig.remote().store_error.empty(),
+                                 timeout);
+        QVERIFY(!rig.offloaded(1));
+        rig.kill(1);
+        rig.faults->set_fault({});
+        rig.start(1);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            rig.offloaded(1) && rig.remote().segments == 1 && rig.remote().store_error.empty(), timeout);
+        QCOMPARE(rig.copying(), std::size_t{0});
+    }
+
+    void the_copy_quota_holds_back_uploads_until_it_is_raised() {
+        const std::string quota = "remote.log.manager.copy.max.bytes.per.second";
+        Cluster rig(1);
+        QVERIFY(rig.run(rig.client().alter_broker_config(1, {{quota, "1"}})));
+        QVERIFY(rig.create_topic() && rig.produce_and_offload() && rig.produce());
+        QTRY_VERIFY_WITH_TIMEOUT(rig.copying() == 1 && rig.remote().copy_lag_segments == 1, timeout);
+        QVERIFY(!rig.offloaded(1));
+        QVERIFY(rig.run(rig.client().alter_broker_config(1, {{quota, "1000000"}})));
+        QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1), timeout);
+    }
+
+    void the_reader_queue_is_bounded_and_a_kill_cancels_a_hung_read() {
+        std::atomic<int> ended = 0, completed = 0;
+        Cluster rig(1);
+        rig.faults->set_fault({.delay = 1h});
+        const auto hang = [&](const std::stop_token& stop) {
+            ended += rig.faults->list("", stop).has_error();
+        };
+        const auto submit = [&] {
+            return rig.broker(1).remote_tier()->run_reader(hang, [&] { ++completed; });
+        };
+        QVERIFY(rig.on_loop(submit) && rig.on_loop(submit));
+        QVERIFY(!rig.on_loop(submit));
+        rig.kill(1);
+        QCOMPARE(ended.load(), 1);
+        QCOMPARE(completed.load(), 0);
+    }
+};
+
+RIPARIUM_TEST(RemoteLogManagerTest)
+#include "remote_log_manager_test.moc"
