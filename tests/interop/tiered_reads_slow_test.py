@@ -29,10 +29,10 @@ KEYS = [str(n) for n in range(350)]
 class Reader:
     """A librdkafka consumer that collects the keys of each partition, and the names of its errors."""
 
-    def __init__(self, test, *partitions, **config):
+    def __init__(self, test, *partitions, stats_cb=lambda _: None, **config):
         self.keys, self.errors = collections.defaultdict(list), set()
         self.consumer = confluent_kafka.Consumer({
-            'bootstrap.servers': test.server.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False, 'log_level': 0,
+            'bootstrap.servers': test.server.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False, 'log_level': 0, 'stats_cb': stats_cb,
             'auto.offset.reset': 'error', 'check.crcs': True, **{key.replace('_', '.'): value for key, value in config.items()}})
         test.addCleanup(self.consumer.close)
         self.consumer.assign([TopicPartition(topic, partition, 0) for topic, partition in partitions])
@@ -91,7 +91,7 @@ class OneBroker(TieredCase):
         self.assertEqual(Kcat.run(self.server, '-C', '-t', 'orders', '-o', 's@1', '-e', '-f', '%k\n').decode().split(), KEYS)
         self.assertEqual(self.consume('orders', '--since', '60min'), KEYS)
         self.assertEqual(self.consume('orders', '--tail', '300'), KEYS[50:])
-        self.assertEqual(self.consume('orders', '--group', 'ctl', '--from-beginning'), KEYS)
+        self.assertEqual(self.consume('orders', '--group', 'ctl'), KEYS)
 
     def test_more_partitions_than_the_buffer_of_a_connection_holds(self):
         create_tiered_topic(self.server, 'wide', 40)
@@ -132,7 +132,7 @@ class OneBroker(TieredCase):
         self.assertEqual(self.consume('slow', '--max-messages', '5'), KEYS[:5])
         self.set_store('slow', '--delay', '700ms')
         self.assertEqual(Reader(self, ('slow', 0)).read('slow'), KEYS)
-        self.assertEqual(self.consume('slow', '--group', 'slow', '--from-beginning'), KEYS)
+        self.assertEqual(self.consume('slow', '--group', 'slow'), KEYS)
         with Server('--preset', 'single') as target:
             subprocess.run([CTL, 'copy', '--from', self.server.ready['data_dir'], '--to', target.ready['data_dir'], '--topic', 'slow'],
                            capture_output=True, timeout=120, check=True)
@@ -165,13 +165,13 @@ class OneBroker(TieredCase):
                    'altered': intact[:500000] + b'altered' + intact[500007:]}
         for name, content in damages.items():
             with self.subTest(name):
-                second.unlink()
+                second.unlink(missing_ok=True)
                 if content:
                     second.write_bytes(content)
                 reader = Reader(self, ('damaged', 0))
                 reader.poll_until(lambda: reader.errors)
                 self.assertEqual(reader.errors, {'INVALID_MSG' if content else 'UNKNOWN'})
-                until(lambda: second.name in self.server.ctl('tiered-storage', 'status'), 'the status names the segment')
+                until(lambda: second.name in self.server.ctl('status', '--json', '--partitions'), 'the status names the segment')
                 self.assertIn(second.name, self.server.stderr())
                 done = subprocess.run([CTL, 'consume', 'damaged', '--format', '%k\n', '-b', self.server.bootstrap],
                                       capture_output=True, text=True, timeout=120, check=False)
