@@ -3,6 +3,7 @@
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/commands/key.h"
 #include "app/ctl/output.h"
+#include "app/ctl/progress.h"
 #include "app/ctl/table.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/kafka_export.h"
@@ -14,13 +15,22 @@ namespace ctl {
 
 namespace {
 
+base::Result<api::ExportKafkaResponse> export_with_progress(const std::string& data_dir) {
+    ProgressLine line;
+    local::RestoreOptions options;
+    options.on_progress = [&line](std::size_t segment, std::size_t total) {
+        line.update(fmt::format("Downloading remote segment {} of {}", segment, total));
+    };
+    return local::write_kafka_export(data_dir, options);
+}
+
 int export_kafka(const Invocation& call) {
     const auto data_dir = named_data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
     if (const auto safe = local::check_symlinks(*data_dir); !safe) return report_failure(safe.error().detail);
     if (call.has("--master-key"))
         if (const int code = decrypt(call); code != 0) return code;
-    const auto written = local::write_kafka_export(*data_dir);
+    const auto written = export_with_progress(*data_dir);
     if (!written) return report_failure(written.error().detail);
     for (const std::string& file : written->files) std::cout << file << '\n';
     std::cout.flush();
@@ -35,7 +45,7 @@ Commands export_kafka_commands() {
     return {
         {section::clusters, "export-kafka", "", "Export a stopped cluster to Apache Kafka", Target::local_cluster, export_kafka,
          {{"--master-key", "FILE", "Master key of an encrypted cluster, which is decrypted permanently"}, yes_option},
-         "Writes DIR/kafka/NODE.properties and a README.md. Apache Kafka 4 starts with these files on the same data folders.\n  ripariumctl export-kafka -d shop.data"},
+         "Writes DIR/kafka/NODE.properties and a README.md. Apache Kafka 4 starts with these files on the same data folders. Remote segments are first copied back to every replica.\n  ripariumctl export-kafka -d shop.data"},
     };
 }
 // clang-format on

@@ -8,10 +8,12 @@
 #include "app/ctl/table.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/security/at_rest.h"
+#include "session/local/tiered/remote_encryption.h"
 
 #include <boost/json.hpp>
 #include <charconv>
 #include <fmt/format.h>
+#include <iostream>
 
 namespace ctl {
 
@@ -65,6 +67,11 @@ int key_list(const Invocation& call) {
     if (!ring) return report_failure(ring.error().detail);
     boost::json::array all;
     auto files = at_rest->files_by_key();
+    const auto remote = local::remote_segments_by_key(at_rest->file().parent_path().parent_path());
+    if (remote)
+        for (const auto& [key, segments] : *remote) files[key] += segments;
+    else
+        std::cerr << "Warning: The counts omit remote segments. " << remote.error().detail << '\n';
     Table table{"KEY", "SINCE", "STATE", "FILES", "DELETED AT"};
     for (const security::KeyMetadata& key : ring->keys()) {
         const bool goes = key.state == security::KeyState::pending_deletion;
@@ -130,7 +137,7 @@ Commands key_commands() {
     const Option master{"--master-key", "FILE", "Master key file of the cluster"};
     return {
         {section::security, "key list", "", "List the keys for encryption at rest", Target::local_cluster, key_list, {master, output_option},
-         "  ripariumctl key ls --master-key master.key"},
+         "Each remote segment counts as one file.\n  ripariumctl key ls --master-key master.key"},
         {section::security, "key rotate", "", "Create a new key and use it for new files", Target::local_cluster, key_rotate, {master},
          "  ripariumctl key rotate --master-key master.key"},
         {section::security, "key re-encrypt", "", "Re-encrypt a stopped cluster with the newest key", Target::local_cluster, key_re_encrypt, {master},
@@ -148,7 +155,8 @@ Commands key_commands() {
 int decrypt(const Invocation& call) {
     auto at_rest = at_rest_of(call, true);
     if (!at_rest) return at_rest.error();
-    if (!confirm(call, "Decrypt all records on disk, and delete the cluster's keys?")) return exit_failed;
+    if (!confirm(call, "Decrypt all records on disk and in any remote store, and delete the cluster's keys?"))
+        return exit_failed;
     const auto count = with_file_progress(
         *at_rest, "Decrypting", [&] { return local::decrypt_cluster(*named_data_dir_of(call), *at_rest); });
     if (!count) return report_failure(count.error().detail);

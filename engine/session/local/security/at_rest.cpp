@@ -5,6 +5,7 @@
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/data_dir.h"
+#include "session/local/tiered/remote_encryption.h"
 
 #include <fmt/format.h>
 
@@ -89,6 +90,8 @@ base::Result<security::Keyring> AtRest::read() const {
 base::Result<security::Keyring> AtRest::open() const {
     if (is_encrypted()) return read();
     if (const auto whole = check_keyring(); !whole) return whole.error();
+    if (const auto reachable = check_remote_objects_reachable(data_dir_); !reachable)
+        return reachable.error();
     const auto key = load_or_create_master();
     if (!key) return key.error();
     if (auto made = storage::make_private_folder(file_.parent_path()); !made) return made.error();
@@ -234,24 +237,21 @@ bool is_node_folder(const storage::DirectoryEntry& entry) {
 
 class FolderRewriter {
 public:
-    enum class Goal {
-        encrypt, ///< With the current key.
-        convert, ///< Like encrypt, but leaves unreadable files as they are.
-        verify,  ///< Only opens each file.
-        decrypt,
-    };
+    using Goal = RewriteGoal;
     /// Once encryption is enforced, an unencrypted file or one from elsewhere is an error, because rewriting
     /// it would make it look authentic.
     FolderRewriter(const fs::path& data_dir, security::Keyring ring, Goal goal)
-        : data_dir_(data_dir), goal_(goal), current_key_(ring.current()),
+        : data_dir_(data_dir), goal_(goal), ring_(ring),
           encrypted_(plain_, ring.enforced() && goal != Goal::decrypt ? EncryptedDisk::Accept::own_files
                                                                       : EncryptedDisk::Accept::any_file) {
         encrypted_.enable_encryption(std::make_shared<SharedKeyring>(std::move(ring)), data_dir);
     }
 
-    /// Processes the folders of all nodes and returns the number of rewritten files.
+    /// Processes the remote tier and the folders of all nodes, and returns the number of rewritten files.
     base::Result<std::size_t> run(AtRest::ProgressCallback on_progress = {}) {
         on_progress_ = std::move(on_progress);
+        const auto remote = rewrite_remote_objects(data_dir_, ring_, goal_, [this] { count_file(); });
+        if (!remote) return remote.error();
         const auto entries = plain_.list(data_dir_);
         if (!entries) return entries.error();
         for (const storage::DirectoryEntry& entry : *entries)
@@ -264,6 +264,10 @@ public:
     bool incomplete() const { return incomplete_; }
 
 private:
+    void count_file() {
+        ++count_;
+        if (on_progress_) on_progress_(count_);
+    }
     base::Result<> unreadable(const fs::path& folder, const Error& error) {
         if (goal_ != Goal::convert) return error;
         base::log::warn(
@@ -292,10 +296,10 @@ private:
         const auto head = read_encryption_header(plain_, path);
         if (!head) return unreadable(path.parent_path(), head.error());
         const auto key = security::SealedBlocks::key_id(*head);
-        if (goal_ == Goal::decrypt ? !key : key == current_key_ && !security::SealedBlocks::is_unnamed(*head))
+        if (goal_ == Goal::decrypt ? !key
+                                   : key == ring_.current() && !security::SealedBlocks::is_unnamed(*head))
             return {};
-        ++count_;
-        if (on_progress_) on_progress_(count_);
+        count_file();
         const auto rewritten = goal_ == Goal::decrypt ? rewrite_file(encrypted_, plain_, path)
                                                       : rewrite_file(encrypted_, encrypted_, path);
         if (rewritten) return {};
@@ -310,7 +314,7 @@ private:
 
     const fs::path data_dir_;
     const Goal goal_;
-    const std::uint32_t current_key_;
+    const security::Keyring ring_;
     storage::PosixDisk plain_;
     EncryptedDisk encrypted_;
     AtRest::ProgressCallback on_progress_;
@@ -374,7 +378,7 @@ base::Result<> AtRest::check_unused(std::uint32_t key) const {
         return Error(ErrorCode::kafka_storage_error,
                      fmt::format("Not all files in {} can be read, and they may need key {}.",
                                  data_dir_.string(), key));
-    if (files[key] == 0) return {};
+    if (files[key] == 0) return check_key_unused_remotely(data_dir_, key);
     return Error(ErrorCode::invalid_request,
                  fmt::format("{} files still have key {}, and would be lost with it. Re-encrypt them first.",
                              files[key], key));
@@ -427,7 +431,7 @@ base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest
     const auto count = FolderRewriter(data_dir, std::move(*ring), FolderRewriter::Goal::decrypt)
                            .run(keys.progress_callback());
     if (!count) return count;
-    for (const char* name : {keyring_file, master_key_location_file})
+    for (const char* name : {oldest_remote_key_file, keyring_file, master_key_location_file})
         if (auto removed = plain.remove(data_dir / name); !removed) return removed.error();
     return count;
 }

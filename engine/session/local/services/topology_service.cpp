@@ -39,8 +39,9 @@ void TopologyService::register_commands(router::CommandRouter& router) {
             return next(request_id, std::move(command));
         membership_->reassign(request_id, command);
     });
-    router.add_immediate<api::ExportKafka>(approvals_.when_safe_to_write(),
-                                           [this](const api::ExportKafka&) { return export_to_kafka(); });
+    router.add<api::ExportKafka>(
+        approvals_.when_safe_to_write(),
+        [this](api::RequestId request_id, const api::ExportKafka&) { export_to_kafka(request_id); });
 }
 
 void TopologyService::start() {
@@ -51,15 +52,28 @@ void TopologyService::start() {
         [this](node::Config& node) { return security_.configure_node(node); }});
 }
 
-api::ResponseBody TopologyService::export_to_kafka() {
+void TopologyService::export_to_kafka(api::RequestId request_id) {
+    router::Responder& responder = cluster_.responder;
     if (const auto stopped = cluster_.check_stopped(); !stopped)
-        return api::Failed{stopped.error().code, stopped.error().detail};
+        return responder.respond(request_id, stopped);
     if (cluster_.data_dir.path().empty())
-        return api::Failed{kafka::ErrorCode::invalid_request,
-                           "This cluster has no persistent data. Give it a data folder and start it once."};
-    auto exported = write_kafka_export(cluster_.posix_disk, cluster_.data_dir.path());
-    if (!exported) return api::Failed{exported.error().code, exported.error().detail};
-    return std::move(*exported);
+        return responder.fail(
+            request_id, kafka::ErrorCode::invalid_request,
+            "This cluster has no persistent data. Give it a data folder and start it once.");
+    if (exporting_.exchange(true))
+        return responder.fail(
+            request_id, kafka::ErrorCode::invalid_request,
+            "The cluster is already being exported. Wait until its remote segments are downloaded.");
+    export_thread_ =
+        std::jthread([this, &responder, request_id, folder = cluster_.data_dir.path()](std::stop_token stop) {
+            const auto exported = write_kafka_export(folder, {std::move(stop), {}});
+            exporting_ = false;
+            cluster_.control.post([&responder, request_id, exported] {
+                if (!exported)
+                    return responder.fail(request_id, exported.error().code, exported.error().detail);
+                responder.respond(request_id, api::ResponseBody(*exported));
+            });
+        });
 }
 
 } // namespace local

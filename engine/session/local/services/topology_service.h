@@ -6,6 +6,9 @@
 #include "session/local/services/security_service.h"
 #include "session/local/topology/membership.h"
 
+#include <atomic>
+#include <thread>
+
 namespace local {
 
 class TopologyService final : public ClusterService {
@@ -20,7 +23,7 @@ public:
     void on_stopped() override { membership_.reset(); }
 
 private:
-    api::ResponseBody export_to_kafka();
+    void export_to_kafka(api::RequestId request_id);
 
     ClusterContext& cluster_;
     const ClusterApprovals& approvals_;
@@ -28,6 +31,8 @@ private:
     FaultService& faults_;
     SecurityService& security_;
     std::optional<Membership> membership_;
+    std::atomic<bool> exporting_ = false;
+    std::jthread export_thread_; ///< An export downloads all remote segments.
 };
 
 } // namespace local

@@ -24,9 +24,10 @@ using kafka::ErrorCode;
 namespace {
 
 /// The short timings of a local cluster are not exported, because JVM garbage collection pauses would fence
-/// brokers.
+/// brokers. Tiered storage is turned off, because Apache Kafka includes no remote store.
 bool is_local_only(std::string_view key) {
     return key == "metadata.log.max.record.bytes.between.snapshots" || key == "replica.fetch.wait.max.ms" ||
+           key == "remote.log.storage.system.enable" ||
            std::ranges::count(fast_timings(), key, &TimingSetting::key) > 0;
 }
 
@@ -164,6 +165,23 @@ std::string readme(const NodeList& list, const fs::path& folder) {
     return text;
 }
 
+std::string tiered_storage_readme(const NodeList& list, const std::vector<std::string>& topics) {
+    if (topics.empty() || list.nodes.empty()) return {};
+    std::string text = "\n## Tiered topics\n\nTheir remote segments were copied back to every replica. "
+                       "Apache Kafka runs without tiered storage "
+                       "and ignores\nlocal retention. If you start the cluster in Riparium again, it "
+                       "offloads them again, so repeat the export.\n\n"
+                       "Kafka serves these topics, but logs an error for each and refuses changes to its "
+                       "configuration until you run:\n\n";
+    const net::Endpoint& broker = list.nodes.front().endpoint;
+    for (const std::string& topic : topics)
+        text +=
+            fmt::format("    bin/kafka-configs.sh --bootstrap-server {}:{} --alter --topic {} --add-config "
+                        "remote.storage.enable=false,remote.log.delete.on.disable=true\n",
+                        broker.host, broker.port, topic);
+    return text + "\nThat deletes no records. Delete the remote store yourself when you no longer need it.\n";
+}
+
 /// nodes.json is untrusted (decision 0053): its name and settings must pass the checks of a document.
 Result<> check_exported_values(const NodeList& list, const fs::path& data_dir) {
     const auto invalid = [&](std::string_view why) {
@@ -190,6 +208,26 @@ Result<> check_node_folders(storage::Disk& disk, const NodeList& list, const fs:
     return {};
 }
 
+Result<> check_kafka_can_start(storage::Disk& disk, const NodeList& list, const fs::path& data_dir) {
+    if (const auto complete = check_node_folders(disk, list, data_dir); !complete) return complete.error();
+    if (disk.exists(data_dir / keyring_file))
+        return Error(ErrorCode::invalid_request,
+                     fmt::format("{} is encrypted, and Apache Kafka cannot read it. Pass --master-key FILE "
+                                 "to decrypt it first, as `ripariumctl decrypt` does.",
+                                 data_dir.string()));
+    if (list.layout && list.layout->listeners.iam)
+        return Error(ErrorCode::invalid_request,
+                     "Apache Kafka does not support IAM authentication. Disable that listener first, and "
+                     "move its clients to SCRAM or mTLS.");
+    for (const std::string& user : scram_users(disk, data_dir))
+        if (is_node_principal(user))
+            return Error(ErrorCode::invalid_request,
+                         fmt::format("Apache Kafka would treat the user {} as a node, which is a super user. "
+                                     "Remove that user first.",
+                                     user));
+    return {};
+}
+
 } // namespace
 
 std::string server_properties(const NodeList& list, const NodeList::Node& node, const fs::path& data_dir) {
@@ -208,7 +246,8 @@ std::string server_properties(const NodeList& list, const NodeList::Node& node, 
     return text;
 }
 
-Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const fs::path& data_dir) {
+Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const fs::path& data_dir,
+                                                    const RestoreOptions& options) {
     auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
     if (const auto valid = check_exported_values(*list, data_dir); !valid) return valid.error();
@@ -217,22 +256,10 @@ Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const f
         return Error(ErrorCode::invalid_request,
                      fmt::format("The cluster on {} is running or being changed. Stop it first. Cause: {}",
                                  data_dir.string(), lock.error().detail));
-    if (const auto complete = check_node_folders(disk, *list, data_dir); !complete) return complete.error();
-    if (disk.exists(data_dir / keyring_file))
-        return Error(ErrorCode::invalid_request,
-                     fmt::format("{} is encrypted, and Apache Kafka cannot read it. Pass --master-key FILE "
-                                 "to decrypt it first, as `ripariumctl decrypt` does.",
-                                 data_dir.string()));
-    if (list->layout && list->layout->listeners.iam)
-        return Error(ErrorCode::invalid_request,
-                     "Apache Kafka does not support IAM authentication. Disable that listener first, and "
-                     "move its clients to SCRAM or mTLS.");
-    for (const std::string& user : scram_users(disk, data_dir))
-        if (is_node_principal(user))
-            return Error(ErrorCode::invalid_request,
-                         fmt::format("Apache Kafka would treat the user {} as a node, which is a super user. "
-                                     "Remove that user first.",
-                                     user));
+    if (const auto supported = check_kafka_can_start(disk, *list, data_dir); !supported)
+        return supported.error();
+    const auto tiered_topics = restore_remote_segments(disk, data_dir, options);
+    if (!tiered_topics) return tiered_topics.error();
     const fs::path folder = fs::absolute(data_dir / kafka_export_folder);
     if (const auto made = disk.make_folder(folder); !made) return made.error();
     if (list->layout) {
@@ -254,13 +281,16 @@ Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk, const f
         if (const auto done = write(node.name + ".properties", server_properties(*list, node, data_dir));
             !done)
             return done.error();
-    if (const auto done = write("README.md", readme(*list, folder)); !done) return done.error();
+    if (const auto done =
+            write("README.md", readme(*list, folder) + tiered_storage_readme(*list, *tiered_topics));
+        !done)
+        return done.error();
     return response;
 }
 
-Result<api::ExportKafkaResponse> write_kafka_export(const fs::path& data_dir) {
+Result<api::ExportKafkaResponse> write_kafka_export(const fs::path& data_dir, const RestoreOptions& options) {
     storage::PosixDisk disk;
-    return write_kafka_export(disk, data_dir);
+    return write_kafka_export(disk, data_dir, options);
 }
 
 } // namespace local

@@ -6,6 +6,7 @@
 #include "api/commands/fault_commands.h"
 #include "base/result.h"
 #include "kafka/storage/disk/disk.h"
+#include "session/local/tiered/remote_restore.h"
 #include "session/local/topology/node_list.h"
 
 namespace local {
@@ -17,11 +18,13 @@ inline constexpr const char* kafka_export_folder = "kafka";
 std::string server_properties(const NodeList& list, const NodeList::Node& node,
                               const std::filesystem::path& data_dir);
 
-/// Writes DIR/kafka/<node>.properties and DIR/kafka/README.md. Fails if the cluster is running or was never
-/// started, or if the folder cannot be written.
+/// Brings remote segments back, and writes DIR/kafka/<node>.properties and DIR/kafka/README.md. Fails if the
+/// cluster is running or was never started, or if the folder cannot be written. Any thread that may block.
 base::Result<api::ExportKafkaResponse> write_kafka_export(storage::Disk& disk,
-                                                          const std::filesystem::path& data_dir);
+                                                          const std::filesystem::path& data_dir,
+                                                          const RestoreOptions& options = {});
 /// Uses the real file system.
-base::Result<api::ExportKafkaResponse> write_kafka_export(const std::filesystem::path& data_dir);
+base::Result<api::ExportKafkaResponse> write_kafka_export(const std::filesystem::path& data_dir,
+                                                          const RestoreOptions& options = {});
 
 } // namespace local

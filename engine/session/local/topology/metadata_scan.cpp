@@ -93,6 +93,8 @@ bool may_have_records_after(storage::Disk& disk, const fs::path& folder, Offset 
     return !last || *last > known;
 }
 
+} // namespace
+
 metadata::ClusterImage newest_image(storage::Disk& disk, const fs::path& data_dir) {
     metadata::ClusterImage newest;
     const auto entries = disk.list(data_dir);
@@ -107,8 +109,6 @@ metadata::ClusterImage newest_image(storage::Disk& disk, const fs::path& data_di
     }
     return newest;
 }
-
-} // namespace
 
 Assignments scan_assignments(storage::Disk& disk, const fs::path& data_dir) {
     return assignments_of(newest_image(disk, data_dir));

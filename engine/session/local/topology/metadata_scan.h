@@ -1,16 +1,21 @@
 #pragma once
-// Reads the metadata log of a stopped cluster from the controllers' folders, without modifying them. Thread:
-// control.
+// Reads the metadata log of a stopped cluster from the controllers' folders, without modifying them. Any
+// thread.
 
 #include "kafka/storage/disk/disk.h"
 #include "session/local/topology/reconcile.h"
+
+namespace metadata {
+class ClusterImage;
+}
 
 namespace local {
 
 /// Returns each broker's AZ and replica count; empty for a new folder. Reading stops at an unreadable tail,
 /// which is treated as the result of a crash. REQUIRES: no node is running in the folder.
 Assignments scan_assignments(storage::Disk& disk, const std::filesystem::path& data_dir);
-/// These two functions also require that no node is running in the folder.
+/// These three functions also require that no node is running in the folder.
+metadata::ClusterImage newest_image(storage::Disk& disk, const std::filesystem::path& data_dir);
 bool has_acls(storage::Disk& disk, const std::filesystem::path& data_dir);
 std::set<std::string> scram_users(storage::Disk& disk, const std::filesystem::path& data_dir);
 

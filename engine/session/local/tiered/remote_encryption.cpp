@@ -1,0 +1,119 @@
+#include "session/local/tiered/remote_encryption.h"
+
+#include "kafka/remote_storage/segment_objects.h"
+#include "kafka/remote_storage/stores/folder_store.h"
+#include "kafka/security/sealed_blocks.h"
+#include "kafka/storage/checkpoint_text.h"
+#include "kafka/storage/disk/private_files.h"
+#include "session/local/security/encrypted_disk.h"
+#include "session/local/tiered/offline_store.h"
+#include "session/local/tiered/remote_store_factory.h"
+
+#include <fmt/format.h>
+
+namespace local {
+
+namespace fs = std::filesystem;
+using base::Result;
+using remote_storage::ObjectInfo;
+using remote_storage::ObjectStore;
+using security::SealedBlocks;
+
+namespace {
+
+struct RemoteListing {
+    std::shared_ptr<ObjectStore> raw; ///< Null if the cluster has no remote segments.
+    std::vector<ObjectInfo> objects;  ///< The parts of segments, except empty ones.
+};
+
+Result<RemoteListing> list_remote_objects(const fs::path& data_dir) {
+    if (!may_have_remote_segments(data_dir)) return RemoteListing();
+    const auto raw = open_offline_store(data_dir);
+    auto objects = raw ? (*raw)->list({}, {}) : raw.error();
+    if (!objects)
+        return base::Error(objects.error().code,
+                           "Encryption at rest covers the remote segments, which cannot be listed: " +
+                               objects.error().detail);
+    std::erase_if(*objects, [](const ObjectInfo& object) {
+        return object.size == 0 || !remote_storage::parse_object_key(object.key);
+    });
+    return RemoteListing{*raw, std::move(*objects)};
+}
+
+/// Returns nullopt for an unencrypted object.
+Result<std::optional<std::uint32_t>> data_key_of(ObjectStore& raw, const ObjectInfo& object) {
+    std::array<base::Byte, SealedBlocks::head> header{};
+    const auto got = raw.read(object.key, header, 0, {});
+    if (!got) return got.error();
+    return SealedBlocks::key_id(base::Bytes(header).first(*got));
+}
+
+Result<> copy_remote_object(ObjectStore& from, ObjectStore& to, const std::string& key, std::uint64_t size) {
+    const auto read = [&](std::span<base::Byte> into, std::uint64_t at) -> Result<> {
+        const auto got = from.read(key, into, at, {});
+        if (!got) return got.error();
+        if (*got < into.size()) return remote_storage::corrupt_object(from, key, "it is truncated");
+        return {};
+    };
+    return to.put(key, {size, read}, {});
+}
+
+} // namespace
+
+Result<> rewrite_remote_objects(const fs::path& data_dir, const security::Keyring& ring, RewriteGoal goal,
+                                const std::function<void()>& on_object) {
+    const auto listing = list_remote_objects(data_dir);
+    if (!listing) return listing.error();
+    const std::shared_ptr<ObjectStore> raw = listing->raw;
+    if (auto* folder = dynamic_cast<remote_storage::FolderStore*>(raw.get()))
+        folder->discard_interrupted_uploads(); // They may hold plaintext.
+    const auto encrypted = with_encryption(raw, std::make_shared<SharedKeyring>(ring));
+    for (const ObjectInfo& object : listing->objects) {
+        const auto key = data_key_of(*raw, object);
+        if (!key) return key.error();
+        const bool is_plain = !key->has_value();
+        if (goal == RewriteGoal::decrypt ? is_plain : goal == RewriteGoal::convert && !is_plain) continue;
+        if (goal == RewriteGoal::encrypt && *key == ring.current()) continue;
+        // Once encryption is enforced, an unencrypted object is refused: a rewrite would make it look
+        // authentic.
+        ObjectStore& source = is_plain && !ring.enforced() ? *raw : *encrypted;
+        if (const auto opened = source.read(object.key, {}, 0, {}); !opened) return opened.error();
+        if (goal == RewriteGoal::verify) continue;
+        on_object();
+        ObjectStore& target = goal == RewriteGoal::decrypt ? *raw : *encrypted;
+        const std::uint64_t size = is_plain ? object.size : SealedBlocks::plaintext_size(object.size);
+        if (auto copied = copy_remote_object(source, target, object.key, size); !copied) return copied;
+    }
+    if (goal != RewriteGoal::encrypt) return {};
+    return storage::write_private_file(data_dir / oldest_remote_key_file, std::to_string(ring.current()));
+}
+
+Result<> check_remote_objects_reachable(const fs::path& data_dir) {
+    const auto listing = list_remote_objects(data_dir);
+    return listing ? Result<>() : listing.error();
+}
+
+Result<> check_key_unused_remotely(const fs::path& data_dir, std::uint32_t key) {
+    if (!may_have_remote_segments(data_dir)) return {};
+    const auto oldest = storage::read_private_file(data_dir / oldest_remote_key_file);
+    if (oldest && key < storage::parse_number<std::uint32_t>(*oldest).value_or(0)) return {};
+    return base::Error(
+        kafka::ErrorCode::invalid_request,
+        fmt::format(
+            "Remote segments may still have key {}, and would be lost with it. Re-encrypt them first.", key));
+}
+
+Result<std::map<std::uint32_t, std::int64_t>> remote_segments_by_key(const fs::path& data_dir) {
+    const auto listing = list_remote_objects(data_dir);
+    if (!listing) return listing.error();
+    std::map<std::uint32_t, std::int64_t> segments;
+    for (const ObjectInfo& object : listing->objects) {
+        if (!object.key.ends_with(".log")) continue;
+        const auto key = data_key_of(*listing->raw, object);
+        if (!key && key.error().code != kafka::ErrorCode::resource_not_found) return key.error();
+        if (key && *key) ++segments[**key];
+    }
+    return segments;
+}
+
+} // namespace local
