@@ -112,8 +112,9 @@ Result<> S3Store::put(const std::string& key, const ObjectSource& source, std::s
         (void)abort_uploads(name, stop); // Earlier attempts may have left some.
         return done;
     }
-    // This runs even after a cancellation, so it is brief. If it fails, the next put() or remove() cleans up.
     BucketRequest abort = abort_request(name, upload);
+    if (client_.send(abort, stop) || !stop.stop_requested()) return done;
+    // A cancelled upload gets one brief attempt. If that fails, the next put() or remove() cleans up.
     abort.timeout = std::chrono::seconds(1);
     abort.max_attempts = 1;
     (void)client_.send(abort, {});

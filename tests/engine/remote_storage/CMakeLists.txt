@@ -1,1 +1,1 @@
-riparium_tests(LABEL unit LINKS riparium_remote_storage)
+riparium_tests(LABEL unit LINKS riparium_remote_storage riparium_s3)
