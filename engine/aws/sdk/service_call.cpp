@@ -66,7 +66,8 @@ base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std:
                            fmt::format("\"{}\" is not an AWS region. Use a name such as us-east-1.",
                                        message_excerpt(region)));
     std::string variable = "AWS_ENDPOINT_URL_";
-    for (const char letter : service) variable += static_cast<char>(letter - 'a' + 'A');
+    for (const char letter : service)
+        variable += letter < 'a' ? letter : static_cast<char>(letter - 'a' + 'A');
     std::string url =
         first_value({environment_variable(variable.c_str()), environment_variable("AWS_ENDPOINT_URL"),
                      setting(profile, service + ".endpoint_url"), setting(profile, "endpoint_url")});

@@ -71,6 +71,8 @@ private slots:
         QCOMPARE(url("logs", "http://minio:9000", "hosted"), "http://logs.minio:9000");
         QCOMPARE(url("evil.example#", "", ""), "invalid");
         QCOMPARE(url("logs", "http://user:secret@minio", ""), "invalid");
+        qputenv("AWS_ENDPOINT_URL_S3", "http://other");
+        QCOMPARE(url("logs", "", ""), "http://other/logs");
         QVERIFY(!s3::open_store({"s3://logs/../other", {}, {}, {}}, "id"));
     }
     void a_retry_renews_refused_credentials_and_keeps_the_connection() {
