@@ -11,7 +11,7 @@ import aws
 import aws_emulator
 import registries
 from raw_client import ctl_output
-from server import BIN, CTL, Folder, die_with_parent
+from server import BIN, Folder, Server, die_with_parent
 from tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, tiered_server, until
 
 KEYS = {'AWS_ACCESS_KEY_ID': 'riparium', 'AWS_SECRET_ACCESS_KEY': 'not-a-real-secret'}
@@ -80,11 +80,11 @@ class MinIO(unittest.TestCase):
                  ('logs', {'AWS_ACCESS_KEY_ID': 'nobody'}, 'Check the access key ID'), ('logs', {'AWS_REGION': 'eu-west-1'}, 'region to us-east-1'),
                  ('logs', {'AWS_ENDPOINT_URL': 'http://127.0.0.1:1'}, 'Check the S3 endpoint')]
         for bucket, environment, advice in cases:
-            with self.subTest(advice):
-                done = subprocess.run([CTL, 'serve', '--preset', 'single', '--tiered-storage', '--remote-store', f's3://{bucket}'], text=True,
-                                      env={**os.environ, 'AWS_ENDPOINT_URL': self.endpoint, **environment}, capture_output=True, timeout=90, check=False)
-                self.assertIn(advice, done.stderr)
-                self.assertNotIn('-secret', done.stderr)
+            environment = {**os.environ, 'AWS_ENDPOINT_URL': self.endpoint, **environment}
+            with self.subTest(advice), Server('--preset', 'single', environment=environment) as server:
+                with self.assertRaisesRegex(AssertionError, advice) as refusal:
+                    server.ctl('tiered-storage', 'enable', '--remote-store', f's3://{bucket}', '--yes')
+                self.assertNotIn('-secret', str(refusal.exception) + server.stderr())
 
     def test_a_cluster_outlasts_an_outage_and_leaves_nothing_behind(self):
         with self.server() as server:

@@ -1,8 +1,8 @@
 #include "session/local/tiered/offline_logs.h"
 
+#include "kafka/metadata/remote_log_metadata_topic.h"
 #include "kafka/records/reader.h"
 #include "kafka/storage/meta_properties.h"
-#include "session/local/tiered/offline_store.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -64,7 +64,7 @@ Result<OfflineLogs::Replicas> OfflineLogs::open(const metadata::TopicInfo& topic
 
 Result<tiering::MetadataCache> OfflineLogs::read_remote_metadata(const metadata::ClusterImage& image) {
     tiering::MetadataCache cache;
-    const metadata::TopicInfo* const topic = image.topic(remote_metadata_topic);
+    const metadata::TopicInfo* const topic = image.topic(metadata::remote_log_metadata_topic);
     for (std::size_t index = 0; topic && index < topic->partitions.size(); ++index) {
         const auto replicas = open(*topic, index);
         if (!replicas) return replicas.error();

@@ -1,5 +1,6 @@
 #include "session/local/tiered/offline_store.h"
 
+#include "kafka/metadata/remote_log_metadata_topic.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
@@ -16,7 +17,7 @@ bool may_have_remote_segments(const std::filesystem::path& data_dir) {
     for (const std::int32_t broker : broker_folders(disk, data_dir))
         if (const auto entries = disk.list(data_dir / fmt::format("broker-{}", broker)))
             for (const storage::DirectoryEntry& entry : *entries)
-                if (entry.name.starts_with(remote_metadata_topic)) {
+                if (entry.name.starts_with(metadata::remote_log_metadata_topic)) {
                     // Without tiered storage, a client may have created a topic of that name.
                     const auto list = load_node_list(disk, data_dir);
                     return !list || (list->layout && list->layout->tiered_storage);

@@ -7,8 +7,6 @@
 
 namespace local {
 
-inline constexpr std::string_view remote_metadata_topic = "__remote_log_metadata";
-
 /// False if no broker has ever started a copy. It does not access the store.
 bool may_have_remote_segments(const std::filesystem::path& data_dir);
 
