@@ -4,6 +4,7 @@
 #include "engine/local/watcher.h"
 #include "kafka/storage/disk/fault_disk.h"
 #include "kafka/storage/disk/posix_disk.h"
+#include "kafka/storage/tiered/tier_checkpoint.h"
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/tiered/offline_logs.h"
@@ -133,6 +134,12 @@ private slots:
         decrypt_cluster(data_, keys_).value();
         QVERIFY(content_of_logs(remote_) == remote_part_);
         QVERIFY(!fs::exists(data_ / oldest_remote_key_file));
+    }
+    void an_encrypted_tier_checkpoint_can_be_read_back() {
+        EncryptedDisk encrypted(disk_);
+        encrypted.enable_encryption(std::make_shared<SharedKeyring>(keys_.open().value()), data_);
+        storage::TierCheckpointJob(encrypted, replica_, {}).run();
+        QVERIFY(storage::read_file(encrypted, replica_ / storage::tier_checkpoint_file));
     }
     void keys_are_kept_while_the_store_is_unavailable_or_has_a_forged_object() {
         fs::rename(remote_, data_ / "away");

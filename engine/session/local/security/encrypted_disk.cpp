@@ -1,6 +1,7 @@
 #include "session/local/security/encrypted_disk.h"
 
 #include "kafka/security/sealed_blocks.h"
+#include "kafka/storage/tiered/tier_checkpoint.h"
 
 #include <algorithm>
 #include <array>
@@ -268,6 +269,8 @@ std::string EncryptedDisk::recorded_name(const fs::path& path) const {
     std::string file = path.filename().string();
     for (const std::string_view suffix : {".rewritten", ".deleted", ".tmp", ".part", ".cleaned", ".swap"})
         if (file.ends_with(suffix)) file.erase(file.size() - suffix.size());
+    // The temporary files of this checkpoint are numbered.
+    if (file.starts_with(storage::tier_checkpoint_file)) file = storage::tier_checkpoint_file;
     if (path.parent_path().parent_path() == data_dir_) return file;
     std::string folder = path.parent_path().filename().string();
     // A shortened name keeps its suffix, so that an unchecked file is never rewritten under a partition's
