@@ -72,16 +72,13 @@ base::Result<RemoteBatches> read_batches(ObjectStore& store, const tiering::Segm
     return RemoteBatches{{}, segment.end_offset + 1, static_cast<std::uint64_t>(segment.size)};
 }
 
-/// A search among the records in [from, upto) that are not older than `min_timestamp`.
+/// A search for the first record in [from, upto) that is not older than `min_timestamp`.
 struct RecordSearch {
     Offset from, upto;
     std::int64_t min_timestamp = 0;
-    bool wants_newest = false; ///< Otherwise it ends at the first match.
     std::optional<storage::TimestampOffset> found = {};
 
-    bool accepts(std::int64_t timestamp) const {
-        return found ? wants_newest && timestamp > found->timestamp : timestamp >= min_timestamp;
-    }
+    bool accepts(std::int64_t timestamp) const { return !found && timestamp >= min_timestamp; }
 
     base::Result<> scan(const base::Buffer& batches) {
         // A batch may expand a thousandfold, so the process holds only one at a time (decision 0051).
@@ -110,7 +107,7 @@ struct RecordSearch {
                 if (const auto scanned = scan(*data); !scanned)
                     return corrupt_object(store, key, scanned.error().detail);
             }
-            if (chunk.next_offset >= upto) break;
+            if (found || chunk.next_offset >= upto) break;
         }
         return found;
     }
@@ -160,18 +157,6 @@ storage::TimestampResult SegmentReader::find_by_timestamp(const Segment& segment
     if (!index) return index.error();
     RecordSearch search{from, upto, timestamp};
     return search.run(*store_, object_key(segment), chunks_from((*index)->chunks, from), stop);
-}
-
-storage::TimestampResult SegmentReader::max_timestamp(const Segment& segment, Offset from, Offset upto,
-                                                      std::stop_token stop) {
-    const auto index = indexes_->get(segment, SegmentPart::checksums, stop);
-    if (!index) return index.error();
-    const Chunks chunks = chunks_from((*index)->chunks, from);
-    RecordSearch search{from, upto, 0, true};
-    // The chunks that are wholly in the range give a lower bound, so at most three chunks are read.
-    for (std::size_t i = 1; i < chunks.size() && chunks[i].next_offset <= upto; ++i)
-        search.min_timestamp = std::max(search.min_timestamp, chunks[i].max_timestamp);
-    return search.run(*store_, object_key(segment), chunks, stop);
 }
 
 } // namespace remote_storage

@@ -46,9 +46,6 @@ public:
     /// Finds the first record in [from, upto) that is not older than `timestamp`.
     storage::TimestampResult find_by_timestamp(const Segment& segment, std::int64_t timestamp,
                                                base::Offset from, base::Offset upto, std::stop_token stop);
-    /// Finds the first record in [from, upto) with the largest timestamp.
-    storage::TimestampResult max_timestamp(const Segment& segment, base::Offset from, base::Offset upto,
-                                           std::stop_token stop);
 
 private:
     std::shared_ptr<ObjectStore> store_;

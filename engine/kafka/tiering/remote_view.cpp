@@ -17,7 +17,9 @@ void RemoteView::refresh(const RemoteLog& log, const Lineage& lineage) {
     if (!end_matters && log.version() == version_ && last_epoch == last_epoch_ &&
         lineage.log_start == log_start_ && lineage.known_start() == known_start_)
         return;
+    const Offset latest = latest_tiered_offset();
     if (is_outdated(log, lineage)) *this = RemoteView();
+    last_trimmed_ = latest < lineage.log_start ? latest : Offset(-1);
     version_ = log.version();
     last_epoch_ = last_epoch;
     log_start_ = lineage.log_start;

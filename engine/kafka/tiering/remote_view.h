@@ -39,6 +39,8 @@ public:
 
     /// The last copied offset, or -1.
     base::Offset highest_offset() const;
+    /// Likewise, but it keeps its value when the log start offset passes all copies (ListOffsets -5).
+    base::Offset latest_tiered_offset() const { return ranges_.empty() ? last_trimmed_ : highest_offset(); }
     /// The first offset at or after `start` that has no copy. REQUIRES: start >= the log start offset.
     base::Offset first_missing(base::Offset start) const;
     /// The replica may delete the local segments whose offsets are all below this one.
@@ -59,6 +61,7 @@ private:
     base::Offset log_start_, known_start_, log_end_;
     EpochEntry last_epoch_;
     bool behind_ = false; ///< A segment reaches past the log end offset, so appends may extend the view.
+    base::Offset last_trimmed_{-1};
     std::uint64_t version_ = 0;
     std::int64_t size_ = 0;
 };

@@ -272,7 +272,7 @@ private slots:
         QCOMPARE(rig.list("times", -5).offset, -1);
         for (const std::int64_t timestamp : {10, 30, 5000, 5500, 5100}) rig.produce("times", timestamp);
         rig.offload("times", 5, "86400000");
-        QCOMPARE(rig.list("times", -3).offset, 3);
+        QCOMPARE(rig.list("times", -3).offset, -1);
         QCOMPARE(rig.list("times", -6).offset, -1);
         const std::int64_t now = base::SystemClock().wall_ms();
         rig.produce("times", now);
@@ -287,6 +287,10 @@ private slots:
         rig.run(rig.client().delete_records("times", 0, 1)).value();
         QCOMPARE(rig.list("times", 0).offset, 1);
         QCOMPARE(ErrorCode(rig.consume(fetch_request({"times"})).error_code), ErrorCode::offset_out_of_range);
+        rig.run(rig.client().delete_records("times", 0, 6)).value();
+        await([&] { return store->list("times", {}).value().empty(); });
+        QCOMPARE(rig.list("times", -5).offset, 4);
+        QCOMPARE(rig.list("times", -5).leader_epoch, -1);
     }
 
     void a_damaged_segment_is_an_error_and_is_reported_until_it_is_repaired() {

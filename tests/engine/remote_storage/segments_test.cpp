@@ -208,18 +208,14 @@ private slots:
         for (std::int64_t from = 100; from < 200; from += 7)
             for (std::int64_t upto = from + 1; upto <= 200; upto += 11) {
                 const std::int64_t time = 1005 + upto % 19;
-                std::int64_t first = -1, newest = from;
+                std::int64_t first = -1;
                 for (std::int64_t at = from; at < upto; ++at) {
                     if (first < 0 && timestamp_of(at) >= time) first = at;
-                    if (timestamp_of(at) > timestamp_of(newest)) newest = at;
                 }
                 const auto found =
                     s.reader.find_by_timestamp(s.metadata, time, Offset(from), Offset(upto), {});
                 QCOMPARE(found.value().value_or(storage::TimestampOffset()).offset.value, first);
-                const auto max =
-                    s.reader.max_timestamp(s.metadata, Offset(from), Offset(upto), {}).value().value();
-                QCOMPARE(max.offset.value, newest);
-                QCOMPARE(max.leader_epoch.value, newest < 150 ? 3 : 4);
+                if (first >= 0) QCOMPARE(found.value()->leader_epoch.value, first < 150 ? 3 : 4);
             }
     }
 };

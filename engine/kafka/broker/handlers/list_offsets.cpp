@@ -117,9 +117,9 @@ void list_partition(BrokerContext& broker, const std::string& topic, const Offse
     }
 }
 
-/// Returns the search that completes the `local` result, or null if the remote tier cannot change it.
+/// Returns the search that completes the local result, or null if the remote tier cannot change it.
 std::shared_ptr<RemoteOffsetSearch> remote_search(Partition& partition, const wire::ListOffsetsRequest& body,
-                                                  std::int64_t timestamp, const OffsetResult& local) {
+                                                  std::int64_t timestamp) {
     using Kind = RemoteOffsetSearch::Kind;
     if (!partition.log()) return nullptr;
     const base::Offset readable =
@@ -128,11 +128,10 @@ std::shared_ptr<RemoteOffsetSearch> remote_search(Partition& partition, const wi
         return std::make_shared<RemoteOffsetSearch>(
             timestamp == latest_tiered ? Kind::latest_tiered : Kind::earliest_pending_upload, 0,
             body.replica_id == -1 ? readable : partition.log_end());
-    if (!partition.log()->has_remote_part() || (timestamp < 0 && timestamp != max_timestamp)) return nullptr;
-    const base::Offset limit = std::min(readable, partition.local_log_start());
-    if (timestamp >= 0) return std::make_shared<RemoteOffsetSearch>(Kind::by_timestamp, timestamp, limit);
-    return std::make_shared<RemoteOffsetSearch>(Kind::max_timestamp,
-                                                std::max<std::int64_t>(0, local.timestamp), limit);
+    // As in Kafka, the largest timestamp is that of the local tier.
+    if (!partition.log()->has_remote_part() || timestamp < 0) return nullptr;
+    return std::make_shared<RemoteOffsetSearch>(Kind::by_timestamp, timestamp,
+                                                std::min(readable, partition.local_log_start()));
 }
 
 /// Answers the partitions of one ListOffsets request, one at a time.
@@ -190,7 +189,7 @@ private:
                             const OffsetQuery& requested, OffsetResult& row) {
         if (requested.timestamp == latest || requested.timestamp == earliest) return;
         Partition& partition = **broker_.replicas().leader_of(topic, requested.partition_index);
-        auto search = remote_search(partition, body_, requested.timestamp, row);
+        auto search = remote_search(partition, body_, requested.timestamp);
         if (!search) return;
         if (!remote_)
             remote_ =

@@ -33,6 +33,7 @@ const tiering::RemoteLog& TieredPartition::remote_log() const {
 
 void TieredPartition::on_changed() {
     const bool enabled = partition_.config().remote_storage_enable;
+    if (enabled && !was_enabled_) view_ = tiering::RemoteView(); // Forgets the latest tiered offset.
     if (std::exchange(was_enabled_, enabled) != enabled && synced_epoch_) synced_epoch_ = base::no_epoch;
     active_at_ = context_.broker.loop().turn_time();
     if (!task_ || (partition_.leads() && task_->epoch() == partition_.leader_epoch())) return;

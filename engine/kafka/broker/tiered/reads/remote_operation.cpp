@@ -71,48 +71,34 @@ base::Result<std::size_t> RemoteBatchLoad::execute(remote_storage::SegmentReader
     return size;
 }
 
-bool RemoteOffsetSearch::improves(base::TimestampMs timestamp, Offset offset) const {
-    if (!found) return timestamp >= min_timestamp_;
-    return timestamp > found->timestamp || (timestamp == found->timestamp && offset < found->offset);
-}
-
 base::Result<const tiering::SegmentRange*> RemoteOffsetSearch::plan(Partition& partition,
                                                                     const tiering::RemoteView& view) {
-    log_start_ = partition.log_start();
+    from_ = std::max(from_, partition.log_start());
     if (kind_ == Kind::latest_tiered || kind_ == Kind::earliest_pending_upload) {
-        const Offset highest = view.highest_offset();
-        const Offset offset = kind_ == Kind::latest_tiered ? highest : std::max(highest + 1, log_start_);
+        const Offset highest = view.latest_tiered_offset();
+        const Offset offset = kind_ == Kind::latest_tiered ? highest : std::max(highest + 1, from_);
         if (offset < limit_)
             found = storage::TimestampOffset{base::no_timestamp, offset, partition.log()->epoch_of(offset)};
         return nullptr;
     }
-    if (found && found->offset < log_start_) {
-        found.reset();
-        searched_.clear();
+    if (found && found->offset >= from_) return nullptr;
+    found.reset();
+    for (auto range = view.from(from_); from_ < limit_; from_ = (range++)->offsets.end) {
+        if (range == view.ranges().end() || range->offsets.start > from_)
+            return no_remote_segment(partition, from_);
+        if (range->max_timestamp_ms >= min_timestamp_) return &*range;
     }
-    if (found && kind_ == Kind::by_timestamp) return nullptr;
-    const tiering::SegmentRange* best = nullptr;
-    auto range = view.from(log_start_);
-    for (Offset at = log_start_; at < limit_; at = (range++)->offsets.end) {
-        if (range == view.ranges().end() || range->offsets.start > at)
-            return no_remote_segment(partition, at);
-        if (!improves(range->max_timestamp_ms, at) || searched_.contains(range->offsets.end)) continue;
-        if (kind_ == Kind::by_timestamp) return &*range;
-        if (!best || range->max_timestamp_ms > best->max_timestamp_ms) best = &*range;
-    }
-    return best;
+    return nullptr;
 }
 
 base::Result<std::size_t> RemoteOffsetSearch::execute(remote_storage::SegmentReader& reader,
                                                       const tiering::SegmentRange& range,
                                                       const std::stop_token& stop) {
-    const Offset from = std::max(log_start_, range.offsets.start), upto = std::min(limit_, range.offsets.end);
-    const auto record = kind_ == Kind::by_timestamp
-                            ? reader.find_by_timestamp(*range.segment, min_timestamp_, from, upto, stop)
-                            : reader.max_timestamp(*range.segment, from, upto, stop);
+    const Offset upto = std::min(limit_, range.offsets.end);
+    const auto record = reader.find_by_timestamp(*range.segment, min_timestamp_, from_, upto, stop);
     if (!record) return record.error();
-    searched_.insert(range.offsets.end);
-    if (*record && improves((*record)->timestamp, (*record)->offset)) found = *record;
+    found = *record;
+    if (!found) from_ = upto;
     return std::size_t{0};
 }
 

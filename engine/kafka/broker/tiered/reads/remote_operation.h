@@ -53,9 +53,9 @@ private:
 /// Answers a ListOffsets query for the offsets below a limit.
 class RemoteOffsetSearch final : public RemoteOperation {
 public:
-    enum class Kind { by_timestamp, max_timestamp, latest_tiered, earliest_pending_upload };
+    enum class Kind { by_timestamp, latest_tiered, earliest_pending_upload };
 
-    /// The first two kinds ignore records that are older than `min_timestamp` (Unix milliseconds).
+    /// Kind::by_timestamp ignores records that are older than `min_timestamp` (Unix milliseconds).
     RemoteOffsetSearch(Kind kind, base::TimestampMs min_timestamp, base::Offset limit)
         : kind_(kind), min_timestamp_(min_timestamp), limit_(limit) {}
 
@@ -68,14 +68,10 @@ public:
     std::optional<storage::TimestampOffset> found;
 
 private:
-    /// Whether such a record would be a better result than `found`.
-    bool improves(base::TimestampMs timestamp, base::Offset offset) const;
-
     const Kind kind_;
     const base::TimestampMs min_timestamp_;
     const base::Offset limit_;
-    base::Offset log_start_;
-    std::set<base::Offset> searched_; ///< The ends of the ranges that were searched.
+    base::Offset from_; ///< No earlier record matches.
 };
 
 } // namespace broker
