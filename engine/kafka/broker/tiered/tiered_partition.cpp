@@ -1,6 +1,7 @@
 #include "kafka/broker/tiered/tiered_partition.h"
 
 #include "kafka/broker/broker_context.h"
+#include "kafka/broker/handlers/fetch.h"
 #include "kafka/broker/log/log_manager.h"
 #include "kafka/broker/replication/replica_manager.h"
 #include "kafka/broker/tiered/remote_metadata_manager.h"
@@ -156,6 +157,10 @@ void TieredPartition::run_task(const tiering::LeaderState& state) {
                       static_cast<std::uint32_t>(context_.broker.rng().below(UINT32_MAX)));
         runner_.emplace(context_, &partition_, std::bind_front(&TieredPartition::on_step_done, this));
     }
+    // Deletions wait for the followers' log start offsets. An idle follower reports its own only after a
+    // response.
+    if (state.low_watermark.value >= 0 && state.low_watermark < state.lineage.log_start)
+        context_.broker.fetch().on_partition_changed(partition_.key());
     if (auto step = task_->next(state, context_.metadata.cache(), view_, context_.now())) {
         const bool trims = std::holds_alternative<tiering::AdvanceLogStart>(*step);
         runner_->run(std::move(*step));
