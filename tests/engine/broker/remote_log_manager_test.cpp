@@ -88,7 +88,7 @@ class RemoteLogManagerTest : public QObject {
     static constexpr int timeout = tiered_broker::timeout;
 
 private slots:
-    void tiering_starts_with_a_broker_down_and_continues_under_a_new_leader() {
+    void a_replicated_topic_is_tiered_disabled_and_deleted_while_a_broker_is_down() {
         Cluster rig(3);
         rig.stop(3);
         QVERIFY(rig.create_topic(3) && rig.produce_and_offload());
@@ -99,6 +99,13 @@ private slots:
         QVERIFY(rig.produce_and_offload());
         QTRY_COMPARE_WITH_TIMEOUT(rig.remote().highest_remote_offset, 1, timeout);
         QCOMPARE(rig.remote().segments, 2);
+        const auto set_tiering = [&](const char* enabled) {
+            return rig.run(rig.client().alter_topic_config(
+                "orders", {{"remote.storage.enable", enabled}, {"remote.log.delete.on.disable", "true"}}));
+        };
+        QVERIFY(set_tiering("false"));
+        QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
+        QVERIFY(set_tiering("true") && rig.produce_and_offload());
         QVERIFY(rig.run(rig.client().delete_topic("orders")));
         QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
     }
