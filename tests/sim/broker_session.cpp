@@ -97,6 +97,10 @@ void BrokerHost::send_heartbeat() {
                                                             response = decision.response](bool committed) {
                 reply([this, next, response, committed] {
                     if (committed && response.should_shut_down) return stopped();
+                    // A late registration of an earlier process can replace this one's.
+                    if (committed &&
+                        static_cast<ErrorCode>(response.error_code) == ErrorCode::stale_broker_epoch)
+                        return register_self();
                     next(committed && (full_ || !response.is_fenced) ? broker_heartbeat_interval : ms(20));
                 });
             });
@@ -151,7 +155,7 @@ void BrokerHost::on_metadata(const Voter::Reply& reply) {
         }
         at += 1;
     }
-    if (epoch_ < 0 || seen_ < Offset(epoch_)) return;
+    if (!published_ && (epoch_ < 0 || seen_ < Offset(epoch_))) return;
     // Until the broker has replayed its own registration, the metadata describes its previous incarnation.
     publish(published_ ? &delta : nullptr);
     published_ = true;
