@@ -2,6 +2,7 @@
 
 #include "api/commands/context_commands.h"
 #include "api/commands/security_commands.h"
+#include "api/rows/remote_store.h"
 #include "ui/features/pipelines/pipeline_monitor.h"
 
 #include <QApplication>
@@ -202,6 +203,13 @@ ClusterContext* OpenClusters::create(const api::ClusterLayout& layout, const QSt
         emit operationFailed(title, QString::fromStdString(saved.error().detail));
         return nullptr;
     }
+    // The user has just chosen the store. If the approval cannot be saved, the start asks for it.
+    if (const auto& store = layout.tiered_storage;
+        store && !store->location.empty() && factory_.approvals.set)
+        (void)factory_.approvals.set({api::ApprovalKind::remote_store,
+                                      QFile::encodeName(dataDir).toStdString(),
+                                      api::remote_store_text(*store)},
+                                     true);
     return addCluster(layout, path, dataDir);
 }
 

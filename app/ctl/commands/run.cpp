@@ -3,6 +3,7 @@
 
 #include "app/ctl/commands/run.h"
 #include "api/analysis/resource_diff.h"
+#include "api/rows/remote_store.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/listeners.h"
@@ -119,6 +120,7 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     if (document)
         if (const auto approved = check_declared_layout(call, *document, *layout); !approved)
             return approved.error();
+    api::follow_tiered_topics(*layout, declared->resources);
     layout->schema_registry |= declared->resources.schemas && !declared->resources.schemas->empty();
     if (declared->resources.sql && !declared->resources.sql->empty())
         layout->sql_servers = std::max(layout->sql_servers, 1);

@@ -1,6 +1,6 @@
 // ripariumctl serve: runs a cluster in the foreground.
 
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
 #include "app/crash_handler.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/cluster_selection.h"

@@ -1,6 +1,7 @@
 // The functions of resource_diff.h that fit any cluster into the limits of a local one.
 
 #include "api/analysis/resource_diff.h"
+#include "api/rows/remote_store.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -24,6 +25,7 @@ constexpr std::string_view portable_broker_settings[] = {"auto.create.topics.ena
                                                          "log.cleaner.max.",
                                                          "log.cleaner.min.",
                                                          "log.cleanup.policy",
+                                                         "log.local.retention.",
                                                          "log.message.timestamp.",
                                                          "log.retention.",
                                                          "log.roll.",
@@ -52,8 +54,7 @@ constexpr std::string_view foreign_topic_configs[] = {"message.format.version",
                                                       "initial.retention.local.target.",
                                                       "write.caching"};
 
-bool is_foreign_config(std::string_view key, std::string_view value) {
-    if (key == "remote.storage.enable") return value == "true"; // A local cluster has no tiered storage.
+bool is_foreign_config(std::string_view key) {
     return std::ranges::any_of(foreign_topic_configs,
                                [key](std::string_view prefix) { return key.starts_with(prefix); });
 }
@@ -116,10 +117,13 @@ ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& n
         layout.azs = local_azs(dump.azs, notes);
         fit_brokers(layout, notes);
     }
+    follow_tiered_topics(layout, dump.resources);
     std::vector<std::string_view> omitted;
     for (const auto& setting : dump.broker_config) {
         if (is_portable_setting(setting.first))
             layout.broker_config[setting.first] = setting.second;
+        else if (setting.first == remote_storage_system_key && setting.second == "true")
+            layout.tiered_storage = layout.tiered_storage.value_or(RemoteStoreConfig());
         else if (!dump.layout)
             omitted.push_back(setting.first);
     }
@@ -156,7 +160,9 @@ ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
     brokers.is_document = is_document;
     for (const AzLayout& az : azs) brokers.count_by_az[local_name(az.name, "a")] += az.brokers.size();
     for (const auto& setting : config)
-        if (is_portable_setting(setting.first)) brokers.config.insert(setting);
+        if (is_portable_setting(setting.first) ||
+            (setting.first == remote_storage_system_key && setting.second == "true"))
+            brokers.config.insert(setting);
     return brokers;
 }
 
@@ -167,7 +173,9 @@ ComparedBrokers brokers_of(const ResourcesResponse& dump) {
 }
 
 ComparedBrokers brokers_of(const ClusterLayout& layout) {
-    return compared_brokers(layout.azs, layout.broker_config, true);
+    ComparedBrokers brokers = compared_brokers(layout.azs, layout.broker_config, true);
+    if (layout.tiered_storage) brokers.config[remote_storage_system_key] = "true";
+    return brokers;
 }
 
 std::string drop_foreign_configs(ClusterResources& resources) {
@@ -175,7 +183,7 @@ std::string drop_foreign_configs(ClusterResources& resources) {
     std::set<std::string> dropped;
     for (TopicSpec& topic : *resources.topics)
         std::erase_if(topic.config, [&](const auto& setting) {
-            if (!is_foreign_config(setting.first, setting.second)) return false;
+            if (!is_foreign_config(setting.first)) return false;
             dropped.insert(setting.first);
             return true;
         });
@@ -210,6 +218,11 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
     ClusterLayout& layout = clone.document.layout.emplace(closest_layout(dump, name, clone.notes));
     ClusterResources& resources = clone.document.resources = dump.resources;
     if (resources.topics) adapt_topics(dump, clone);
+    if (layout.tiered_storage && !layout.tiered_storage->location.empty()) {
+        layout.tiered_storage.emplace();
+        clone.notes.push_back(
+            "The clone keeps its remote segments in its data folder, not in the original's store.");
+    }
     if (resources.users && !resources.users->empty())
         clone.notes.push_back("The SCRAM users were left out, because their passwords cannot be read.");
     resources.users.reset();

@@ -1,6 +1,6 @@
 #include "api/rows/layout.h"
 
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
 
 #include <algorithm>
 #include <array>

@@ -26,7 +26,7 @@ bool matches_pattern(const std::string& text, std::string_view name) {
 
 bool is_internal_topic(std::string_view name, bool flagged) {
     return flagged || name == checkpoint_topic || name == api::schemas_topic ||
-           name.starts_with("__amazon_msk_");
+           name == "__remote_log_metadata" || name.starts_with("__amazon_msk_");
 }
 
 base::Result<> check_patterns(const std::vector<std::string>& patterns) {

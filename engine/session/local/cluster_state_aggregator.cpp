@@ -1,29 +1,12 @@
 #include "session/local/cluster_state_aggregator.h"
-#include "api/commands/schema_commands.h"
 
 #include "api/analysis/restart_readiness.h"
-#include "api/analysis/sql_topics.h"
+#include "session/local/topic_row.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace local {
-
-namespace {
-
-void copy_topic_configs(const node::TopicReport& report, api::TopicRow& row) {
-    row.cleanup_policy = report.cleanup_policy;
-    row.retention_ms = report.retention_ms;
-    row.retention_bytes = report.retention_bytes;
-    row.segment_bytes = report.segment_bytes;
-    row.segment_ms = report.segment_ms;
-    row.configs_overridden = report.configs_overridden;
-    row.remote_storage = report.remote_storage;
-    row.local_retention_ms = report.local_retention_ms;
-    row.local_retention_bytes = report.local_retention_bytes;
-}
-
-} // namespace
 
 namespace {
 
@@ -644,15 +627,8 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     Topic& topic = topics_[report.name];
     count_replicas(topic, -1);
     if (topic.row.id != report.id) topic = {};
-    topic.row.name = report.name;
-    topic.row.id = report.id;
     topic_names_[report.id] = report.name;
-    topic.row.internal = report.name.starts_with("__") || report.name == api::schemas_topic ||
-                         api::is_sql_internal_topic(report.name);
-    topic.row.partitions = static_cast<std::int32_t>(report.partitions.size());
-    topic.row.replication_factor =
-        report.partitions.empty() ? 0 : static_cast<std::int32_t>(report.partitions[0].replicas.size());
-    copy_topic_configs(report, topic.row);
+    update_topic_row(report, topic.row);
     const std::size_t known = topic.partitions.size();
     topic.partitions.resize(report.partitions.size());
     topic.reports.resize(report.partitions.size());

@@ -151,7 +151,8 @@ std::map<std::string, std::string> notable_broker_config(const api::ConfigRespon
 void find_foreign_configs(api::ResourcesResponse& dump) {
     for (const api::TopicSpec& topic : *dump.resources.topics)
         for (const auto& [key, value] : topic.config)
-            if (!metadata::validate_topic_configs({{key, value}}))
+            // A local cluster gets tiered storage if one of its topics needs it.
+            if (key != "remote.storage.enable" && !metadata::validate_topic_configs({{key, value}}))
                 dump.foreign_configs[topic.name].push_back(key);
 }
 

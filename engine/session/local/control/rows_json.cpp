@@ -1,7 +1,7 @@
 #include "session/local/control/rows_json.h"
 
-#include "api/analysis/remote_store.h"
 #include "api/analysis/summary.h"
+#include "api/rows/remote_store.h"
 #include "base/enum_names.h"
 #include "base/json_reader.h"
 #include "services/capture/rules.h"

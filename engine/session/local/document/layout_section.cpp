@@ -1,6 +1,6 @@
 #include "session/local/document/layout_section.h"
 
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
 #include "io/net/address.h"
 #include "io/net/network_rules.h"
 #include "kafka/metadata/configs/configs.h"

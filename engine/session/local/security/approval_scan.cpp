@@ -1,6 +1,6 @@
 #include "session/local/security/approval_scan.h"
 
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/kafka_connect/workers/worker_config.h"

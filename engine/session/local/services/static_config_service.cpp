@@ -1,6 +1,6 @@
 #include "session/local/services/static_config_service.h"
 
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
 #include "kafka/metadata/configs/configs.h"
 
 namespace local {

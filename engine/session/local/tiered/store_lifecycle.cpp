@@ -1,6 +1,6 @@
 #include "session/local/tiered/store_lifecycle.h"
 
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
 #include "base/log.h"
 #include "kafka/remote_storage/segment_keys.h"
 #include "kafka/storage/disk/posix_disk.h"
@@ -26,9 +26,7 @@ std::optional<api::RemoteStoreConfig> store_of_last_run(const fs::path& data_dir
     storage::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir); list && list->layout)
         return list->layout->tiered_storage;
-    std::error_code error;
-    if (!fs::is_empty(data_dir / remote_storage_folder, error) && !error &&
-        may_have_remote_segments(data_dir))
+    if (disk.exists(data_dir / remote_storage_folder) && may_have_remote_segments(data_dir))
         return api::RemoteStoreConfig();
     return std::nullopt;
 }
@@ -85,18 +83,20 @@ Result<> check_store_change(const fs::path& data_dir, const api::RemoteStoreConf
 }
 
 Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& layout) {
-    if (!layout.tiered_storage) {
-        layout.tiered_storage = store_of_last_run(data_dir);
-        if (!layout.tiered_storage) {
-            if (!may_have_remote_segments(data_dir)) return {};
+    const auto previous = store_of_last_run(data_dir);
+    if (previous && !layout.tiered_storage)
+        base::log::warn("cluster", "tiered storage cannot be turned off, so {} keeps its remote store in {}",
+                        layout.name, api::remote_store_text(*previous));
+    if (!layout.tiered_storage || layout.tiered_storage->location.empty()) {
+        if (previous)
+            layout.tiered_storage = previous;
+        else if (may_have_remote_segments(data_dir))
             return base::Error(kafka::ErrorCode::invalid_config,
                                fmt::format("The cluster has used tiered storage, but {} no longer names its "
                                            "store. Name it in the cluster file or with --remote-store.",
                                            (data_dir / node_list_name).string()));
-        }
-        base::log::warn("cluster", "tiered storage cannot be turned off, so {} keeps its remote store in {}",
-                        layout.name, api::remote_store_text(*layout.tiered_storage));
     }
+    if (!layout.tiered_storage) return {};
     if (auto approved = check_remote_store_approved(data_dir, *layout.tiered_storage); !approved)
         return approved;
     return check_store_change(data_dir, *layout.tiered_storage);

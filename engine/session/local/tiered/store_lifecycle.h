@@ -11,8 +11,8 @@ namespace local {
 /// if they differ and the cluster may have remote segments.
 base::Result<> check_store_change(const std::filesystem::path& data_dir, const api::RemoteStoreConfig& wanted,
                                   const std::stop_token& stop = {});
-/// Prepares the layout of a start. One without a store gets that of the last run. Fails if the store is not
-/// approved, or as check_store_change() does.
+/// Prepares the layout of a start. One that names no store gets that of the last run. Fails if the store is
+/// not approved, or as check_store_change() does.
 base::Result<> reconcile_remote_store(const std::filesystem::path& data_dir, api::ClusterLayout& layout);
 
 /// Removes the cluster's segments from a store outside its data folder. The error says where they remain.

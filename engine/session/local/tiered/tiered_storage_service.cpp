@@ -1,6 +1,6 @@
 #include "session/local/tiered/tiered_storage_service.h"
 
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
 #include "base/log.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/store_lifecycle.h"

@@ -1,6 +1,7 @@
 #include "session/local/topology/document.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/rows/remote_store.h"
 #include "api/sql_declarations.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
@@ -24,6 +25,22 @@ using base::Result;
 using kafka::ErrorCode;
 
 namespace {
+
+void enable_needed_features(const DocumentField& root, const api::ClusterResources& resources,
+                            api::ClusterLayout& layout) {
+    if (resources.schemas && !resources.schemas->empty()) {
+        if (const auto field = root["schema_registry"]; field && !layout.schema_registry)
+            field.fail("the declared schemas need the registry. Remove this key or the schemas.");
+        layout.schema_registry = true;
+    }
+    if (resources.connectors && !resources.connectors->empty())
+        layout.connect_workers = std::max(layout.connect_workers, 1);
+    if (resources.sql && !resources.sql->empty()) layout.sql_servers = std::max(layout.sql_servers, 1);
+    if (layout.tiered_storage) return;
+    api::follow_tiered_topics(layout, resources);
+    if (const auto field = root["tiered_storage"]; field && layout.tiered_storage)
+        field.fail("a declared topic needs tiered storage. Remove this key or remote.storage.enable.");
+}
 
 /// `file` is empty for text that is not from a file.
 Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const std::string& file,
@@ -50,15 +67,7 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
     api::ClusterDocument document;
     document.layout = read_layout_section(root);
     document.resources = read_resource_sections(root);
-    if (document.layout && document.resources.schemas && !document.resources.schemas->empty()) {
-        if (const auto field = root["schema_registry"]; field && !document.layout->schema_registry)
-            field.fail("the declared schemas need the registry. Remove this key or the schemas.");
-        document.layout->schema_registry = true;
-    }
-    if (document.layout && document.resources.connectors && !document.resources.connectors->empty())
-        document.layout->connect_workers = std::max(document.layout->connect_workers, 1);
-    if (document.layout && document.resources.sql && !document.resources.sql->empty())
-        document.layout->sql_servers = std::max(document.layout->sql_servers, 1);
+    if (document.layout) enable_needed_features(root, document.resources, *document.layout);
     if (needs_layout && !document.layout)
         root["azs"].fail(
             "this key is missing. To start a cluster, the file needs a name, and azs or a preset "

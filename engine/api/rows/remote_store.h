@@ -6,11 +6,15 @@
 
 namespace api {
 
+struct ClusterResources;
+
 /// Kafka's switch for tiered storage. Nodes derive it from ClusterLayout::tiered_storage.
 inline constexpr const char* remote_storage_system_key = "remote.log.storage.system.enable";
 
 /// Gives a layout without a store the default one if its broker config turns Kafka's switch on.
 void follow_remote_storage_switch(ClusterLayout& layout);
+/// Does the same if a topic has remote.storage.enable=true.
+void follow_tiered_topics(ClusterLayout& layout, const ClusterResources& resources);
 /// The part of problems_of() that concerns tiered storage.
 std::optional<LayoutProblem> tiered_storage_problem(const ClusterLayout& layout);
 /// Whether both name the same objects. The region and the profile only affect how they are accessed.

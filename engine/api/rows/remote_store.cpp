@@ -1,4 +1,6 @@
-#include "api/analysis/remote_store.h"
+#include "api/rows/remote_store.h"
+
+#include "api/commands/resource_commands.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -47,6 +49,14 @@ std::optional<LayoutProblem> remote_store_problem(const RemoteStoreConfig& store
 
 void follow_remote_storage_switch(ClusterLayout& layout) {
     if (!layout.tiered_storage && remote_storage_switch(layout) == true) layout.tiered_storage.emplace();
+}
+
+void follow_tiered_topics(ClusterLayout& layout, const ClusterResources& resources) {
+    if (layout.tiered_storage || !resources.topics) return;
+    for (const TopicSpec& topic : *resources.topics)
+        if (const auto found = topic.config.find("remote.storage.enable");
+            found != topic.config.end() && found->second == "true")
+            layout.tiered_storage.emplace();
 }
 
 std::optional<LayoutProblem> tiered_storage_problem(const ClusterLayout& layout) {
