@@ -116,4 +116,10 @@ std::string time_text(std::int64_t ms) {
     return fmt::format("{:%Y-%m-%d %H:%M:%S}.{:03}", local, ms - begun * 1000);
 }
 
+std::string size_text(double size) {
+    return size >= 1e9   ? fmt::format("{:.2f} GB", size / 1e9)
+           : size >= 1e6 ? fmt::format("{:.1f} MB", size / 1e6)
+                         : fmt::format("{:.1f} kB", size / 1e3);
+}
+
 } // namespace ctl

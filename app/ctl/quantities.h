@@ -24,5 +24,7 @@ std::optional<double> parse_percentage(std::string_view text);
 std::optional<std::int64_t> parse_timestamp_ms(std::string_view text, std::int64_t now_ms);
 /// Formats a timestamp in local time, as "2026-05-04 10:00:00.123".
 std::string time_text(std::int64_t ms);
+/// Formats bytes, as "1.5 MB".
+std::string size_text(double size);
 
 } // namespace ctl

@@ -2,6 +2,7 @@
 #include "base/json_members.h"
 
 #include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -153,6 +154,8 @@ std::string fault_text(const json::object& fault) {
                            node_fault_text(fault));
     else if (kind == "az_cut")
         what = fmt::format("AZ {}: cut off", text(fault, "az"));
+    else if (kind == "remote_store_slow")
+        what += fmt::format(" by {} ms", text(fault, "delay_ms"));
     else if (kind == "rule")
         what = "rule: " + text(fault, "rule");
     else if (const json::value* link = fault.if_contains("link"); link && link->is_object())
@@ -197,7 +200,7 @@ std::string problem_text(const json::object& problem) {
         return fmt::format(
             "A hanging transaction in {} blocks read_committed consumers. Run 'transaction find-hanging'.\n",
             joined_texts(problem.at("named")));
-    if (!kind.starts_with("certificate_")) return {};
+    if (!kind.starts_with("certificate_")) return remote_problem_text(problem);
     const char* const what = kind == "certificate_expired"   ? "has expired"
                              : kind == "certificate_expires" ? "expires within a week"
                                                              : "lacks its address";
@@ -325,7 +328,36 @@ std::string service_text(const json::object& row, const std::string& key, std::s
     return out;
 }
 
+std::string remote_tier_text(const json::object& status) {
+    const std::string store = text(status.at("cluster").as_object(), "remote_store");
+    if (store.empty()) return {};
+    std::int64_t topics = 0;
+    double size = 0;
+    for (const json::object* topic : list(status, "topics")) {
+        topics += flag(*topic, "remote_storage");
+        size += topic->at("remote_size").to_number<double>();
+    }
+    return fmt::format("{} with {} in {}\n", pluralize(topics, "tiered topic"), size_text(size), store);
+}
+
 } // namespace
+
+std::string remote_problem_text(const json::object& problem) {
+    const std::string kind = text(problem, "kind");
+    const std::string cause =
+        problem.contains("detail") ? "  " + printable(text(problem, "detail")) + '\n' : "";
+    if (kind == "remote_store_failing")
+        return "The remote store is failing: brokers keep their local segments, and consumers of remote "
+               "offsets wait.\n" +
+               cause;
+    if (kind == "remote_store_slow")
+        return fmt::format("The remote store is slow: each operation takes {} ms longer.\n",
+                           text(problem, "delay_ms"));
+    if (kind != "remote_segment_damaged") return {};
+    return fmt::format(
+        "A remote segment of {} is missing or corrupt. Restore it, or move the consumers past it.\n{}",
+        joined_texts(problem.at("named")), cause);
+}
 
 std::string status_text(const json::object& status) {
     if (const json::value* external = status.if_contains("external"))
@@ -363,6 +395,7 @@ std::string status_text(const json::object& status) {
         partitions && partitions->is_object()) {
         out += counts_text(status, partitions->as_object());
     }
+    out += remote_tier_text(status);
     out += partitions_text(status);
     out += losses_text(status);
     out += rolling_restart_text(status.at("cluster").as_object());

@@ -77,6 +77,8 @@ Commands connect_worker_commands();
 Commands sql_commands();
 Commands sql_server_commands();
 Commands serve_commands();
+Commands tiered_storage_commands();
+Commands segments_commands();
 Commands topic_commands();
 Commands transaction_commands();
 Commands user_commands();

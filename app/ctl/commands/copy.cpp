@@ -40,12 +40,6 @@ void catch_copy_interrupt() {
     if (!app::ignores_sighup()) ::sigaction(SIGHUP, &action, nullptr);
 }
 
-std::string copied_size_text(double size) {
-    return size >= 1e9   ? fmt::format("{:.2f} GB", size / 1e9)
-           : size >= 1e6 ? fmt::format("{:.1f} MB", size / 1e6)
-                         : fmt::format("{:.1f} kB", size / 1e3);
-}
-
 std::string time_left_text(double seconds) {
     if (seconds >= 2 * 3600) return fmt::format("{:.1f} h", seconds / 3600);
     return seconds >= 120 ? fmt::format("{:.0f} min", seconds / 60)
@@ -82,9 +76,9 @@ private:
             total += static_cast<double>(topic.offsets_total);
             done += static_cast<double>(topic.offsets_done);
         }
-        const std::string amount = fmt::format("{}, {}, {}/s", pluralize(copied_records(progress), "record"),
-                                               copied_size_text(static_cast<double>(progress.bytes)),
-                                               copied_size_text(progress.bytes_per_second));
+        const std::string amount =
+            fmt::format("{}, {}, {}/s", pluralize(copied_records(progress), "record"),
+                        size_text(static_cast<double>(progress.bytes)), size_text(progress.bytes_per_second));
         switch (progress.phase) {
         case CopyPhase::planning:
             return progress.schemas > 0 ? "Copied " + pluralize(progress.schemas, "schema version")
@@ -151,7 +145,7 @@ std::string copy_summary_text(const api::CopyProgress& progress, const api::Copy
         table.text() + fmt::format("{} {} ({}) in {:.1f} s.",
                                    progress.resumed ? "Resumed an earlier copy and copied" : "Copied",
                                    pluralize(copied_records(progress), "record"),
-                                   copied_size_text(static_cast<double>(progress.bytes)), seconds);
+                                   size_text(static_cast<double>(progress.bytes)), seconds);
     if (options.groups)
         text += fmt::format(" Synchronized the offsets of {}.", pluralize(progress.groups, "group"));
     if (options.acls) text += fmt::format(" Synchronized {}.", pluralize(progress.acls, "ACL"));

@@ -76,11 +76,14 @@ std::string joined(const std::vector<std::int32_t>& ids) {
 /// A partition's log start and end offsets, or -1 if unknown.
 struct OffsetRange {
     std::int64_t first = -1, end = -1;
+    std::int64_t first_local = -1; ///< Read only for a tiered topic.
 };
 using OffsetRanges = std::map<std::int32_t, OffsetRange>;
 
 /// Prints the error and returns nullopt on failure.
-std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const api::TopicMetadata& topic) {
+std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const api::TopicMetadata& topic,
+                                                bool tiered) {
+    constexpr std::int64_t earliest_local_timestamp = -4; // KIP-405
     OffsetRanges extents;
     std::vector<api::GroupOffset> online;
     for (const api::PartitionMetadata& partition : topic.partitions) {
@@ -94,6 +97,11 @@ std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const 
         if (!found) return std::nullopt;
         for (const api::GroupOffset& one : found->offsets) extents[one.partition].*bound = one.offset;
     }
+    if (!tiered) return extents;
+    // Brokers before Kafka 3.5 cannot answer this.
+    if (const auto found =
+            cluster.request<api::OffsetsResponse>(api::FindOffsets{online, earliest_local_timestamp}))
+        for (const api::GroupOffset& one : found->offsets) extents[one.partition].first_local = one.offset;
     return extents;
 }
 
@@ -111,6 +119,7 @@ struct TopicDescription {
     api::TopicMetadata topic;
     OffsetRanges extents;
     std::vector<api::ConfigEntry> settings; ///< Topic-level overrides only.
+    bool tiered = false;
 };
 
 std::string text_of(const TopicDescription& description) {
@@ -126,12 +135,20 @@ std::string text_of(const TopicDescription& description) {
     for (const api::ConfigEntry& setting : description.settings)
         out += fmt::format("  {}={}\n", setting.name, setting.value.value_or("(hidden)"));
     Table table{"PARTITION", "LEADER", "REPLICAS", "IN SYNC", "FIRST", "END"};
+    if (description.tiered)
+        table = {"PARTITION", "LEADER", "REPLICAS", "IN SYNC", "FIRST", "FIRST LOCAL", "END"};
     for (const api::PartitionMetadata& partition : description.topic.partitions) {
         const OffsetRange& extent = description.extents.at(partition.index);
         const bool led = !has_no_leader(partition);
-        table.row({std::to_string(partition.index), led ? std::to_string(partition.leader) : "none",
-                   joined(partition.replicas), joined(partition.isr),
-                   led ? std::to_string(extent.first) : "?", led ? std::to_string(extent.end) : "?"});
+        std::vector<std::string> cells{std::to_string(partition.index),
+                                       led ? std::to_string(partition.leader) : "none",
+                                       joined(partition.replicas),
+                                       joined(partition.isr),
+                                       led ? std::to_string(extent.first) : "?",
+                                       led ? std::to_string(extent.end) : "?"};
+        if (description.tiered)
+            cells.insert(cells.end() - 1, extent.first_local < 0 ? "?" : std::to_string(extent.first_local));
+        table.row(std::move(cells));
     }
     return out + table.text();
 }
@@ -151,6 +168,7 @@ json::object json_of(const TopicDescription& description) {
                               {"isr", json::value_from(partition.isr)},
                               {"first_offset", extent.first},
                               {"end_offset", extent.end}});
+        if (description.tiered) partitions.back().as_object()["first_local_offset"] = extent.first_local;
     }
     return out;
 }
@@ -162,7 +180,8 @@ int topic_list(const Invocation& call) {
     auto& topics = response->topics;
     if (!call.has("--internal"))
         std::erase_if(topics, [](const api::TopicMetadata& topic) {
-            return topic.internal || api::is_sql_internal_topic(topic.name);
+            return topic.internal || topic.name == "__remote_log_metadata" ||
+                   api::is_sql_internal_topic(topic.name);
         });
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
     if (call.wants_json()) {
@@ -218,13 +237,17 @@ int topic_describe(const Invocation& call) {
     std::string text;
     json::array all;
     for (const api::TopicMetadata& topic : response->topics) {
-        auto extents = fetch_offset_ranges(cluster, topic);
         auto configs = cluster.send_request<api::ConfigResponse>(
             api::DescribeConfig{{api::ConfigResource::topic, topic.name}}, "topic " + topic.name);
-        if (!extents || !configs) return cluster.exit_code();
+        if (!configs) return cluster.exit_code();
+        const bool tiered = std::ranges::any_of(configs->entries, [](const api::ConfigEntry& entry) {
+            return entry.name == "remote.storage.enable" && entry.value == "true";
+        });
+        auto extents = fetch_offset_ranges(cluster, topic, tiered);
+        if (!extents) return cluster.exit_code();
         std::erase_if(configs->entries,
                       [](const api::ConfigEntry& entry) { return entry.source != api::ConfigSource::topic; });
-        const TopicDescription description{topic, std::move(*extents), std::move(configs->entries)};
+        const TopicDescription description{topic, std::move(*extents), std::move(configs->entries), tiered};
         text += (text.empty() ? "" : "\n") + text_of(description);
         all.push_back(json_of(description));
     }

@@ -1,0 +1,99 @@
+// ripariumctl tiered-storage enable and status.
+
+#include "api/commands/storage_commands.h"
+#include "app/ctl/blocking_session.h"
+#include "app/ctl/layouts.h"
+#include "app/ctl/output.h"
+#include "app/ctl/progress_text.h"
+#include "app/ctl/quantities.h"
+#include "app/ctl/status_text.h"
+#include "app/ctl/table.h"
+#include "base/json_members.h"
+#include "session/local/control/rows_json.h"
+
+#include <boost/json.hpp>
+#include <fmt/format.h>
+
+namespace ctl {
+
+namespace {
+
+int tiered_storage_enable(const Invocation& call) {
+    BlockingSession cluster(call, BlockingSession::Rows::with);
+    if (!cluster) return cluster.exit_code();
+    const auto current = cluster.rows().cluster.layout.tiered_storage;
+    if (!current &&
+        !confirm(call,
+                 "This restarts the nodes one at a time, and cannot be undone.\nEnable tiered storage?"))
+        return exit_failed;
+    const api::EnableTieredStorage command{
+        remote_store_options(call).value_or(current.value_or(api::RemoteStoreConfig()))};
+    return cluster.execute_with_progress(
+        command, "Enabling tiered storage", restart_progress,
+        "Tiered storage is enabled. Set remote.storage.enable=true on the topics that should use it.");
+}
+
+std::string tiers_table(const api::RowStore& rows, const std::string& topic) {
+    // The first three numbers are offsets.
+    Table table{"PARTITION", "FIRST",    "FIRST LOCAL", "END",         "LOCAL",
+                "REMOTE",    "SEGMENTS", "COPY LAG",    "REMOTE READS"};
+    const auto size = [](std::int64_t count) { return size_text(static_cast<double>(count)); };
+    for (const auto& [key, row] : rows.partitions) {
+        if (!row.remote || (!topic.empty() && key.topic != topic)) continue;
+        const api::RemoteLogState& remote = *row.remote;
+        table.row({fmt::format("{}-{}", key.topic, key.partition), std::to_string(row.log_start_offset),
+                   std::to_string(remote.local_log_start_offset), std::to_string(row.high_watermark),
+                   size(row.size), size(remote.size), std::to_string(remote.segments),
+                   remote.copy_disabled ? "disabled" : size(remote.copy_lag_bytes),
+                   size_text(remote.fetch_bytes_rate) + "/s"});
+    }
+    return table.text();
+}
+
+int tiered_storage_status(const Invocation& call) {
+    const BlockingSession cluster(call, BlockingSession::Rows::with);
+    if (!cluster) return cluster.exit_code();
+    const std::string topic = call.arguments.empty() ? "" : call.arguments[0];
+    if (!topic.empty() && !cluster.rows().partitions.contains({topic, 0}))
+        return report_error(base::Error(kafka::ErrorCode::unknown_topic_or_partition), "topic " + topic);
+    const boost::json::object status = local::status_json(cluster.rows(), true);
+    const std::string store(base::text_at(status.at("cluster").as_object(), "remote_store"));
+    boost::json::array partitions, problems;
+    for (const auto& row : status.at("each_partition").as_array())
+        if (row.as_object().contains("remote") &&
+            (topic.empty() || base::text_at(row.as_object(), "topic") == topic))
+            partitions.push_back(row);
+    std::string problem_lines;
+    for (const auto& problem : status.at("problems").as_array())
+        if (const std::string line = remote_problem_text(problem.as_object()); !line.empty()) {
+            problems.push_back(problem);
+            problem_lines += line;
+        }
+    if (call.wants_json())
+        return print_json(boost::json::object{{"enabled", !store.empty()},
+                                              {"remote_store", store},
+                                              {"partitions", partitions},
+                                              {"problems", problems}});
+    if (store.empty()) return print("Tiered storage is off. Run 'ripariumctl tiered-storage enable'.\n");
+    return print(fmt::format("Remote store: {}\n{}{}", store,
+                             partitions.empty()
+                                 ? "No tiered partitions. Set remote.storage.enable=true on a topic.\n"
+                                 : tiers_table(cluster.rows(), topic),
+                             problem_lines));
+}
+
+} // namespace
+
+// clang-format off
+Commands tiered_storage_commands() {
+    return {
+        {section::nodes, "tiered-storage enable", "", "Enable tiered storage with a rolling restart", Target::local_cluster, tiered_storage_enable,
+         {remote_store_option, s3_endpoint_option, s3_region_option, s3_profile_option, yes_option},
+         "The store is tested first. As on Amazon MSK, this cannot be undone. For a stopped cluster, pass --tiered-storage to `serve`.\n  ripariumctl tiered-storage enable\n  ripariumctl tiered-storage enable --remote-store s3://segments --s3-profile dev"},
+        {section::nodes, "tiered-storage status", "[TOPIC]", "Show the local and remote part of tiered partitions", Target::local_cluster, tiered_storage_status, {output_option},
+         "FIRST, FIRST LOCAL and END are offsets. LOCAL is the size on the leader. COPY LAG is the size of the closed segments that are not copied yet.\n  ripariumctl tiered-storage status orders"},
+    };
+}
+// clang-format on
+
+} // namespace ctl
