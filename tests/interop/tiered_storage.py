@@ -6,12 +6,12 @@
         await_offloaded(server, 'orders')
         assert read(server, 'orders', len(records)) == records
 """
+import glob
 import pathlib
 import random
-import time
 
-import raw_client
 from clients import Confluent
+from raw_client import until
 from server import Server
 
 SEGMENT_BYTES = 1024 * 1024  # Kafka's minimum.
@@ -20,11 +20,6 @@ SEGMENT_BYTES = 1024 * 1024  # Kafka's minimum.
 def tiered_server(*arguments, preset='single', environment=None):
     """Returns a Server with tiered storage. Without --data-dir, its folder is temporary."""
     return Server('--preset', preset, '--tiered-storage', *map(str, arguments), environment=environment)
-
-
-def until(probe, what):
-    """Like raw_client.until, but pauses between attempts."""
-    return raw_client.until(lambda: probe() or time.sleep(0.05), what)
 
 
 def create_tiered_topic(server, topic, partitions=1, **config):
@@ -45,9 +40,15 @@ def read(server, topic, count, offset=0, partition=0):
     return Confluent.consume(server, topic, count, partition, offset)
 
 
+def files_matching(server, pattern):
+    """Unlike Path.glob, this tolerates folders that are deleted meanwhile."""
+    root = server.ready['data_dir']
+    return [pathlib.Path(root, name) for name in glob.glob(pattern, root_dir=root)]
+
+
 def local_starts(server, topic, partition=0):
     """Returns the base offset of each replica's first local segment."""
-    folders = pathlib.Path(server.ready['data_dir']).glob(f'broker-*/{topic}-{partition}')
+    folders = files_matching(server, f'broker-*/{topic}-{partition}')
     return [min((int(file.stem) for file in folder.glob('*.log')), default=0) for folder in folders]
 
 
@@ -58,5 +59,5 @@ def await_offloaded(server, topic, offset=250, partition=0):
 
 def remote_segments(server, topic, partition=0):
     """Returns the partition's .log objects in the default remote folder, in offset order."""
-    files = pathlib.Path(server.ready['data_dir'], 'remote-storage').glob(f'{topic}-{partition}-*/*.log')
+    files = files_matching(server, f'remote-storage/{topic}-{partition}-*/*.log')
     return sorted(files, key=lambda file: int(file.name.split('-')[0]))

@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+"""Tiered storage with a real client: offloading, a failing store, and a store that stays with its cluster."""
+import json
+import pathlib
+import shutil
+import subprocess
+import unittest
+
+from server import CTL, Folder, Server
+from tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, remote_segments, tiered_server, until
+
+FAST = ('--config', 'remote.log.manager.task.interval.ms=50')
+
+
+def run(*arguments):
+    return subprocess.run([CTL, *map(str, arguments)], capture_output=True, text=True, timeout=120, check=False)
+
+
+def tiers(server):
+    return json.loads(server.ctl('tiered-storage', 'status', '--json'))
+
+
+def offload(server):
+    create_tiered_topic(server, 'events')
+    records = fill(server, 'events')
+    await_offloaded(server, 'events')
+    return records
+
+
+class TieredStorage(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(Folder()))
+        self.data, self.store = self.folder / 'shop.data', self.folder / 'store'
+
+    def assert_refused(self, message, *arguments):
+        result = run(*arguments)
+        self.assertNotEqual(result.returncode, 0)
+        self.assertIn(message, result.stderr)
+
+    def test_records_are_offloaded_and_survive_an_outage_of_the_store(self):
+        with Server('--preset', 'dev', '--data-dir', self.data, *FAST) as server:
+            server.ctl('tiered-storage', 'enable')
+            records = offload(server)
+            until(lambda: run('segments', 'events', '--segment', 0, '-d', self.data).returncode == 0, 'remote batches are listed')
+            described = json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['each_partition'][0]
+            self.assertEqual(described['first_offset'], 0)
+            self.assertGreaterEqual(described['first_local_offset'], 250)
+
+            server.ctl('remote-store', 'unavailable')
+            records += fill(server, 'events', first=350)
+            until(lambda: any(it.get('named') == ['events-0'] for it in tiers(server)['problems']), 'the failing copy is shown')
+            self.assertIn('The remote store is failing', server.ctl('status'))
+            self.assertEqual(read(server, 'events', 350, offset=350), records[350:])
+            self.assertLessEqual(max(local_starts(server, 'events')), 350)
+
+            server.ctl('heal')
+            await_offloaded(server, 'events', 550)
+            self.assertEqual(read(server, 'events', 700), records)
+            until(lambda: not tiers(server)['problems'], 'the problem is gone')
+            self.assertNotIn('__remote_log_metadata', server.ctl('dump') + server.ctl('topic', 'list'))
+            server.ctl('topic', 'delete', 'events')
+            until(lambda: not remote_segments(server, 'events'), 'the remote segments are deleted')
+
+    def test_a_cluster_changes_its_store_only_together_with_the_segments(self):
+        document, other = self.folder / 'shop.yaml', self.folder / 'other'
+        document.write_text(f'name: shop\npreset: single\ntiered_storage:\n  location: {self.store}\n')
+        self.assert_refused('is not approved', 'serve', document)
+        self.assert_refused('is not approved', 'run', '--file', document, '--', 'true')
+        self.assertFalse(self.store.exists())
+        self.assertEqual(run('approval', 'grant', document, '--yes').returncode, 0)
+        with Server(document, *FAST) as server:
+            records = offload(server)
+
+        self.assert_refused('left behind', 'serve', document, '--remote-store', other)
+        shutil.copytree(self.store, other, ignore=shutil.ignore_patterns('*.log'))
+        self.assert_refused('left behind', 'serve', document, '--remote-store', other)
+        self.assert_refused('cannot be false', 'serve', document, '--config', 'remote.log.storage.system.enable=false')
+
+        shutil.rmtree(other)
+        self.store.rename(other)
+        document.write_text('name: shop\npreset: single\n')
+        with Server(document) as server:
+            self.assertEqual(tiers(server)['remote_store'], str(self.store))
+        self.assertFalse(self.store.exists())
+        with Server(document, '--remote-store', other) as server:
+            self.assertEqual(read(server, 'events', len(records)), records)
+
+    def test_a_temporary_cluster_empties_its_store(self):
+        with tiered_server('--remote-store', self.store, *FAST) as server:
+            offload(server)
+            self.assertTrue(list(self.store.rglob('*.log')))
+        self.assertEqual(list(self.store.rglob('*')), [])
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
