@@ -101,7 +101,8 @@ class InvalidFiles(DocumentTest):
 
 
 class Schema(DocumentTest):
-    VALID = {'version': 1, 'name': 'x', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}], 'listeners': {'scram': True},
+    VALID = {'tiered_storage': {'location': 's3://segments'},
+             'version': 1, 'name': 'x', 'azs': [{'name': 'a', 'brokers': [{'id': 1}]}], 'listeners': {'scram': True},
              'topics': [{'name': 't'}], 'users': [{'name': 'u', 'password_env': 'P'}], 'quotas': [{'user': 'u', 'request_percentage': 1}],
              'acls': [{'principal': 'User:u', 'topic': 't', 'operations': ['read']}]}
 
