@@ -17,18 +17,18 @@ target_link_libraries(riparium_sim PRIVATE riparium_records riparium_groups)
 riparium_batches(riparium_sim 24 standard)
 riparium_cold(riparium_sim)
 
-# Each model's seeds are divided into eight parts. The first part is a default test, and the others are labelled slow.
+# Each model's seeds are divided into 16 parts. The first part is a default test, and the others are labelled slow.
 function(riparium_simulation model seeds_per_part)
-    foreach(part RANGE 7)
-        add_test(NAME sim/${model}_${part} COMMAND riparium_sim --model ${model} --seed ${part} --every 8 --seeds ${seeds_per_part})
+    foreach(part RANGE 15)
+        add_test(NAME sim/${model}_${part} COMMAND riparium_sim --model ${model} --seed ${part} --every 16 --seeds ${seeds_per_part})
         set_tests_properties(sim/${model}_${part} PROPERTIES LABELS slow TIMEOUT 1200)
     endforeach()
     set_tests_properties(sim/${model}_0 PROPERTIES LABELS sim)
 endfunction()
-riparium_simulation(raft 250)
-riparium_simulation(cluster 250)
-riparium_simulation(shares 75)
-riparium_simulation(tiered 50)
+riparium_simulation(raft 125)
+riparium_simulation(cluster 125)
+riparium_simulation(shares 38)
+riparium_simulation(tiered 25)
 
 # The seeds must reach the situations that tiered storage has to survive.
 set(situations "unclean elections" "crashes during a copy" "power cuts during a copy" "store failures" "overlapping copies"
