@@ -37,6 +37,7 @@ int aws_serve(const Invocation& call) {
     options.settings = {{"strict", call.has("--strict")},
                         {"slow", call.has("--realistic-delays")},
                         {"enforce", call.has("--enforce-throughput")},
+                        {"enforceVolumeSize", call.has("--enforce-volume-size")},
                         {"skipCooldown", call.has("--skip-cooldown")}};
     // Without either option, the account keeps its stored setting.
     if (call.has("--enforce-iam") || call.has("--no-enforce-iam"))
@@ -100,9 +101,10 @@ Commands aws_serve_commands() {
           {"--enforce-iam", "", "Accept only the access keys of IAM users and the root key in DIR/credentials (saved for later runs)"},
           {"--no-enforce-iam", "", "Treat unknown access keys from your own operating-system user as the account root (default)"},
           {"--upstream", "URL", "Forward S3, EC2, Lambda functions and other AWS services to this LocalStack, Floci or moto (default: the component aws-emulator)"},
-          {"--strict", "", "Reject unknown subnets, keys and other resource IDs, and retired Kafka versions (default: accept them with a warning)"},
+          {"--strict", "", "Reject unknown subnets, keys and other resource IDs, and retired Kafka versions (default: accept them with a warning), and apply MSK's minimums to tiered topics"},
           {"--realistic-delays", "", "Make operations take as long as on AWS"},
           {"--enforce-throughput", "", "Limit broker throughput to AWS's published figure for the instance type (none for t3.small)"},
+          {"--enforce-volume-size", "", "Refuse writes while a broker's EBS volume is full"},
           {"--skip-cooldown", "", "Skip the six-hour cooldown between storage increases"},
           {"--expose-unencrypted-on", "ADDRESS", "Listen on this address without TLS; secrets are then sent unencrypted (default: loopback)"},
           {"--log-level", log_levels, "Log level for standard error (default: info)"}},

@@ -2,15 +2,18 @@
 #include "aws/gateway/cluster_reconciler.h"
 
 #include "api/analysis/reach.h"
+#include "api/commands/config_commands.h"
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/security_commands.h"
+#include "api/commands/storage_commands.h"
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
 #include "aws/msk/description.h"
 #include "base/assert.h"
 #include "base/log.h"
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/control/attach.h"
 #include "session/local/control/control_socket.h"
@@ -24,6 +27,24 @@
 #include <unistd.h>
 
 namespace gateway {
+namespace {
+
+/// Earlier versions stored the storage mode TIERED without enabling it in the cluster's document.
+base::Result<api::ClusterLayout> load_cluster_document(const Cluster& cluster) {
+    auto layout = local::load_document(cluster.document);
+    const auto& provisioned = cluster.info.provisioned;
+    if (!layout || layout->tiered_storage || cluster.adopted || !provisioned ||
+        provisioned->storage_mode != msk::StorageMode::tiered)
+        return layout;
+    layout->tiered_storage.emplace();
+    if (const auto saved = local::save_document(cluster.document, *layout); !saved) {
+        base::log::warn("gateway", "tiered storage stays off: {}", saved.error().detail);
+        layout->tiered_storage.reset();
+    }
+    return layout;
+}
+
+} // namespace
 
 ClusterReconciler::ClusterReconciler(AwsGateway& gateway, std::string arn)
     : gateway_(gateway), arn_(std::move(arn)) {}
@@ -88,12 +109,17 @@ void ClusterReconciler::disconnect(const std::string& reason) {
     session_->set_wake({});
     session_.reset();
     rows_ = {};
-    sent_document_.clear();
-    sent_users_.clear();
+    forget_pushed_state();
     for (auto& [request_id, then] : std::exchange(pending_callbacks_, {}))
         gateway_.loop().post([callback = std::move(then), reason] {
             callback(api::Failed{kafka::ErrorCode::broker_not_available, reason});
         });
+}
+
+void ClusterReconciler::forget_pushed_state() {
+    sent_document_.clear();
+    sent_users_.clear();
+    sent_volume_limit_ = sent_tiered_limits_ = std::nullopt;
 }
 
 void ClusterReconciler::drain() {
@@ -101,10 +127,7 @@ void ClusterReconciler::drain() {
     const api::Batch batch = session_->drain();
     api::apply(rows_, batch);
     has_run_ = has_run_ || is_running();
-    if (!is_running()) {
-        sent_document_.clear();
-        sent_users_.clear();
-    }
+    if (!is_running()) forget_pushed_state();
     for (const api::Response& response : batch.responses) {
         const auto found = pending_callbacks_.find(response.request_id);
         if (found == pending_callbacks_.end()) continue;
@@ -160,7 +183,7 @@ void ClusterReconciler::begin() {
         if (const auto joined = join_account(); !joined)
             base::log::warn("gateway", "{}", joined.error().detail);
     const base::Result<> laid = creates ? create_files() : base::Result<>();
-    const auto layout = laid ? local::load_document(host_request.document) : laid.error();
+    const auto layout = laid ? load_cluster_document(entry()) : laid.error();
     if (creates && !layout) finish(layout.error().detail);
     const bool should_run = layout && !entry().adopted && state != msk::ClusterState::deleting &&
                             state != msk::ClusterState::failed;
@@ -303,7 +326,35 @@ void ClusterReconciler::push_account_state(const std::shared_ptr<void>& hold) {
                              self->sent_document_.clear();
                      });
     }
+    push_storage_limits(hold);
     push_users(hold);
+}
+
+/// A limit that the user changes on the cluster lasts until it restarts or the account's setting changes.
+void ClusterReconciler::push_storage_limits(const std::shared_ptr<void>& hold) {
+    const auto& provisioned = entry().info.provisioned;
+    if (entry().adopted || !provisioned || provisioned->is_express()) return;
+    const auto send = [&](std::optional<bool>& sent, api::Command command) {
+        ++limits_in_flight_;
+        send_command(std::move(command),
+                     [weak = weak_from_this(), hold, &sent](const api::ResponseBody& response) {
+                         const auto self = weak.lock();
+                         if (!self) return;
+                         --self->limits_in_flight_;
+                         if (response.is<api::Failed>()) sent.reset();
+                     });
+    };
+    const api::ClusterLayout& layout = rows_.cluster.layout;
+    const bool enforce = gateway_.store().settings.enforce_volume_size,
+               strict = gateway_.store().settings.strict;
+    if (std::exchange(sent_volume_limit_, enforce).value_or(layout.enforce_volume_size) != enforce)
+        send(sent_volume_limit_, api::EnforceVolumeSize{enforce});
+    // The request could be lost in a rolling restart.
+    if (!layout.tiered_storage || busy_ || std::exchange(sent_tiered_limits_, strict) == strict) return;
+    api::AlterConfig limits{.owner = {api::ConfigResource::all_brokers, {}}};
+    limits.changes.emplace(metadata::msk_tiered_limits_key,
+                           strict ? std::optional<std::string>("true") : std::nullopt);
+    send(sent_tiered_limits_, std::move(limits));
 }
 
 /// Only the users that were created from secrets are removed with their secret.

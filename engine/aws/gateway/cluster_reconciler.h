@@ -56,6 +56,7 @@ private:
     /// Closes the session and fails the pending commands.
     void disconnect(const std::string& reason);
     void drain();
+    void forget_pushed_state();
     void advance_pending_work();
     std::deque<api::Command> commands_for_stage(Stage stage);
     std::deque<api::Command> settings_commands(const msk::Properties& wanted);
@@ -63,6 +64,7 @@ private:
     void delete_cluster();
     bool is_due() const;
     JsonObject account_document() const;
+    void push_storage_limits(const std::shared_ptr<void>& hold);
     void push_users(const std::shared_ptr<void>& hold);
 
     AwsGateway& gateway_;
@@ -79,6 +81,8 @@ private:
     bool restarted_ = false;   ///< The current operation has already restarted the brokers.
     base::Instant deadline_{}; ///< Deadline for the start, or for replicas to catch up.
     std::string sent_document_;
+    std::optional<bool> sent_volume_limit_, sent_tiered_limits_;
+    int limits_in_flight_ = 0;
     std::map<std::string, std::string> sent_users_; ///< Passwords by user name.
 };
 

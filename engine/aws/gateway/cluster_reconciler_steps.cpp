@@ -2,6 +2,7 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/security_commands.h"
+#include "api/commands/storage_commands.h"
 #include "api/commands/topic_commands.h"
 #include "aws/gateway/cluster_reconciler.h"
 
@@ -32,13 +33,14 @@ std::deque<api::Command> add_broker_commands(api::ClusterLayout layout, const ms
     return commands;
 }
 
-std::deque<api::Command> grow_storage_commands(const api::ClusterLayout& layout,
-                                               const msk::Provisioned& wanted) {
+std::deque<api::Command> storage_commands(const api::ClusterLayout& layout, const msk::Provisioned& wanted) {
     std::deque<api::Command> commands;
     for (const api::AzLayout& az : layout.azs)
         for (const api::BrokerLayout& broker : az.brokers)
             if (broker.storage_bytes < msk::storage_bytes_of(wanted))
                 commands.emplace_back(api::GrowStorage{broker.id, msk::storage_bytes_of(wanted)});
+    if (wanted.storage_mode == msk::StorageMode::tiered && !layout.tiered_storage)
+        commands.emplace_back(api::EnableTieredStorage());
     return commands;
 }
 
@@ -60,7 +62,7 @@ bool must_wait_for_health(const api::Command& command, const api::RowStore& rows
         return !api::ready_for_restart(rows, reboot->node.id);
     const auto* config = command.get_if<api::AlterConfig>();
     const bool rolls = (config && config->at_start) || command.is<api::SwitchListeners>() ||
-                       command.is<api::StartMaintenance>();
+                       command.is<api::StartMaintenance>() || command.is<api::EnableTieredStorage>();
     return rolls && !api::ready_for_restart(rows);
 }
 
@@ -96,7 +98,7 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
             if (rows_.brokers.contains({id})) commands.emplace_back(api::RemoveBroker{id});
         return commands;
     }
-    if (stage == Stage::storage && work.storage) return grow_storage_commands(layout, wanted);
+    if (stage == Stage::storage && work.storage) return storage_commands(layout, wanted);
     if (stage == Stage::listeners && work.listeners) {
         api::ListenerPlan plan = msk::listeners_of(wanted);
         api::ListenerPlan current = layout.listeners;
@@ -119,7 +121,10 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
         return {api::StopNode{broker}, api::StartNode{broker}};
     }
     if (stage == Stage::restart && work.rolling_restart && !restarted_) return {api::StartMaintenance()};
-    if (stage == Stage::contents) return imported_resource_commands(rows_, work);
+    if (stage == Stage::contents) {
+        push_storage_limits(nullptr);
+        return imported_resource_commands(rows_, work);
+    }
     if (stage == Stage::settle) deadline_ = gateway_.clock().now() + std::chrono::seconds(30);
     return {};
 }
@@ -135,8 +140,8 @@ void ClusterReconciler::advance_pending_work() {
         const auto in_sync = [](const auto& one) {
             return one.second.isr.size() >= one.second.replicas.size();
         };
-        const bool settled =
-            !missing_broker() && !rows_.cluster.maintenance && std::ranges::all_of(rows_.partitions, in_sync);
+        const bool settled = limits_in_flight_ == 0 && !missing_broker() && !rows_.cluster.maintenance &&
+                             std::ranges::all_of(rows_.partitions, in_sync);
         // After the deadline, the operation completes anyway and the cluster is reported as HEALING.
         if (settled || gateway_.clock().now() > deadline_) finish({});
         return;

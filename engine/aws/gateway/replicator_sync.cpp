@@ -44,7 +44,9 @@ std::map<std::string, std::string> Replicator::copied_settings(const api::Respon
     std::map<std::string, std::string> settings;
     if (!entry().replication.topics.copy_configs) return settings;
     metadata::KafkaRelease target;
+    bool is_target_tiered = false;
     if (const auto both = ends()) {
+        is_target_tiered = both->target->rows().cluster.layout.tiered_storage.has_value();
         const auto& config = both->target->rows().cluster.layout.broker_config;
         target = metadata::release_of(metadata::StaticConfig(config.begin(), config.end()));
     }
@@ -54,6 +56,12 @@ std::map<std::string, std::string> Replicator::copied_settings(const api::Respon
             replication::is_replicated_config(setting.name) &&
             metadata::find_config(target, metadata::ConfigResourceType::topic, setting.name))
             settings[setting.name] = *setting.value;
+    // Turning tiering off is not copied, because that would delete the target's remote records.
+    std::erase_if(settings, [&](const auto& setting) {
+        if (setting.first == "remote.storage.enable")
+            return !is_target_tiered || metadata::parse_boolean(setting.second) != true;
+        return setting.first.starts_with("remote.log.");
+    });
     return settings;
 }
 

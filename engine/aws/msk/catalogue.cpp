@@ -65,6 +65,7 @@ bool is_kraft(std::string_view version) {
 
 std::vector<std::string> upgrade_versions(std::string_view version) {
     std::vector<std::string> later;
+    if (version == "2.8.2.tiered") version = "3.6"; // The versions in between lack tiered storage.
     for (const KafkaVersion& one : kafka_versions())
         if (one.name > version && is_kraft(one.name) == is_kraft(version)) later.emplace_back(one.name);
     return later;

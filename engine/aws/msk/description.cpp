@@ -205,8 +205,10 @@ std::int64_t storage_bytes_of(const Provisioned& provisioned) {
 Properties default_settings(const ClusterInfo& info) {
     if (info.serverless) return {{"message.max.bytes", "8388608"}, {"max.connections", "1000"}};
     const Provisioned& provisioned = info.provisioned.value();
-    const bool clean = provisioned.is_express() || provisioned.storage_mode == StorageMode::tiered;
-    return {{"unclean.leader.election.enable", clean ? "false" : "true"}};
+    // Source: "Default Amazon MSK configuration" in the Developer Guide.
+    if (provisioned.storage_mode == StorageMode::tiered)
+        return {{"log.segment.bytes", "134217728"}, {"unclean.leader.election.enable", "false"}};
+    return {{"unclean.leader.election.enable", provisioned.is_express() ? "false" : "true"}};
 }
 
 api::ClusterLayout layout_of(const ClusterInfo& info) {
@@ -225,6 +227,7 @@ api::ClusterLayout layout_of(const ClusterInfo& info) {
             {i + 1, storage_bytes_of(provisioned)});
     layout.listeners = listeners_of(provisioned);
     layout.broker_config = default_settings(info);
+    if (provisioned.storage_mode == StorageMode::tiered) layout.tiered_storage.emplace();
     return layout;
 }
 
@@ -233,7 +236,10 @@ void update_from_layout(Provisioned& provisioned, const api::ClusterLayout& layo
     std::int64_t largest = 0;
     for (const api::AzLayout& az : layout.azs)
         for (const api::BrokerLayout& broker : az.brokers) largest = std::max(largest, broker.storage_bytes);
-    if (!provisioned.is_express()) provisioned.volume_gib = largest / gib;
+    if (!provisioned.is_express()) {
+        provisioned.volume_gib = largest / gib;
+        provisioned.storage_mode = layout.tiered_storage ? StorageMode::tiered : StorageMode::local;
+    }
     if (listeners_of(provisioned) != layout.listeners)
         update_from_listener_plan(provisioned, layout.listeners);
 }

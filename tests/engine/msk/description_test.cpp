@@ -90,6 +90,16 @@ private slots:
         QVERIFY(msk::listeners_of(provisioned) == layout.listeners);
     }
 
+    void the_storage_mode_follows_the_layout() {
+        msk::ClusterInfo info = described(usual_request());
+        api::ClusterLayout layout = msk::layout_of(info);
+        QVERIFY(!layout.tiered_storage);
+        layout.tiered_storage.emplace();
+        msk::update_from_layout(*info.provisioned, layout);
+        QVERIFY(msk::layout_of(described(msk::request_of(info))).tiered_storage);
+        QVERIFY(msk::upgrade_versions("2.8.2.tiered").front() == "3.6.0");
+    }
+
     void a_validation_error_names_the_invalid_parameter() {
         QVERIFY(invalid_parameter("numberOfBrokerNodes", 9).empty());
         QVERIFY(invalid_parameter("numberOfBrokerNodes", 4) == "numberOfBrokerNodes");

@@ -108,6 +108,19 @@ JsonObject update_broker_count(Call& call) {
                         {"numberOfBrokerNodes"});
 }
 
+/// The brokers' static configs with the defaults of the wanted storage mode.
+msk::Properties settings_for_storage_mode(const Call& call, const ClusterUpdate& update) {
+    msk::ClusterInfo info = update.info;
+    info.provisioned = update.wanted;
+    msk::ConfigurationInfo named = update.is.software.configuration;
+    const msk::Properties configured =
+        named.arn.empty() ? msk::Properties() : resolve_configuration(call, named);
+    msk::Properties settings = update.cluster.settings;
+    for (const auto& [key, value] : msk::default_settings(info))
+        if (!configured.contains(key)) settings[key] = value;
+    return settings;
+}
+
 /// `input` has volumeSizeGB, provisionedThroughput or storageMode.
 JsonObject apply_storage_update(Call& call, ClusterUpdate& update, const JsonObject& input,
                                 OperationType type) {
@@ -140,6 +153,10 @@ JsonObject apply_storage_update(Call& call, ClusterUpdate& update, const JsonObj
             throw_bad_request("storageMode", "Tiered storage cannot be turned off.");
         change.source["storageMode"] = base::enum_name(update.is.storage_mode);
         change.target["storageMode"] = *mode;
+    }
+    if (update.wanted.storage_mode != update.is.storage_mode) {
+        change.work.minutes = update.rolling_minutes();
+        if (!update.cluster.adopted) change.work.settings = settings_for_storage_mode(call, update);
     }
     return update.begin(std::move(change));
 }

@@ -22,6 +22,7 @@
 #include "aws/msk/import.h"
 #include "base/assert.h"
 #include "base/enum_names.h"
+#include "kafka/metadata/configs/tiered_configs.h"
 #include "kafka/metadata/kafka_release.h"
 #include "session/local/security/account_file.h"
 #include "session/local/topology/document.h"
@@ -223,6 +224,7 @@ msk::Properties settings_from_sources(const api::ResponseBody& response,
 /// Keeps only the configs that an MSK configuration allows and that differ from MSK's defaults.
 void keep_exportable_settings(msk::ExportModel& plan, const msk::ClusterInfo& info) {
     if (info.serverless) return plan.settings.clear();
+    plan.settings.erase(std::string(metadata::msk_tiered_limits_key));
     plan.settings.erase(std::string(metadata::kafka_version_key));    // The request has the version.
     plan.settings.emplace("unclean.leader.election.enable", "false"); // Kafka's default differs from MSK's.
     const msk::Properties defaults = msk::default_settings(info);

@@ -44,6 +44,7 @@ void AccountSettings::fields(base::JsonFields& f) {
     f("slow", slow);
     f("enforce", enforce);
     f("skipCooldown", skip_cooldown);
+    f("enforceVolumeSize", enforce_volume_size);
 }
 
 void JournalNote::fields(base::JsonFields& f) {

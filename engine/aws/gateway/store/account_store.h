@@ -12,10 +12,11 @@
 namespace gateway {
 
 struct AccountSettings {
-    bool strict = false;        ///< Unknown resource IDs are rejected instead of being created locally.
-    bool slow = false;          ///< Operations take as long as on AWS.
-    bool enforce = false;       ///< Brokers enforce the throughput limits of their instance type.
-    bool skip_cooldown = false; ///< Storage may grow again within six hours.
+    bool strict = false;              ///< Unknown resource IDs are rejected instead of being created locally.
+    bool slow = false;                ///< Operations take as long as on AWS.
+    bool enforce = false;             ///< Brokers enforce the throughput limits of their instance type.
+    bool skip_cooldown = false;       ///< Storage may grow again within six hours.
+    bool enforce_volume_size = false; ///< Brokers refuse writes while their EBS volume is full.
 
     void fields(base::JsonFields& f);
     bool operator==(const AccountSettings&) const = default;
