@@ -135,6 +135,12 @@ private slots:
         QCOMPARE(kinds(rows), (std::vector{ProblemKind::disk_full, ProblemKind::disk_nearly_full,
                                            ProblemKind::disk_slow}));
     }
+    void a_full_volume_is_not_also_nearly_full() {
+        RowStore rows = three_azs();
+        rows.brokers[{2}].disk_used = 100;
+        rows.brokers[{2}].volume_full = true;
+        QCOMPARE(kinds(rows), std::vector{ProblemKind::volume_full});
+    }
     void a_slow_link_is_informational_and_a_cut_link_is_severe() {
         RowStore rows = three_azs();
         FaultRow& slow = fault(rows, FaultKind::link, std::nullopt, "a");

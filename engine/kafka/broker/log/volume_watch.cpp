@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "kafka/broker/replication/partition.h"
+#include "kafka/metadata/remote_log_metadata_topic.h"
 
 #include <fmt/format.h>
 #include <utility>
@@ -50,7 +51,7 @@ void VolumeWatch::update() {
 base::Result<> check_volumes(const node::Volumes& volumes, const Partition& partition) {
     const auto full = volumes.first_full(partition.leader()->isr());
     // Tiering must record a copy before it can delete the local segment.
-    if (!full || partition.name().topic == "__remote_log_metadata") return {};
+    if (!full || partition.name().topic == metadata::remote_log_metadata_topic) return {};
     return base::Error(
         kafka::ErrorCode::kafka_storage_error,
         fmt::format(
