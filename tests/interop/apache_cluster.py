@@ -143,7 +143,7 @@ class ApacheCluster:
         with open(self.folder / f'{name}.log', 'ab') as log:
             self.processes[name] = subprocess.Popen(
                 ['java', *self.java_options, '-cp', f'{apache_kafka.FOLDER / self.version}/*', *arguments],
-                stdout=log, stderr=log, preexec_fn=die_with_parent)
+                cwd=self.folder, stdout=log, stderr=log, preexec_fn=die_with_parent)
 
     def await_port(self, name, address):
         deadline = time.monotonic() + apache_kafka.START_SECONDS
