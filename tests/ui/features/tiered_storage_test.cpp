@@ -1,6 +1,8 @@
 // Tiered storage in the window: enabling it, the tiers of topics, and the faults of the remote store.
 
+#include "api/commands/config_commands.h"
 #include "api/commands/storage_commands.h"
+#include "api/commands/wire_commands.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "tables.h"
@@ -134,6 +136,37 @@ private slots:
                                  30'000);
     }
 
+    void disabling_gives_no_count_while_a_partition_is_offline() {
+        support::WindowFixture f;
+        ui::ClusterContext& cluster = support::showTieredCluster(f, u"topic"_s, {u"clicks"_s, u"storage"_s});
+        api::PartitionRow row = cluster.bridge().partitions().at({"clicks", 0});
+        row.leader = -1;
+        row.remote.reset();
+        f.session().feed().put(row);
+        cluster.bridge().drainNow();
+        press(f.window(), u"Disable tiering…"_s);
+        QVERIFY(shows(*f.find<QDialog>("confirmDeletion"), u"cannot be undone"_s));
+        QVERIFY(!shows(*f.find<QDialog>("confirmDeletion"), u"will be lost"_s));
+    }
+
+    void disabling_on_an_external_cluster_uses_msks_key_unless_kafkas_is_listed() {
+        for (const bool isKafka : {true, false}) {
+            rig::Context it;
+            it.session->next.cluster = it.cluster->bridge().cluster();
+            it.session->next.cluster->external.emplace().read_only = false;
+            it.drain();
+            ui::StorageTab tab(*it.cluster, u"orders"_s);
+            press(tab, u"Disable tiering…"_s);
+            api::ConfigResponse config;
+            if (isKafka) config.entries.emplace_back().name = "remote.log.delete.on.disable";
+            it.answer(it.sent<api::DescribeConfig>().at(0).first, config);
+            press(tab, u"Delete remote data"_s);
+            const Changes changes = it.sent<api::AlterConfig>().at(0).second.changes;
+            QCOMPARE(changes.contains("remote.log.delete.on.disable"), isKafka);
+            QCOMPARE(changes.contains("remote.log.msk.disable.policy"), !isKafka);
+        }
+    }
+
     void partitions_show_their_tiers_and_faults_and_lead_to_their_segments() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = support::showTieredCluster(f, u"topic"_s, {u"clicks"_s, u"storage"_s});
@@ -149,9 +182,10 @@ private slots:
         QTest::keyClick(&table, Qt::Key_Return);
         QTRY_COMPARE_WITH_TIMEOUT(rig::columnText(*rig::tableNamed(f.window(), u"Segments"_s), 4),
                                   u"remote only|local and remote|active"_s, 30'000);
-        QVERIFY(std::ranges::any_of(f.session().watched, [](const api::Command& it) {
+        const auto readsSelectedPartition = [](const api::Command& it) {
             return it.is<api::ReadLogFiles>() && it.get_if<api::ReadLogFiles>()->partition == 2;
-        }));
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::any_of(f.session().watched, readsSelectedPartition), 30'000);
     }
 
     void the_volume_switch_follows_the_cluster_and_a_full_volume_offers_to_grow() {

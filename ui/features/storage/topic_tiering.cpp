@@ -23,13 +23,22 @@ struct TopicTiering {
     Q_DECLARE_TR_FUNCTIONS(ui::TopicTiering)
 };
 
+constexpr const char* deleteOnDisableKey = "remote.log.delete.on.disable";
 /// Amazon MSK has this key in place of remote.log.delete.on.disable.
 constexpr const char* mskDisablePolicyKey = "remote.log.msk.disable.policy";
+
+/// A broker may list MSK's key only once it is set. Before Kafka 3.9, no other key can disable tiering.
+bool usesMskDisablePolicy(const api::ConfigResponse& config) {
+    return std::ranges::count(config.entries, mskDisablePolicyKey, &api::ConfigEntry::name) > 0 ||
+           std::ranges::count(config.entries, deleteOnDisableKey, &api::ConfigEntry::name) == 0;
+}
 
 QString remoteDeletionWarning(const ClusterContext& cluster, const std::string& topic) {
     QString warning =
         TopicTiering::tr("All remote segments of the topic are deleted. This cannot be undone.");
-    if (const TierTotals totals = tierTotalsOf(cluster.bridge().rows(), topic); totals.remoteOnlyRecords > 0)
+    const TierTotals totals = tierTotalsOf(cluster.bridge().rows(), topic);
+    // Only leaders report the remote tier, so the count could be too low while a partition is offline.
+    if (totals.remoteOnlyRecords > 0 && !totals.offline)
         warning += u' ' + TopicTiering::tr("Records that exist only there and will be lost: %1.")
                               .arg(format::number(totals.remoteOnlyRecords));
     return warning;
@@ -37,7 +46,7 @@ QString remoteDeletionWarning(const ClusterContext& cluster, const std::string& 
 
 void confirmDisablingTiering(ClusterContext& cluster, const std::string& topic, bool isMsk, Banner* banner) {
     api::AlterConfig change{{api::ConfigResource::topic, topic}, {{"remote.storage.enable", "false"}}};
-    change.changes[isMsk ? mskDisablePolicyKey : "remote.log.delete.on.disable"] = isMsk ? "Delete" : "true";
+    change.changes[isMsk ? mskDisablePolicyKey : deleteOnDisableKey] = isMsk ? "Delete" : "true";
     Deletion deletion{qt(topic), TopicTiering::tr("Disable tiering for %1?").arg(qt(topic)),
                       remoteDeletionWarning(cluster, topic), TopicTiering::tr("Delete remote data")};
     if (isMsk)
@@ -99,10 +108,7 @@ void disableTopicTiering(ClusterContext& cluster, const std::string& topic, Bann
         if (const auto* failed = response.get_if<api::Failed>())
             banner->showMessage(Banner::Kind::bad, failureMessage(*failed));
         if (const auto* config = response.get_if<api::ConfigResponse>())
-            confirmDisablingTiering(
-                cluster, topic,
-                std::ranges::count(config->entries, mskDisablePolicyKey, &api::ConfigEntry::name) > 0,
-                banner);
+            confirmDisablingTiering(cluster, topic, usesMskDisablePolicy(*config), banner);
     };
     cluster.bridge().submit(api::DescribeConfig{{api::ConfigResource::topic, topic}}, banner, described);
 }
