@@ -14,7 +14,8 @@
 namespace storage {
 namespace {
 
-/// A snapshot has only each producer's last batch. This adds earlier ones from near the end of the log.
+/// A snapshot from Kafka or an earlier release has only each producer's last batch. This adds earlier ones
+/// from near the end of the log.
 Result<> enrich_producers(ProducerState& producers, Segment& active, const LogConfig& config,
                           base::TimestampMs now) {
     if (producers.empty() || active.size() == 0) return {};
@@ -259,7 +260,7 @@ Result<> Log::drop_segments_from(std::size_t first) {
 }
 
 /// Starts from the newest snapshot after a clean shutdown. After a crash it starts from the previous one,
-/// because a snapshot holds only a producer's last batch and the client may retry the last five.
+/// because a snapshot may hold only a producer's last batch and the client may retry the last five.
 Result<> Log::rebuild_producers(bool from_newest) {
     producers_.clear();
     while (!snapshots_.empty() && snapshots_.back() > log_end_offset_) {

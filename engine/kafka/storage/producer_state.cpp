@@ -175,7 +175,9 @@ void ProducerState::merge_earlier_batches(const ProducerState& seen) {
     for (auto& [id, entry] : entries_) {
         const ProducerEntry* other = seen.find(id);
         if (other == nullptr || other->epoch != entry.epoch || other->empty() || entry.empty()) continue;
-        if (other->last().last_offset == entry.last().last_offset) entry.copy_batches_from(*other);
+        if (other->last().last_offset == entry.last().last_offset &&
+            other->begin()->last_offset < entry.begin()->last_offset)
+            entry.copy_batches_from(*other);
     }
 }
 

@@ -161,6 +161,38 @@ private slots:
         rig.crash();
         QCOMPARE(rig.described(), TieredLog::intact(6, 6));
     }
+    void retries_of_the_last_five_batches_are_recognized_without_their_segments() {
+        const auto batch = [](int sequence) {
+            records::BatchOptions options;
+            options.producer_id = 7;
+            options.producer_epoch = 0;
+            options.base_sequence = sequence;
+            return batch_of(1, "x", 1000 + sequence, options);
+        };
+        const auto recognized = [&](const TieredLog& rig) {
+            QStringList found;
+            for (int sequence = 0; sequence < 7; ++sequence) {
+                const auto check = rig.log->check_producer(*records::parse_header(batch(sequence).bytes()));
+                if (const auto* retry = std::get_if<ProducerState::Duplicate>(&check))
+                    found << QString("%1@%2").arg(retry->base_offset.value).arg(retry->timestamp);
+            }
+            return found.join(' ');
+        };
+        TieredLog leader, follower;
+        for (int sequence = 0; sequence < 7; ++sequence) QVERIFY(append(*leader.log, batch(sequence)));
+        TierCheckpoint remote = TieredLog::state_at(6);
+        remote.producer_snapshot = leader.upload(4)->producer_snapshot;
+        QVERIFY(leader.offload(6));
+        leader.crash();
+        QCOMPARE(recognized(leader), "2@1002 3@1003 4@1004 5@1005 6@1006");
+        QVERIFY(leader.log->close());
+        leader.log = leader.open({.clean = true});
+        QCOMPARE(recognized(leader), "2@1002 3@1003 4@1004 5@1005 6@1006");
+        QVERIFY(leader.log->truncate_to(Offset(6)));
+        QCOMPARE(recognized(leader), "1@1001 2@1002 3@1003 4@1004 5@1005");
+        QVERIFY(follower.complete(follower.fill(1).log->tiering().begin_restart(remote)));
+        QCOMPARE(recognized(follower), "1@1001 2@1002 3@1003 4@1004 5@1005");
+    }
     void a_corrupt_checkpoint_does_not_raise_the_log_start_offset() {
         TieredLog rig;
         QVERIFY(rig.fill().offload(4));

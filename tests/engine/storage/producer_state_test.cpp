@@ -129,7 +129,7 @@ private slots:
         QVERIFY(state.empty());
     }
 
-    void a_snapshot_keeps_the_last_batch_of_each_producer() {
+    void a_snapshot_keeps_the_last_five_batches_of_each_producer() {
         ProducerState state;
         for (int i = 0; i < 7; ++i) state.record(batch(i * 10, 3, i * 10, 10), 0);
         auto other = batch(70, 1, 0, 1);
@@ -137,9 +137,11 @@ private slots:
         other.attributes = records::BatchHeader::transactional_bit;
         state.record(other, 0);
         const auto bytes = state.encode_snapshot();
-        QCOMPARE(bytes.size(), std::size_t{10 + 2 * 46});
+        QCOMPARE(bytes.size(), std::size_t{10 + 6 * 46});
+        QCOMPARE(base::load_be<std::int32_t>(&bytes[10 + 4 * 46 + 10]), 69); // Kafka uses the last entry.
         const auto decoded = ProducerState::decode_snapshot(bytes, 0);
         QVERIFY(decoded.has_value());
+        QCOMPARE(verdict(*decoded, batch(0, 3, 20, 10)), "duplicate of 20");
         QCOMPARE(verdict(*decoded, batch(0, 3, 60, 10)), "duplicate of 60");
         QCOMPARE(verdict(*decoded, batch(0, 3, 70, 10)), "accepted");
         QCOMPARE(decoded->first_unstable_offset().value(), Offset(70));
