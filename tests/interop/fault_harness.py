@@ -1,6 +1,7 @@
 """Helpers for fault tests: an idempotent acks=all librdkafka producer that runs through faults, and an audit of its records.
 
 The audit checks that every record is stored once, in order, and at the offset in its acknowledgement.
+The exceptions are two defects of librdkafka; see is_sequence_bug() and Load.log().
 """
 import functools
 import json
@@ -74,13 +75,14 @@ class Load(threading.Thread):
         self.acknowledged = {partition: {} for partition in range(partitions)}
         self.count, self.sent, self.left, self.failed = 0, 0, None, []
         self.bootstrap, self.producers, self.unconfirmed = bootstrap, 0, set()
+        self.renumbered = set()
         self.begin()
 
     def begin(self):
         self.producers += 1
         self.producer = confluent_kafka.Producer({
             'bootstrap.servers': self.bootstrap, 'enable.idempotence': True, 'acks': 'all', 'linger.ms': 2,
-            'message.timeout.ms': 120000, 'socket.timeout.ms': 5000, 'request.timeout.ms': 5000, 'log_level': 0,
+            'message.timeout.ms': 120000, 'socket.timeout.ms': 5000, 'request.timeout.ms': 5000, 'debug': 'eos', 'logger': self,
             'queue.buffering.max.messages': 2000, 'metadata.max.age.ms': 1000, 'reconnect.backoff.ms': 20,
             'reconnect.backoff.max.ms': 500, 'error_cb': self.on_error})
         self.on_delivery = functools.partial(self.delivered, self.producers)
@@ -89,8 +91,22 @@ class Load(threading.Thread):
         """Replaces a failed producer. Its unacknowledged records may or may not have been written."""
         print(f'producer {self.producers} of {self.topic} ended itself', flush=True)
         self.producer.purge()
-        self.unconfirmed |= set(range(self.sent)).difference(*self.acknowledged.values())
+        self.unconfirmed |= self.unacknowledged()
         self.begin()
+
+    def unacknowledged(self):
+        return set(range(self.sent)).difference(*self.acknowledged.values())
+
+    def log(self, _level, text, *arguments):
+        """Receives librdkafka's log, and notes the records that it may send again with new sequence numbers.
+
+        If a batch fails while a broker starts and the next one is rejected as out of order, librdkafka bumps its epoch for all
+        partitions. No broker can then recognize the retry of a batch whose response was lost.
+        """
+        line = text % arguments
+        if 'epoch bump' in line and 'skipped sequence numbers' in line:
+            print(line, flush=True)
+            self.renumbered |= self.unacknowledged()
 
     def on_error(self, error):
         if error.fatal() and not is_sequence_bug(error):
@@ -114,6 +130,9 @@ class Load(threading.Thread):
             self.sent += 1
         except BufferError:
             self.producer.poll(0.05)
+        except confluent_kafka.KafkaException:
+            self.producer.poll(1)  # After a fatal error, this raises its cause.
+            raise
         self.producer.poll(0)
 
     def run(self):
@@ -166,6 +185,8 @@ class Load(threading.Thread):
             sent = [number for number in range(partition, self.sent, self.partitions) if number not in self.unconfirmed]
             case.assertEqual(set(sent), set(offsets), f'{partition}: not acknowledged')
             stored = list(enumerate(numbers(server, self.topic, partition)))
+            last = {number: offset for offset, number in stored if number in self.renumbered}
+            stored = [(offset, number) for offset, number in stored if last.get(number, offset) == offset]
             case.assertEqual(len(stored), len({number for _, number in stored}), f'{partition}: doubled')
             read = {number: offset for offset, number in stored if number not in self.unconfirmed}
             case.assertEqual(set(sent) - set(read), set(), f'{partition}: lost')

@@ -4,7 +4,7 @@ import pathlib
 import shutil
 import unittest
 
-from fault_harness import TIMEOUT, Load, await_healthy
+from fault_harness import Load, await_healthy
 from server import Folder
 from tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, remote_segments, tiered_server, until
 
@@ -12,11 +12,11 @@ TOPIC = 'orders'
 
 
 class PacedLoad(Load):
-    """Sends one record at a time. As in Kafka, a snapshot recognises a retry only of a producer's last batch."""
+    """Keeps several batches in flight, at a rate that copies to a slow store can follow."""
 
     def send(self):
         super().send()
-        self.producer.flush(TIMEOUT)
+        self.stopped.wait(0.002)
 
 
 class TieredFaults(unittest.TestCase):
