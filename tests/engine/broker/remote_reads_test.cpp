@@ -203,6 +203,16 @@ private slots:
         connection->close();
     }
 
+    void the_offsets_of_a_loaded_block_are_found_in_any_order() {
+        rig.create_offloaded("long", Offsets(60, 10));
+        const ConnectionPtr connection = rig.connect();
+        rig.consume(fetch_request({"long"}, 0, 1), connection);
+        for (std::int64_t offset = 58; offset >= 0; --offset)
+            QCOMPARE(offsets_in(rig.consume(fetch_request({"long"}, offset, 1), connection)),
+                     Offsets{offset});
+        connection->close();
+    }
+
     void a_slow_read_outlives_its_fetch_and_does_not_hold_up_local_partitions() {
         const ConnectionPtr connection = rig.connect();
         auto request = fetch_request({"held", "local"});

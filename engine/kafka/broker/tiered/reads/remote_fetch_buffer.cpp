@@ -78,11 +78,11 @@ RemoteFetchBuffer::Block* RemoteFetchBuffer::find(Client& client, const Partitio
     return nullptr;
 }
 
-bool RemoteFetchBuffer::take(Block& block, const RemoteFetch& fetch, RemoteFetched& into) {
+bool RemoteFetchBuffer::take(const Block& block, const RemoteFetch& fetch, RemoteFetched& into) {
     const base::Buffer& batches = block.load->batches;
     const Offset from = into.records.next_offset;
     const std::size_t taken = into.records.bytes();
-    std::size_t begin = from >= block.resume_offset ? block.resume_position : 0, size = 0;
+    std::size_t begin = block.load->position_before(from), size = 0;
     records::BatchWalker walker(batches.bytes().subspan(begin));
     while (const auto at = walker.next()) {
         if (at->header.last_offset() < from.value) {
@@ -96,18 +96,19 @@ bool RemoteFetchBuffer::take(Block& block, const RemoteFetch& fetch, RemoteFetch
         size += at->bytes.size();
         into.records.next_offset = Offset(at->header.next_offset());
     }
-    block.resume_offset = into.records.next_offset;
-    block.resume_position = begin + size;
     if (size == 0) return false;
     // A small response that the client does not read must not keep a large block in memory.
     const base::Buffer slice = batches.slice(begin, size);
     into.records.data.push_back(size < batches.size() / 8 ? base::Buffer::copy_of(slice.bytes()) : slice);
-    for (const storage::AbortedTransaction& aborted : block.load->aborted) {
-        if (aborted.last_offset < from || aborted.first_offset >= into.records.next_offset) continue;
-        const auto place = std::ranges::lower_bound(into.aborted, aborted.last_offset, {},
-                                                    &storage::AbortedTransaction::last_offset);
-        if (place == into.aborted.end() || place->last_offset != aborted.last_offset)
-            into.aborted.insert(place, aborted);
+    constexpr auto marker = &storage::AbortedTransaction::last_offset;
+    const auto& aborted = block.load->aborted;
+    for (auto at = std::ranges::lower_bound(aborted, from, {}, marker); at != aborted.end(); ++at) {
+        if (at->first_offset < into.records.next_offset) {
+            const auto place = std::ranges::lower_bound(into.aborted, at->last_offset, {}, marker);
+            if (place == into.aborted.end() || place->last_offset != at->last_offset)
+                into.aborted.insert(place, *at);
+        }
+        if (at->last_stable_offset >= into.records.next_offset) break;
     }
     return begin + size == batches.size();
 }

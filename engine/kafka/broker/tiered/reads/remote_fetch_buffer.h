@@ -64,8 +64,6 @@ private:
         /// An idle block was read ahead, or its records or its error were sent.
         enum class Use { idle, awaited, returned, exhausted } use = Use::idle;
         bool has_read_ahead = false;
-        base::Offset resume_offset; ///< Where the previous read ended, which saves a search.
-        std::size_t resume_position = 0;
 
         bool loaded() const { return status->done && status->error == kafka::ErrorCode::none; }
     };
@@ -77,7 +75,7 @@ private:
 
     static Block* find(Client& client, const Partition& partition, bool read_committed, base::Offset offset);
     /// Appends batches to `into`, and returns whether it reached the end of the block.
-    static bool take(Block& block, const RemoteFetch& fetch, RemoteFetched& into);
+    static bool take(const Block& block, const RemoteFetch& fetch, RemoteFetched& into);
     Block& load(const Partition& partition, const RemoteFetch& fetch, base::Offset from, std::size_t size);
     void read_ahead(Block& after, const Partition& partition, const RemoteFetch& fetch);
     void on_loaded(std::uint64_t connection, Block& block);

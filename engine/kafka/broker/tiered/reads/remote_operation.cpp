@@ -11,6 +11,8 @@ using base::Offset;
 
 namespace {
 
+constexpr std::size_t block_index_interval_bytes = 4096;
+
 base::Error no_remote_segment(const Partition& partition, Offset offset) {
     return {kafka::ErrorCode::resource_not_found,
             fmt::format("No remote segment holds offset {} of {}", offset.value, partition.name().text())};
@@ -57,6 +59,8 @@ base::Result<std::size_t> RemoteBatchLoad::execute(remote_storage::SegmentReader
     std::size_t size = 0;
     auto at = walker.next();
     for (; at && at->header.next_offset() <= upto.value; at = walker.next()) {
+        if (size >= (index_.empty() ? 0 : index_.back().position) + block_index_interval_bytes)
+            index_.push_back({next_offset, size});
         size = walker.position();
         next_offset = Offset(at->header.next_offset());
         needs_aborts_ = needs_aborts_ || (read_committed_ && at->header.transactional());
@@ -69,6 +73,11 @@ base::Result<std::size_t> RemoteBatchLoad::execute(remote_storage::SegmentReader
     else
         return base::Error(kafka::ErrorCode::offset_not_available);
     return size;
+}
+
+std::size_t RemoteBatchLoad::position_before(Offset offset) const {
+    const auto after = std::ranges::upper_bound(index_, offset, {}, &IndexEntry::offset);
+    return after == index_.begin() ? 0 : std::prev(after)->position;
 }
 
 base::Result<const tiering::SegmentRange*> RemoteOffsetSearch::plan(Partition& partition,

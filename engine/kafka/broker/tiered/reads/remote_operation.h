@@ -38,12 +38,21 @@ public:
                                       const tiering::SegmentRange& range,
                                       const std::stop_token& stop) override;
 
+    /// Returns the position of a batch that starts at most 4 KiB before the one that holds `offset`.
+    std::size_t position_before(base::Offset offset) const;
+
     base::Buffer batches;
     base::Offset next_offset;
     std::vector<storage::AbortedTransaction> aborted; ///< In the order of their markers.
 
 private:
-    base::Offset markers_from_; ///< The abort markers before this offset have been collected.
+    struct IndexEntry {
+        base::Offset offset;
+        std::size_t position = 0;
+    };
+
+    std::vector<IndexEntry> index_; ///< A sparse index of `batches`.
+    base::Offset markers_from_;     ///< The abort markers before this offset have been collected.
     const base::Offset limit_;
     const std::size_t max_bytes_;
     const bool read_committed_;
