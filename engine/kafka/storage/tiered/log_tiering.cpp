@@ -148,7 +148,6 @@ Result<SegmentUploadJob> LogTiering::upload_job(Offset base_offset) {
     const std::string text = epochs_below(log_.end_of(i)).encode();
     const Bytes epochs = base::as_bytes(text);
     upload.leader_epochs.assign(epochs.begin(), epochs.end());
-    upload.may_have_gaps = log_.has_gaps_;
     return SegmentUploadJob(
         [files = files_up_to(i + 1), upload = std::move(upload)] { return files.complete(upload); });
 }

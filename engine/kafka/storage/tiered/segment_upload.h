@@ -30,7 +30,6 @@ struct SegmentUpload {
     std::vector<Byte> transaction_index; ///< Empty if no transaction was aborted in the segment.
     std::vector<Byte> producer_snapshot; ///< The producer state at the segment's end.
     std::vector<Byte> leader_epochs;     ///< From the log start offset to the segment's end.
-    bool may_have_gaps = false;          ///< The topic was once compacted, so batches may skip offsets.
 };
 
 /// Opens the segment and reads or rebuilds its indexes. It blocks, so do not run it on an event loop. The job
