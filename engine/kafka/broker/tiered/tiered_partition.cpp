@@ -35,7 +35,11 @@ const tiering::RemoteLog& TieredPartition::remote_log() const {
 void TieredPartition::on_changed() {
     const bool enabled = partition_.config().remote_storage_enable;
     if (enabled && !was_enabled_) view_ = tiering::RemoteView(); // Forgets the latest tiered offset.
-    if (std::exchange(was_enabled_, enabled) != enabled && synced_epoch_) synced_epoch_ = base::no_epoch;
+    if (std::exchange(was_enabled_, enabled) != enabled) {
+        ++enable_changes_;
+        if (synced_epoch_) synced_epoch_ = base::no_epoch;
+    }
+    if (!partition_.leads()) deletion_in_doubt_ = false;
     active_at_ = context_.broker.loop().turn_time();
     if (!task_ || (partition_.leads() && task_->epoch() == partition_.leader_epoch())) return;
     runner_.reset();
@@ -56,17 +60,20 @@ bool TieredPartition::synced() const {
 
 void TieredPartition::sync(std::function<void(base::Result<>)> done) {
     ++syncs_in_flight_;
-    context_.metadata.sync(id_, [this, alive = std::weak_ptr(alive_), epoch = partition_.leader_epoch(),
-                                 done = std::move(done)](const base::Result<>& result) {
-        if (!alive.expired()) {
-            --syncs_in_flight_;
-            sync_error_ = result ? std::string() : result.error().detail;
-            if (result) synced_epoch_ = epoch;
-            if (result && !synced() && syncs_in_flight_ == 0) sync({}); // The epoch has changed meanwhile.
-            advance();
-        }
-        if (done) done(result);
-    });
+    context_.metadata.sync(id_,
+                           [this, alive = std::weak_ptr(alive_), epoch = partition_.leader_epoch(),
+                            changes = enable_changes_, done = std::move(done)](const base::Result<>& result) {
+                               if (!alive.expired()) {
+                                   --syncs_in_flight_;
+                                   sync_error_ = result ? std::string() : result.error().detail;
+                                   if (result)
+                                       synced_epoch_ = changes == enable_changes_ ? epoch : base::no_epoch;
+                                   if (result && !synced() && syncs_in_flight_ == 0)
+                                       sync({}); // This one is already outdated.
+                                   advance();
+                               }
+                               if (done) done(result);
+                           });
 }
 
 base::Result<const tiering::RemoteView*> TieredPartition::view() {
@@ -126,7 +133,8 @@ void TieredPartition::advance() {
 
 void TieredPartition::apply_local_retention() {
     if (!partition_.config().remote_storage_enable) return;
-    partition_.log()->tiering().set_deletable_below(synced() ? view_.deletable_below() : base::Offset(0));
+    const bool reliable = synced() && !deletion_in_doubt_;
+    partition_.log()->tiering().set_deletable_below(reliable ? view_.deletable_below() : base::Offset(0));
     context_.broker.replicas().log_manager().apply_retention(partition_);
 }
 
@@ -163,6 +171,8 @@ void TieredPartition::run_task(const tiering::LeaderState& state) {
         context_.broker.fetch().on_partition_changed(partition_.key());
     if (auto step = task_->next(state, context_.metadata.cache(), view_, context_.now())) {
         const bool trims = std::holds_alternative<tiering::AdvanceLogStart>(*step);
+        if (!state.policy.enabled && std::holds_alternative<tiering::WriteMetadata>(*step))
+            deletion_in_doubt_ = true;
         runner_->run(std::move(*step));
         if (trims) view_.refresh(remote_log(), lineage_of(partition_));
     }
@@ -179,6 +189,7 @@ void TieredPartition::on_step_done(const tiering::Step& step, tiering::StepResul
             ++copy_errors_;
         context_.broker.replicas().on_partition_changed(partition_);
     }
+    if (result.ok && std::holds_alternative<tiering::WriteMetadata>(step)) deletion_in_doubt_ = false;
     task_->done(std::move(result), active_at_);
     advance();
 }

@@ -49,6 +49,10 @@ private:
 
     std::optional<base::LeaderEpoch> synced_epoch_; ///< The epoch in which the last successful sync began.
     bool was_enabled_ = true;                       ///< A change of remote.storage.enable needs a new sync.
+    std::uint64_t enable_changes_ = 0;              ///< Identifies the syncs that began before such a change.
+    /// A record that deletes valid copies, because tiering was disabled, may still be committed. It can
+    /// outlast its timeout, so only a successful write clears this.
+    bool deletion_in_doubt_ = false;
     std::int32_t syncs_in_flight_ = 0;
     std::string sync_error_;
 
