@@ -44,11 +44,11 @@ struct Cluster : Stores, test_support::NodeFixture {
         topic.configs = {{"remote.storage.enable", "true"}, {"local.retention.ms", "1"}};
         return run(client().create_topic(topic)).has_value();
     }
-    base::Result<client::Produced> produce(const std::string& topic = "orders") {
+    base::Result<client::Produced> produce(const std::string& topic = "orders", std::size_t bytes = 1000) {
         client::ProducerRecord record;
         record.topic = topic;
         record.partition = 0;
-        record.value.emplace(1000, base::Byte{'x'});
+        record.value.emplace(bytes, base::Byte{'x'});
         return run(client().produce_one(record));
     }
     /// Whether the broker has had records, and has none left on its disk.
@@ -66,6 +66,19 @@ struct Cluster : Stores, test_support::NodeFixture {
     api::RemoteLogState remote() {
         const auto report = reports().partition(leader("orders", 0), "orders", 0);
         return report.value_or(node::PartitionReport()).remote.value_or(api::RemoteLogState());
+    }
+    /// Waits until broker 1 has the given remote.storage.enable, and has then read the metadata.
+    bool synced_with_tiering(bool enabled) {
+        const auto applied = [&] {
+            return replica(1, "orders", 0)->config().remote_storage_enable == enabled;
+        };
+        if (!QTest::qWaitFor([&] { return on_loop(applied); }, timeout)) return false;
+        const auto done = std::make_shared<std::atomic<bool>>(false);
+        loop().run([&] {
+            broker(1).remote_tier()->sync_metadata(*replica(1, "orders", 0),
+                                                   [done](const auto&) { *done = true; });
+        });
+        return QTest::qWaitFor([&] { return done->load(); }, timeout);
     }
     /// The number of unfinished copies that broker 1 knows.
     std::size_t copying() {
@@ -108,6 +121,56 @@ private slots:
         QVERIFY(set_tiering("true") && rig.produce_and_offload());
         QVERIFY(rig.run(rig.client().delete_topic("orders")));
         QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
+    }
+
+    void a_deletion_that_commits_after_tiering_is_enabled_again_loses_no_records() {
+        using tiered_broker::metadata_topic;
+        Cluster rig(2);
+        rig.stop(2);
+        const auto set = [&](const std::string& topic, const char* key, const char* value) {
+            return rig.run(rig.client().alter_topic_config(topic, {{key, value}})).has_value();
+        };
+        QVERIFY(rig.create_topic() && set("orders", "local.retention.ms", "-2") &&
+                set("orders", "segment.bytes", "1048576") &&
+                set("orders", "remote.log.delete.on.disable", "true"));
+        QTRY_VERIFY_WITH_TIMEOUT(rig.on_loop([&] {
+            const broker::Partition* orders = rig.replica(1, "orders", 0);
+            return orders && orders->config().remote_log_delete_on_disable;
+        }),
+                                 timeout);
+        // One closed segment is in both tiers.
+        QVERIFY(rig.produce("orders", 600'000) && rig.produce("orders", 600'000));
+        QTRY_COMPARE_WITH_TIMEOUT(rig.remote().segments, 1, timeout);
+
+        QVERIFY(set(metadata_topic, "min.insync.replicas", "2")); // Delays writes, but not reads.
+        QVERIFY(set("orders", "remote.storage.enable", "false") && rig.synced_with_tiering(false));
+        QVERIFY(set("orders", "local.retention.ms", "1"));
+        QVERIFY(set("orders", "remote.storage.enable", "true") && rig.synced_with_tiering(true));
+        QVERIFY(set(metadata_topic, "min.insync.replicas", "1"));
+        QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1), timeout);
+        QCOMPARE(rig.on_loop([&] { return rig.replica(1, "orders", 0)->log_start().value; }), 0);
+    }
+
+    void a_follower_joins_although_the_remote_epochs_and_snapshots_are_missing() {
+        Cluster rig(2);
+        rig.stop(2);
+        QVERIFY(rig.create_topic(2) && rig.produce_and_offload());
+        rig.stop(1);
+        rig.start(1);
+        QVERIFY(rig.produce_and_offload());
+        rig.memory->change([](auto& all) {
+            std::erase_if(all, [](const auto& object) {
+                return object.first.ends_with(".snapshot") ||
+                       object.first.ends_with(".leader_epoch_checkpoint");
+            });
+        });
+        rig.start(2);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(2) && rig.isr_size("orders", 0) == 2, timeout);
+        const auto epochs_of = [&](std::int32_t id) {
+            return rig.on_loop([&] { return rig.replica(id, "orders", 0)->log()->epochs(); });
+        };
+        const auto rebuilt = epochs_of(2), original = epochs_of(1);
+        QVERIFY(rebuilt.size() >= 2 && rebuilt[0] == original.at(0) && rebuilt[1] == original.at(1));
     }
 
     void metadata_is_committed_only_after_every_in_sync_replica_has_synced_it() {

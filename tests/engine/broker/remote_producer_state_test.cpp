@@ -63,6 +63,17 @@ private slots:
         for (std::size_t offset = 1; offset <= 9; ++offset)
             QCOMPARE(*log.state_at(offset), log.snapshots[offset]);
     }
+    void damaged_snapshots_are_replaced_by_a_replay() {
+        const CopiedLog log;
+        const auto objects = log.store->objects();
+        for (auto object = objects.rbegin(); object != objects.rend(); ++object) {
+            if (!object->first.ends_with(".snapshot")) continue;
+            log.store->change([&](auto& all) { all[object->first].pop_back(); });
+            QCOMPARE(log.state_at(9).value(), log.snapshots[9]);
+        }
+        log.store->change([](auto& all) { all.clear(); });
+        QVERIFY(!log.state_at(9));
+    }
     void only_an_offset_inside_a_segment_needs_its_records() {
         const CopiedLog log;
         log.store->change(

@@ -27,41 +27,54 @@ base::Result<> replay_remote_batches(remote_storage::SegmentReader& reader,
     return {};
 }
 
+base::Result<storage::ProducerState> fetch_producer_snapshot(remote_storage::ObjectStore& store,
+                                                             const tiering::SegmentMetadata& segment,
+                                                             const std::stop_token& stop) {
+    const auto part = remote_storage::SegmentPart::producer_snapshot;
+    const auto snapshot = remote_storage::fetch_index(store, segment, part, stop);
+    if (!snapshot) return snapshot.error();
+    if (auto state = storage::ProducerState::decode_snapshot(*snapshot, 0)) return std::move(*state);
+    return remote_storage::corrupt_object(store, remote_storage::object_key(segment, part),
+                                          "it is not a producer snapshot");
+}
+
 } // namespace
 
 RemoteProducerState::RemoteProducerState(const tiering::RemoteLog& log, const storage::EpochCache& epochs,
                                          base::Offset offset) {
-    while (epochs.epoch_of(offset - 1) != base::no_epoch) {
+    constexpr int max_snapshots = 8; // Limits the work on the loop, and the replay.
+    for (int snapshots = 0;;) {
         const tiering::SegmentPtr segment = log.find(epochs.epoch_of(offset - 1), offset - 1);
-        if (!segment || segment->end_offset + 1 == offset) {
-            snapshot_segment_ = segment;
-            break;
-        }
-        replayed_.push_back({segment, {segment->start_offset, offset}});
+        reaches_start_ = !segment;
+        if (!segment || snapshots == max_snapshots) return;
+        pieces_.push_back({segment, {segment->start_offset, offset}});
+        if (pieces_.back().has_snapshot()) ++snapshots;
         offset = segment->start_offset;
     }
-    std::ranges::reverse(replayed_);
 }
 
 base::Result<std::vector<base::Byte>>
 RemoteProducerState::fetch(const std::shared_ptr<remote_storage::ObjectStore>& store,
                            std::stop_token stop) const {
-    std::optional<storage::ProducerState> state(std::in_place);
-    if (snapshot_segment_) {
-        const auto part = remote_storage::SegmentPart::producer_snapshot;
-        const auto snapshot = remote_storage::fetch_index(*store, *snapshot_segment_, part, stop);
-        if (!snapshot) return snapshot.error();
-        state = storage::ProducerState::decode_snapshot(*snapshot, 0);
-        if (!state)
-            return remote_storage::corrupt_object(*store,
-                                                  remote_storage::object_key(*snapshot_segment_, part),
-                                                  "it is not a producer snapshot");
+    storage::ProducerState state;
+    auto piece = pieces_.begin();
+    for (; piece != pieces_.end(); ++piece) {
+        if (!piece->has_snapshot()) continue;
+        auto snapshot = fetch_producer_snapshot(*store, *piece->segment, stop);
+        if (snapshot) {
+            state = std::move(*snapshot);
+            break;
+        }
+        const bool has_fallback = reaches_start_ || piece + 1 != pieces_.end();
+        if (!has_fallback || !remote_storage::is_damage(snapshot.error())) return snapshot.error();
     }
     remote_storage::SegmentReader reader(store);
-    for (const auto& [segment, range] : replayed_)
-        if (auto done = replay_remote_batches(reader, *segment, range, *state, stop); !done)
+    while (piece != pieces_.begin()) {
+        --piece;
+        if (auto done = replay_remote_batches(reader, *piece->segment, piece->offsets, state, stop); !done)
             return done.error();
-    return state->encode_snapshot();
+    }
+    return state.encode_snapshot();
 }
 
 } // namespace broker

@@ -1,8 +1,8 @@
 #pragma once
 // Rebuilds a partition's producer state at an offset from the remote tier. Usually a remote segment ends
-// there, and its snapshot is the result. If replicas rolled at different offsets, the batches after the last
-// snapshot are replayed. A later snapshot is never used, because after an unclean election it may describe
-// records that the leader does not have.
+// there, and its snapshot is the result. If replicas rolled at different offsets, or the snapshot is missing
+// or corrupt, the batches after an earlier snapshot are replayed. A later snapshot is never used, because
+// after an unclean election it may describe records that the leader does not have.
 
 #include "kafka/remote_storage/object_store.h"
 #include "kafka/storage/epoch_cache.h"
@@ -23,8 +23,15 @@ public:
                                                 std::stop_token stop) const;
 
 private:
-    tiering::SegmentPtr snapshot_segment_; ///< Null if the replay begins at the oldest remote record.
-    std::vector<std::pair<tiering::SegmentPtr, tiering::OffsetRange>> replayed_; ///< Oldest first.
+    struct Piece {
+        tiering::SegmentPtr segment;
+        tiering::OffsetRange offsets;
+
+        bool has_snapshot() const { return segment->end_offset + 1 == offsets.end; }
+    };
+
+    std::vector<Piece> pieces_;  ///< Adjacent, newest first.
+    bool reaches_start_ = false; ///< Whether the last piece holds the oldest remote record.
 };
 
 } // namespace broker

@@ -28,6 +28,9 @@ namespace tier_restart {
 constexpr std::int64_t earliest_overall = -2, earliest_local = -4, earliest_pending_upload = -6;
 constexpr std::int16_t list_offsets_version = 11, offset_for_leader_epoch_version = 4;
 constexpr base::Duration min_backoff = std::chrono::milliseconds(10), max_backoff = std::chrono::seconds(1);
+/// An attempt that ends at a damaged object may have downloaded whole segments.
+constexpr base::Duration max_backoff_after_damage = std::chrono::seconds(30);
+constexpr base::Duration warning_interval = std::chrono::minutes(1);
 
 /// Succeeds if the response has a first partition without an error.
 template <class Response>
@@ -47,7 +50,7 @@ TierStateMachine::TierStateMachine(BrokerContext& broker, BrokerCalls& calls, Pa
                                    Offset diverges_at, std::function<void()> done)
     : broker_(broker), calls_(calls), partition_(partition), old_log_end_(partition.log_end()),
       diverges_at_(diverges_at), started_at_(broker.loop().turn_time()), done_(std::move(done)),
-      retry_timer_(broker.loop()) {}
+      retry_timer_(broker.loop()), warn_at_(started_at_ + tier_restart::max_backoff) {}
 
 TierStateMachine::~TierStateMachine() {
     partition_.log()->tiering().cancel_restart();
@@ -88,34 +91,18 @@ void TierStateMachine::on_log_start(Offset offset, LeaderEpoch) {
     if (!broker_.remote_tier() || !partition_.config().remote_storage_enable)
         return retry(
             {ErrorCode::replica_not_available, "tiered storage is not enabled for it on this broker"});
-    if (epoch_.value > 0) return find_previous_epoch();
-    find_segment(false);
+    find_epoch_before(epoch_, &TierStateMachine::on_previous_epoch);
 }
 
-void TierStateMachine::find_previous_epoch() {
-    const auto request = std::make_shared<wire::OffsetForLeaderEpochRequest>();
-    const auto response = std::make_shared<wire::OffsetForLeaderEpochResponse>();
-    request->replica_id = broker_.config().id.value;
-    request->topics.emplace_back().topic = partition_.name().topic;
-    auto& query = request->topics[0].partitions.emplace_back();
-    query.partition = partition_.key().partition;
-    query.current_leader_epoch = partition_.leader_epoch().value;
-    query.leader_epoch = epoch_.value - 1;
-    auto on_response = [this, response](const base::Result<>& called) {
-        if (auto valid = tier_restart::check_response(called, *response); !valid) return retry(valid.error());
-        const auto& previous = response->topics[0].partitions[0];
-        if (previous.end_offset >= state_.local_start.value) epoch_ = LeaderEpoch(previous.leader_epoch);
-        find_segment(false);
-    };
-    calls_.call(partition_.assignment().leader, request, response,
-                tier_restart::offset_for_leader_epoch_version, while_alive(on_response));
+void TierStateMachine::on_previous_epoch(Offset end, LeaderEpoch epoch) {
+    if (end >= state_.local_start) epoch_ = epoch;
+    find_segment(false);
 }
 
 void TierStateMachine::find_segment(bool metadata_synced) {
     RemoteTier& tier = *broker_.remote_tier();
-    segment_ = tier.remote_log(partition_).find(epoch_, state_.local_start - 1);
-    if (segment_) {
-        auto read = [store = broker_.config().remote_store, segment = segment_](std::stop_token stop) {
+    if (const auto segment = tier.remote_log(partition_).find(epoch_, state_.local_start - 1)) {
+        auto read = [store = broker_.config().remote_store, segment](std::stop_token stop) {
             return remote_storage::fetch_index(*store, *segment, remote_storage::SegmentPart::leader_epochs,
                                                stop);
         };
@@ -133,13 +120,33 @@ void TierStateMachine::find_segment(bool metadata_synced) {
     tier.sync_metadata(partition_, while_alive(on_synced));
 }
 
-void TierStateMachine::on_leader_epochs(Content checkpoint) {
+void TierStateMachine::on_leader_epochs(base::Result<Content> checkpoint) {
+    if (!checkpoint && !remote_storage::is_damage(checkpoint.error())) return retry(checkpoint.error());
+    state_.epochs.clear();
+    if (checkpoint)
+        state_.epochs =
+            storage::EpochCache::decode(base::as_text(*checkpoint)).value_or(storage::EpochCache());
+    if (state_.epochs.epoch_of(state_.local_start - 1) == epoch_) return read_producer_state();
+    listed_epochs_.clear();
+    find_epoch_before(epoch_, &TierStateMachine::on_earlier_epoch);
+}
+
+/// Walks back through the leader's epochs. `epoch_` starts where the earlier `epoch` ends.
+void TierStateMachine::on_earlier_epoch(Offset end, LeaderEpoch epoch) {
+    const Offset later_start = listed_epochs_.empty() ? state_.local_start : listed_epochs_.back().start;
+    if (end.value < 0 || end >= later_start) // For example, its log start offset has moved.
+        return retry(
+            {ErrorCode::replica_not_available, "the leader does not know the epochs of the remote tier"});
+    listed_epochs_.push_back({std::exchange(epoch_, epoch), end});
+    if (end > state_.log_start) return find_epoch_before(epoch_, &TierStateMachine::on_earlier_epoch);
+    state_.epochs.clear();
+    for (auto entry = listed_epochs_.rbegin(); entry != listed_epochs_.rend(); ++entry)
+        state_.epochs.assign(entry->epoch, entry->start);
+    read_producer_state();
+}
+
+void TierStateMachine::read_producer_state() {
     const auto& store = broker_.config().remote_store;
-    state_.epochs = storage::EpochCache::decode(base::as_text(checkpoint)).value_or(storage::EpochCache());
-    if (state_.epochs.entries().empty() || state_.epochs.epoch_of(state_.local_start - 1) != epoch_) {
-        const auto key = remote_storage::object_key(*segment_, remote_storage::SegmentPart::leader_epochs);
-        return retry(remote_storage::corrupt_object(*store, key, "it contradicts the segment's metadata"));
-    }
     state_.epochs.truncate_from_start(state_.log_start);
     // The broker that copied the segment may have known a later log start offset than the leader does.
     state_.log_start = state_.epochs.entries().front().start;
@@ -149,8 +156,9 @@ void TierStateMachine::on_leader_epochs(Content checkpoint) {
                 &TierStateMachine::on_producer_snapshot);
 }
 
-void TierStateMachine::on_producer_snapshot(Content snapshot) {
-    state_.producer_snapshot = std::move(snapshot);
+void TierStateMachine::on_producer_snapshot(base::Result<Content> snapshot) {
+    if (!snapshot) return retry(snapshot.error());
+    state_.producer_snapshot = std::move(*snapshot);
     auto job = partition_.log()->tiering().begin_restart(state_);
     if (!job) return on_log_replaced(job.error());
     partition_.on_log_replaced(); // A diverged log is empty by now.
@@ -200,27 +208,45 @@ void TierStateMachine::list_offset(std::int64_t timestamp, OffsetStep next) {
                 while_alive(on_response));
 }
 
+void TierStateMachine::find_epoch_before(LeaderEpoch epoch, OffsetStep next) {
+    if (epoch.value <= 0) return (this->*next)(state_.log_start, base::no_epoch);
+    const auto request = std::make_shared<wire::OffsetForLeaderEpochRequest>();
+    const auto response = std::make_shared<wire::OffsetForLeaderEpochResponse>();
+    request->replica_id = broker_.config().id.value;
+    request->topics.emplace_back().topic = partition_.name().topic;
+    auto& query = request->topics[0].partitions.emplace_back();
+    query.partition = partition_.key().partition;
+    query.current_leader_epoch = partition_.leader_epoch().value;
+    query.leader_epoch = epoch.value - 1;
+    auto on_response = [this, response, next](const base::Result<>& called) {
+        if (auto valid = tier_restart::check_response(called, *response); !valid) return retry(valid.error());
+        const auto& previous = response->topics[0].partitions[0];
+        (this->*next)(Offset(previous.end_offset), LeaderEpoch(previous.leader_epoch));
+    };
+    calls_.call(partition_.assignment().leader, request, response,
+                tier_restart::offset_for_leader_epoch_version, while_alive(on_response));
+}
+
 void TierStateMachine::read_remote(std::function<base::Result<Content>(std::stop_token)> read,
                                    ContentStep next) {
     const auto shared = std::make_shared<base::Result<Content>>(Content());
     auto work = [shared, read = std::move(read)](std::stop_token stop) { *shared = read(stop); };
-    auto on_read = [this, shared, next] {
-        base::Result<Content>& content = *shared;
-        if (!content) return retry(content.error());
-        (this->*next)(std::move(*content));
-    };
+    auto on_read = [this, shared, next] { (this->*next)(std::move(*shared)); };
     if (!broker_.remote_tier()->run_reader(std::move(work), while_alive(on_read)))
         retry({ErrorCode::replica_not_available, "too many remote reads are waiting"});
 }
 
 /// The backoff is a fraction of the time spent so far, so it adds little to a short wait.
 void TierStateMachine::retry(const Error& error) {
-    const base::Duration spent = broker_.loop().turn_time() - started_at_;
-    if (spent > tier_restart::max_backoff && !std::exchange(warned_, true)) {
-        base::log::warn("broker", "{} cannot restart from the remote tier, and keeps trying: {}",
+    const base::Instant now = broker_.loop().turn_time();
+    if (now > warn_at_) {
+        warn_at_ = now + tier_restart::warning_interval;
+        base::log::warn("broker", "{} stays out of the ISR until it can restart from the remote tier: {}",
                         partition_.name().text(), error.detail);
     }
-    retry_timer_.set_after(std::clamp(spent / 4, tier_restart::min_backoff, tier_restart::max_backoff),
+    const base::Duration limit =
+        remote_storage::is_damage(error) ? tier_restart::max_backoff_after_damage : tier_restart::max_backoff;
+    retry_timer_.set_after(std::clamp((now - started_at_) / 4, tier_restart::min_backoff, limit),
                            [this] { start(); });
 }
 
