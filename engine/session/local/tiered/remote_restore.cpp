@@ -1,6 +1,7 @@
 #include "session/local/tiered/remote_restore.h"
 
 #include "base/text.h"
+#include "kafka/metadata/topic_names.h"
 #include "kafka/storage/tiered/tier_checkpoint.h"
 #include "session/local/tiered/offline_logs.h"
 #include "session/local/tiered/offline_store.h"
@@ -165,6 +166,8 @@ Result<> RemoteRestore::commit(const Replica& replica) {
 std::vector<std::string> tiered_topics_in(const metadata::ClusterImage& image) {
     std::vector<std::string> names;
     for (const auto& [name, topic] : image.topics()) {
+        // The folder is untrusted (decision 0053), and the export's README puts the name in a shell command.
+        if (!metadata::validate_topic_name(name)) continue;
         const auto& configs = image.configs_of(metadata::ConfigResourceType::topic, name);
         const auto enabled = configs.find("remote.storage.enable");
         if (enabled != configs.end() && base::lower_case(base::trimmed(enabled->second)) == "true")
