@@ -7,6 +7,7 @@
 #include "session/local/cluster_deletion.h"
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/tiered/remote_encryption.h"
 #include "session/local/topology/document.h"
 #include "support/test_program.h"
 #include "watcher.h"
@@ -118,12 +119,35 @@ private slots:
         fs::copy(path("shop.data"), path("copy.data"), fs::copy_options::recursive);
         QVERIFY(local::delete_cluster_files({}, path("copy.data")).value() ==
                 std::vector<std::string>{"remote-segments-not-deleted.txt"});
+        check_approved_copy(watcher.cluster.layout);
         QVERIFY(!fs::is_empty(path("store") / watcher.cluster.cluster_id));
-        QVERIFY(local::delete_cluster_files({}, path("shop.data")).value().empty());
+
+        // A moved folder takes the store over.
+        fs::rename(path("shop.data"), path("moved.data"));
+        local::ApprovalStore().grant(
+            local::remote_store_approval(path("moved.data"), {.location = path("store")}));
+        QVERIFY(local::delete_cluster_files({}, path("moved.data")).value().empty());
         QVERIFY(fs::is_empty(path("store")));
     }
 
 private:
+    void check_approved_copy(api::ClusterLayout layout) const {
+        local::EmbeddedOptions options;
+        options.data_dir = path("approved.data");
+        fs::copy(path("shop.data"), options.data_dir, fs::copy_options::recursive);
+        fs::create_directory_symlink(path("store"), path("link"));
+        for (const char* store : {"store", "link"}) {
+            layout.tiered_storage->location = path(store);
+            local::ApprovalStore().grant(
+                local::remote_store_approval(options.data_dir, *layout.tiered_storage));
+            local::EmbeddedCluster copy(layout, options);
+            const std::string error = error_of(Watcher(copy).ask(api::StartCluster{}));
+            QVERIFY2(error.find("same cluster ID") != std::string::npos, error.c_str());
+        }
+        QVERIFY(!local::check_remote_objects_reachable(options.data_dir));
+        QVERIFY(local::remote_segments_by_key(options.data_dir));
+        QVERIFY(local::delete_cluster_files({}, options.data_dir).value().empty());
+    }
     static void check_segments_under_faults(Watcher& watcher) {
         api::LogFilesResponse files;
         // After a leader election, the list is unavailable until the broker has read the metadata.

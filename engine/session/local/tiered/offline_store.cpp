@@ -4,7 +4,7 @@
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
-#include "session/local/tiered/remote_store_factory.h"
+#include "session/local/tiered/store_owner.h"
 #include "session/local/topology/metadata_scan.h"
 #include "session/local/topology/node_list.h"
 
@@ -25,8 +25,7 @@ bool may_have_remote_segments(const std::filesystem::path& data_dir) {
     return false;
 }
 
-base::Result<std::shared_ptr<remote_storage::ObjectStore>>
-open_offline_store(const std::filesystem::path& data_dir) {
+base::Result<RemoteStoreSpec> spec_of_last_run(const std::filesystem::path& data_dir) {
     storage::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
@@ -37,10 +36,18 @@ open_offline_store(const std::filesystem::path& data_dir) {
             kafka::ErrorCode::invalid_config,
             fmt::format("{} names no remote store. Start the cluster once with tiered storage.",
                         (data_dir / node_list_name).string()));
-    const api::RemoteStoreConfig& config = *list->layout->tiered_storage;
-    if (const auto approved = check_remote_store_approved(data_dir, config); !approved)
+    return RemoteStoreSpec{*list->layout->tiered_storage, data_dir, **cluster_id};
+}
+
+base::Result<std::shared_ptr<remote_storage::ObjectStore>>
+open_offline_store(const std::filesystem::path& data_dir, StoreAccess access) {
+    const auto spec = spec_of_last_run(data_dir);
+    if (!spec) return spec.error();
+    if (const auto approved = check_remote_store_approved(data_dir, spec->config); !approved)
         return approved.error();
-    return open_raw_store({config, data_dir, **cluster_id});
+    if (access == StoreAccess::write)
+        if (const auto claimed = claim_remote_store(*spec); !claimed) return claimed.error();
+    return open_raw_store(*spec);
 }
 
 } // namespace local

@@ -26,13 +26,13 @@ struct RemoteListing {
     std::vector<ObjectInfo> objects;  ///< The parts of segments, except empty ones.
 };
 
-Result<RemoteListing> list_remote_objects(const fs::path& data_dir) {
+Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess access) {
     if (!may_have_remote_segments(data_dir)) return RemoteListing();
-    const auto raw = open_offline_store(data_dir);
+    const auto raw = open_offline_store(data_dir, access);
     auto objects = raw ? (*raw)->list({}, {}) : raw.error();
     if (!objects)
         return base::Error(objects.error().code,
-                           "Encryption at rest covers the remote segments, which cannot be listed: " +
+                           "Encryption at rest covers the remote segments, which cannot be accessed: " +
                                objects.error().detail);
     std::erase_if(*objects, [](const ObjectInfo& object) {
         return object.size == 0 || !remote_storage::parse_object_key(object.key);
@@ -62,7 +62,7 @@ Result<> copy_remote_object(ObjectStore& from, ObjectStore& to, const std::strin
 
 Result<> rewrite_remote_objects(const fs::path& data_dir, const security::Keyring& ring, RewriteGoal goal,
                                 const std::function<void()>& on_object) {
-    const auto listing = list_remote_objects(data_dir);
+    const auto listing = list_remote_objects(data_dir, StoreAccess::write);
     if (!listing) return listing.error();
     const std::shared_ptr<ObjectStore> raw = listing->raw;
     if (auto* folder = dynamic_cast<remote_storage::FolderStore*>(raw.get()))
@@ -89,7 +89,7 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const security::Keyrin
 }
 
 Result<> check_remote_objects_reachable(const fs::path& data_dir) {
-    const auto listing = list_remote_objects(data_dir);
+    const auto listing = list_remote_objects(data_dir, StoreAccess::write);
     return listing ? Result<>() : listing.error();
 }
 
@@ -104,7 +104,7 @@ Result<> check_key_unused_remotely(const fs::path& data_dir, std::uint32_t key) 
 }
 
 Result<std::map<std::uint32_t, std::int64_t>> remote_segments_by_key(const fs::path& data_dir) {
-    const auto listing = list_remote_objects(data_dir);
+    const auto listing = list_remote_objects(data_dir, StoreAccess::read);
     if (!listing) return listing.error();
     std::map<std::uint32_t, std::int64_t> segments;
     for (const ObjectInfo& object : listing->objects) {

@@ -24,7 +24,7 @@ enum class RewriteGoal {
 base::Result<> rewrite_remote_objects(const std::filesystem::path& data_dir, const security::Keyring& ring,
                                       RewriteGoal goal, const std::function<void()>& on_object);
 
-/// Fails if the remote objects cannot be listed.
+/// Fails if the remote objects cannot be listed, or belong to another data folder.
 base::Result<> check_remote_objects_reachable(const std::filesystem::path& data_dir);
 
 /// Fails unless all remote objects were re-encrypted with a newer key. It does not access the store.

@@ -17,12 +17,12 @@ using base::Result;
 using remote_storage::FolderStore;
 using remote_storage::ObjectStore;
 
-namespace {
-
 fs::path remote_root_of(const RemoteStoreSpec& spec) {
     if (spec.config.location.empty()) return spec.data_dir / remote_storage_folder;
     return fs::path(spec.config.location) / spec.cluster_id.text();
 }
+
+namespace {
 
 /// Creates the folder and its missing parents, so that they survive a power loss.
 Result<> make_durable_folder(storage::Disk& disk, const fs::path& folder) {

@@ -23,6 +23,9 @@ struct RemoteStoreSpec {
     base::Uuid cluster_id; ///< The prefix in every store except the default one.
 };
 
+/// The folder, or the s3:// prefix, that holds the cluster's objects.
+std::filesystem::path remote_root_of(const RemoteStoreSpec& spec);
+
 /// Returns the store for a starting cluster's brokers: faults over encryption over a folder or S3. `keys` is
 /// null if the cluster is not encrypted. It uses no network, and succeeds while the store is unavailable.
 /// A folder elsewhere is created only once, so that an unmounted disk is never replaced by an empty store.

@@ -7,6 +7,7 @@
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/offline_store.h"
+#include "session/local/tiered/store_owner.h"
 #include "session/local/topology/node_list.h"
 
 #include <algorithm>
@@ -48,16 +49,15 @@ Result<ObjectSizes> list_segment_objects(const RemoteStoreSpec& spec, const std:
     return objects;
 }
 
-/// The folder or prefix that holds the cluster's objects.
 std::string store_root_text(const RemoteStoreSpec& spec) {
     api::RemoteStoreConfig root = spec.config;
-    root.location = root.location.empty() ? spec.data_dir / remote_storage_folder
-                                          : fs::path(root.location) / spec.cluster_id.text();
+    root.location = remote_root_of(spec);
     return api::remote_store_text(root);
 }
 
 base::Error segments_remain(const RemoteStoreSpec& spec, const base::Error& cause) {
-    return {cause.code, fmt::format("Remote segments remain in {}. Delete them yourself. Cause: {}",
+    return {cause.code, fmt::format("Remote segments remain in {}. Delete them yourself, unless a copy of "
+                                    "this cluster uses them. Cause: {}",
                                     store_root_text(spec), cause.detail)};
 }
 
@@ -102,28 +102,28 @@ Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& la
     return check_store_change(data_dir, *layout.tiered_storage);
 }
 
-Result<> delete_remote_segments(const RemoteStoreSpec& spec) {
-    if (spec.config.location.empty()) return {};
+Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_token& stop) {
+    if (spec.config.location.empty() || !claim_remote_store(spec)) return {};
     if (may_have_remote_segments(spec.data_dir)) {
         const auto store = open_raw_store(spec);
-        const auto objects = store ? list_segment_objects(spec, {}) : store.error();
+        const auto objects = store ? list_segment_objects(spec, stop) : store.error();
         if (!objects) return segments_remain(spec, objects.error());
         for (const auto& [key, size] : *objects)
-            if (const auto removed = (*store)->remove(key, {}); !removed)
+            if (const auto removed = (*store)->remove(key, stop); !removed)
                 return segments_remain(spec, removed.error());
     }
+    release_remote_store(spec);
     if (!spec.config.is_s3()) (void)::rmdir(store_root_text(spec).c_str()); // Only if it is empty.
     return {};
 }
 
-Result<> delete_remote_segments_of(const fs::path& data_dir) {
+Result<> delete_remote_segments_of(const fs::path& data_dir, const std::stop_token& stop) {
     const auto config = store_of_last_run(data_dir);
     if (!config) return {};
     const RemoteStoreSpec spec = stored_cluster_spec(data_dir, *config);
-    if (check_remote_store_approved(data_dir, *config)) return delete_remote_segments(spec);
+    if (check_remote_store_approved(data_dir, *config)) return delete_remote_segments(spec, stop);
     if (!may_have_remote_segments(data_dir)) return {};
-    return segments_remain(spec, {kafka::ErrorCode::policy_violation,
-                                  "The store was not approved. A copy of this cluster may still use it."});
+    return segments_remain(spec, {kafka::ErrorCode::policy_violation, "The store was not approved."});
 }
 
 } // namespace local

@@ -16,8 +16,10 @@ base::Result<> check_store_change(const std::filesystem::path& data_dir, const a
 base::Result<> reconcile_remote_store(const std::filesystem::path& data_dir, api::ClusterLayout& layout);
 
 /// Removes the cluster's segments from a store outside its data folder. The error says where they remain.
-base::Result<> delete_remote_segments(const RemoteStoreSpec& spec);
+/// Segments that another data folder owns are kept, which is not an error.
+base::Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_token& stop = {});
 /// The same for the store of the folder's last run, which must be approved.
-base::Result<> delete_remote_segments_of(const std::filesystem::path& data_dir);
+base::Result<> delete_remote_segments_of(const std::filesystem::path& data_dir,
+                                         const std::stop_token& stop = {});
 
 } // namespace local

@@ -4,6 +4,7 @@
 #include "base/log.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/store_lifecycle.h"
+#include "session/local/tiered/store_owner.h"
 #include "session/local/topology/document.h"
 
 namespace local {
@@ -58,8 +59,9 @@ void TieredStorageService::use_store(std::shared_ptr<remote_storage::FaultStore>
 Result<> TieredStorageService::prepare() {
     ++starts_;
     if (!cluster_.layout.tiered_storage) return {};
-    const auto store =
-        open_remote_store(spec_of(*cluster_.layout.tiered_storage), cluster_.encrypted_disk.keys());
+    const RemoteStoreSpec spec = spec_of(*cluster_.layout.tiered_storage);
+    if (auto claimed = claim_remote_store(spec); !claimed) return claimed;
+    const auto store = open_remote_store(spec, cluster_.encrypted_disk.keys());
     if (!store) return store.error();
     use_store(*store);
     return {};
@@ -109,6 +111,7 @@ void TieredStorageService::enable(api::RequestId request_id, const api::EnableTi
             possible = base::Error(ErrorCode::operation_not_attempted,
                                    "The cluster was started meanwhile. Try again.");
         if (possible) possible = check_can_enable(config);
+        if (possible && cluster_.fleet) possible = claim_remote_store(spec_of(config));
         if (!possible) return cluster_.responder.respond(request_id, possible);
         if (!config.location.empty())
             approvals_.approve(remote_store_approval(cluster_.data_dir.path(), config));
