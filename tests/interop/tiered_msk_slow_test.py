@@ -121,6 +121,18 @@ class TieredMskTest(unittest.TestCase):
             self.assertEqual(self.storage_mode(arn), 'TIERED')
             self.assertEqual(self.configs(arn, 'orders')['remote.storage.enable'], 'true')
 
+    def test_delete_cluster_empties_the_remote_store(self):
+        cluster, store = self.cluster('shop'), pathlib.Path(self.account.folder, 'segments')
+        ctl_output(cluster.ready['data_dir'], 'tiered-storage', 'enable', '--remote-store', str(store))
+        self.create(cluster, 'orders', TIERED)
+        fill(cluster, 'orders')
+        await_offloaded(cluster, 'orders')
+        self.assertTrue(list(store.rglob('*.log')))
+        self.account.kafka.delete_cluster(ClusterArn=self.account.active(cluster.arn)['ClusterArn'])
+        until(lambda: not self.account.kafka.list_clusters_v2()['ClusterInfoList'], 'the cluster is deleted')
+        self.assertEqual(list(store.rglob('*.log')), [])
+        self.assertFalse(pathlib.Path(cluster.ready['data_dir']).exists())
+
     def test_a_replicator_copies_remote_records_and_never_turns_tiering_off(self):
         source, tiered, local = self.cluster('source', StorageMode='TIERED'), self.cluster('tiered', StorageMode='TIERED'), self.cluster('local')
         self.create(source, 'orders', TIERED)

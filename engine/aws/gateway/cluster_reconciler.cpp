@@ -21,6 +21,7 @@
 #include "session/local/embedded_cluster.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/secrets.h"
+#include "session/local/tiered/offline_store.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/document.h"
 
@@ -42,6 +43,18 @@ base::Result<api::ClusterLayout> load_cluster_document(const Cluster& cluster) {
         layout->tiered_storage.reset();
     }
     return layout;
+}
+
+/// A cancelled call keeps the folder, so that the deletion resumes at the account's next start.
+void delete_cluster_data(const std::filesystem::path& folder, const std::stop_token& stop) {
+    const auto deleted = local::delete_remote_segments_of(folder, stop);
+    if (stop.stop_requested()) return;
+    if (!deleted) base::log::warn("gateway", "{}", deleted.error().detail);
+    local::ApprovalStore().revoke_all(folder);
+    storage::PosixDisk disk;
+    if (const auto removed = disk.exists(folder) ? storage::remove_tree(disk, folder) : base::Result<>();
+        !removed)
+        base::log::warn("gateway", "{}", removed.error().detail);
 }
 
 } // namespace
@@ -275,20 +288,36 @@ void ClusterReconciler::delete_cluster() {
             return; // Another process has just started it.
         }
         storage::PosixDisk disk;
-        const auto lock = local::DataDir(disk, folder).lock();
+        auto lock = local::DataDir(disk, folder).lock();
         if (!lock && ::access(folder.c_str(), W_OK) == 0) return; // An offline operation is using the folder.
         if (gateway_.options().host) gateway_.options().host({HostRequest::close, document, {}});
         session_->set_wake({});
         session_.reset();
         runs_cluster_ = false;
         (void)disk.remove(document);
-        if (const auto deleted = local::delete_remote_segments_of(folder); !deleted)
-            base::log::warn("gateway", "{}", deleted.error().detail);
-        local::ApprovalStore().revoke_all(folder);
-        if (const auto removed = disk.exists(folder) ? storage::remove_tree(disk, folder) : base::Result<>();
-            !removed)
-            base::log::warn("gateway", "{}", removed.error().detail);
+        return delete_data(lock ? std::make_shared<local::DataDirLock>(std::move(*lock)) : nullptr);
     }
+    erase_entry();
+}
+
+void ClusterReconciler::delete_data(std::shared_ptr<void> lock) {
+    const std::filesystem::path folder = entry().folder;
+    if (!local::may_have_remote_segments(folder)) {
+        delete_cluster_data(folder, {});
+        return erase_entry();
+    }
+    // A remote store needs requests for each object, and may not respond.
+    busy_ = true;
+    deletion_thread_ = std::jthread(
+        [&loop = gateway_.loop(), weak = weak_from_this(), folder, lock](const std::stop_token& stop) {
+            delete_cluster_data(folder, stop);
+            loop.post([weak] {
+                if (const auto self = weak.lock(); self && !self->is_deleted()) self->erase_entry();
+            });
+        });
+}
+
+void ClusterReconciler::erase_entry() {
     gateway_.store().erase_cluster(arn_);
     gateway_.save_progress();
     gateway_.schedule_reconcile();

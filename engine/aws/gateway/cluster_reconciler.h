@@ -9,6 +9,7 @@
 #include "aws/gateway/store/msk_store.h"
 
 #include <deque>
+#include <thread>
 
 namespace gateway {
 
@@ -62,6 +63,9 @@ private:
     std::deque<api::Command> settings_commands(const msk::Properties& wanted);
     void finish(const std::string& failure);
     void delete_cluster();
+    /// Deletes the data folder and the remote segments, and then the entry. `lock` is held until then.
+    void delete_data(std::shared_ptr<void> lock);
+    void erase_entry();
     bool is_due() const;
     JsonObject account_document() const;
     void push_storage_limits(const std::shared_ptr<void>& hold);
@@ -84,6 +88,7 @@ private:
     std::optional<bool> sent_volume_limit_, sent_tiered_limits_;
     int limits_in_flight_ = 0;
     std::map<std::string, std::string> sent_users_; ///< Passwords by user name.
+    std::jthread deletion_thread_;
 };
 
 } // namespace gateway
