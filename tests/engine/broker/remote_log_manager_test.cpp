@@ -67,16 +67,16 @@ struct Cluster : Stores, test_support::NodeFixture {
         const auto report = reports().partition(leader("orders", 0), "orders", 0);
         return report.value_or(node::PartitionReport()).remote.value_or(api::RemoteLogState());
     }
-    /// Waits until broker 1 has the given remote.storage.enable, and has then read the metadata.
-    bool synced_with_tiering(bool enabled) {
+    /// Waits until the broker has the given remote.storage.enable, and has then read the metadata.
+    bool synced_with_tiering(std::int32_t id, bool enabled) {
         const auto applied = [&] {
-            return replica(1, "orders", 0)->config().remote_storage_enable == enabled;
+            return replica(id, "orders", 0)->config().remote_storage_enable == enabled;
         };
         if (!QTest::qWaitFor([&] { return on_loop(applied); }, timeout)) return false;
         const auto done = std::make_shared<std::atomic<bool>>(false);
         loop().run([&] {
-            broker(1).remote_tier()->sync_metadata(*replica(1, "orders", 0),
-                                                   [done](const auto&) { *done = true; });
+            broker(id).remote_tier()->sync_metadata(*replica(id, "orders", 0),
+                                                    [done](const auto&) { *done = true; });
         });
         return QTest::qWaitFor([&] { return done->load(); }, timeout);
     }
@@ -125,29 +125,38 @@ private slots:
 
     void a_deletion_that_commits_after_tiering_is_enabled_again_loses_no_records() {
         using tiered_broker::metadata_topic;
-        Cluster rig(2);
-        rig.stop(2);
+        Cluster rig(3);
+        rig.stop(3);
+        const auto both_synced = [&](bool enabled) {
+            return rig.synced_with_tiering(1, enabled) && rig.synced_with_tiering(2, enabled);
+        };
         const auto set = [&](const std::string& topic, const char* key, const char* value) {
             return rig.run(rig.client().alter_topic_config(topic, {{key, value}})).has_value();
         };
-        QVERIFY(rig.create_topic() && set("orders", "local.retention.ms", "-2") &&
+        QVERIFY(rig.create_topic(3) && set("orders", "local.retention.ms", "-2") &&
                 set("orders", "segment.bytes", "1048576") &&
                 set("orders", "remote.log.delete.on.disable", "true"));
         QTRY_VERIFY_WITH_TIMEOUT(rig.on_loop([&] {
-            const broker::Partition* orders = rig.replica(1, "orders", 0);
-            return orders && orders->config().remote_log_delete_on_disable;
+            return std::ranges::all_of(std::array{1, 2}, [&](std::int32_t id) {
+                const broker::Partition* orders = rig.replica(id, "orders", 0);
+                return orders && orders->config().remote_log_delete_on_disable;
+            });
         }),
                                  timeout);
         // One closed segment is in both tiers.
         QVERIFY(rig.produce("orders", 600'000) && rig.produce("orders", 600'000));
         QTRY_COMPARE_WITH_TIMEOUT(rig.remote().segments, 1, timeout);
 
-        QVERIFY(set(metadata_topic, "min.insync.replicas", "2")); // Delays writes, but not reads.
-        QVERIFY(set("orders", "remote.storage.enable", "false") && rig.synced_with_tiering(false));
+        QVERIFY(set(metadata_topic, "min.insync.replicas", "3")); // Delays writes, but not reads.
+        QVERIFY(set("orders", "remote.storage.enable", "false") && both_synced(false));
         QVERIFY(set("orders", "local.retention.ms", "1"));
-        QVERIFY(set("orders", "remote.storage.enable", "true") && rig.synced_with_tiering(true));
+        QVERIFY(set("orders", "remote.storage.enable", "true") && both_synced(true));
+        // The further round trips give a wrongly started local deletion the time to finish.
+        for (int round = 0; round < 20; ++round) QVERIFY(both_synced(true));
+        for (const std::int32_t id : {1, 2})
+            QCOMPARE(rig.on_loop([&] { return rig.replica(id, "orders", 0)->local_log_start().value; }), 0);
         QVERIFY(set(metadata_topic, "min.insync.replicas", "1"));
-        QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1), timeout);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1) && rig.offloaded(2), timeout);
         QCOMPARE(rig.on_loop([&] { return rig.replica(1, "orders", 0)->log_start().value; }), 0);
     }
 

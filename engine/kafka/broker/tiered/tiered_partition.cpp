@@ -7,6 +7,7 @@
 #include "kafka/broker/tiered/remote_metadata_manager.h"
 #include "kafka/broker/tiered/tiering_inputs.h"
 #include "kafka/storage/tiered/log_tiering.h"
+#include "kafka/tiering/segment_id.h"
 
 #include <fmt/format.h>
 #include <utility>
@@ -39,6 +40,7 @@ void TieredPartition::on_changed() {
         ++enable_changes_;
         if (synced_epoch_) synced_epoch_ = base::no_epoch;
     }
+    if (!enabled) disabled_at_ = context_.broker.image().last_offset();
     if (!partition_.leads()) deletion_in_doubt_ = false;
     active_at_ = context_.broker.loop().turn_time();
     if (!task_ || (partition_.leads() && task_->epoch() == partition_.leader_epoch())) return;
@@ -131,9 +133,17 @@ void TieredPartition::advance() {
         context_.broker.replicas().on_partition_changed(partition_);
 }
 
+/// Whether a deletion from the time when tiering was disabled may still be committed. A follower cannot see
+/// the leader's pending writes, so it waits for a copy that began after that time.
+bool TieredPartition::may_lose_copies() const {
+    if (partition_.leads()) return deletion_in_doubt_;
+    return disabled_at_ && !view_.ranges().empty() &&
+           tiering::origin_of(*view_.ranges().back().segment).image_offset < *disabled_at_;
+}
+
 void TieredPartition::apply_local_retention() {
     if (!partition_.config().remote_storage_enable) return;
-    const bool reliable = synced() && !deletion_in_doubt_;
+    const bool reliable = synced() && !may_lose_copies();
     partition_.log()->tiering().set_deletable_below(reliable ? view_.deletable_below() : base::Offset(0));
     context_.broker.replicas().log_manager().apply_retention(partition_);
 }

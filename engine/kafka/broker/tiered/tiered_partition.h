@@ -35,6 +35,7 @@ private:
     bool awaits_copy() const;
     bool is_idle();
     void advance();
+    bool may_lose_copies() const;
     void apply_local_retention();
     void lead();
     void run_task(const tiering::LeaderState& state);
@@ -53,6 +54,8 @@ private:
     /// A record that deletes valid copies, because tiering was disabled, may still be committed. It can
     /// outlast its timeout, so only a successful write clears this.
     bool deletion_in_doubt_ = false;
+    std::optional<base::Offset>
+        disabled_at_; ///< The last metadata offset at which tiering was seen disabled.
     std::int32_t syncs_in_flight_ = 0;
     std::string sync_error_;
 
