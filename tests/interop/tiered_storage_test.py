@@ -75,6 +75,8 @@ class TieredStorage(unittest.TestCase):
         shutil.copytree(self.store, other, ignore=shutil.ignore_patterns('*.log'))
         self.assert_refused('left behind', 'serve', document, '--remote-store', other)
         self.assert_refused('cannot be false', 'serve', document, '--config', 'remote.log.storage.system.enable=false')
+        for mistake in ('s3:/bucket', '~/store'):
+            self.assert_refused('must be s3://', 'serve', document, '--remote-store', mistake)
 
         shutil.rmtree(other)
         self.store.rename(other)

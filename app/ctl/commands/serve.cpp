@@ -180,7 +180,10 @@ std::optional<api::RemoteStoreConfig> remote_store_options(const Invocation& cal
         call.value("--remote-store").value_or(""), call.value("--s3-endpoint").value_or(""),
         call.value("--s3-region").value_or(""), call.value("--s3-profile").value_or("")};
     if (store == api::RemoteStoreConfig() && !call.has("--remote-store")) return std::nullopt;
-    if (std::error_code error; !store.location.empty() && store.location.find("://") == std::string::npos)
+    // A mistyped URL and a "~" that the shell did not expand stay as they are, so that validation rejects
+    // them.
+    const bool is_path = store.location.find(":/") == std::string::npos && !store.location.starts_with('~');
+    if (std::error_code error; !store.location.empty() && is_path)
         store.location =
             (std::filesystem::absolute(store.location, error) / "").lexically_normal().parent_path();
     return store;
