@@ -54,7 +54,11 @@ def local_starts(server, topic, partition=0):
 
 def await_offloaded(server, topic, offset=250, partition=0):
     """Waits until no replica has the records before `offset` on its disk."""
-    until(lambda: min(local_starts(server, topic, partition), default=0) >= offset, f'{topic} is offloaded up to {offset}')
+    try:
+        until(lambda: min(local_starts(server, topic, partition), default=0) >= offset, f'{topic} is offloaded up to {offset}')
+    except AssertionError:
+        print(*sorted(files_matching(server, f'broker-*/{topic}-{partition}/*.log')), server.ctl('tiered-storage', 'status'), sep='\n')
+        raise
 
 
 def remote_segments(server, topic, partition=0):

@@ -160,6 +160,13 @@ private slots:
         probe_remote_store(spec, {}).value();
         QVERIFY(fails_with(open_remote_store(spec, nullptr).value()->list({}, {}), "unavailable"));
     }
+
+    void a_restart_does_not_recreate_the_default_store() {
+        const RemoteStoreSpec spec{{}, data_, base::Uuid::metadata_topic()};
+        QVERIFY(open_remote_store(spec, nullptr).value()->list({}, {}));
+        fs::remove_all(remote_root_of(spec));
+        QVERIFY(fails_with(open_remote_store(spec, nullptr).value()->list({}, {}), "unavailable"));
+    }
 };
 
 RIPARIUM_TEST(RemoteSegmentsTest)

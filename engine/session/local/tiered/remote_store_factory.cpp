@@ -35,8 +35,8 @@ Result<> make_durable_folder(storage::Disk& disk, const fs::path& folder) {
 Result<> create_remote_root(const RemoteStoreSpec& spec) {
     storage::PosixDisk disk;
     const fs::path root = remote_root_of(spec), marker = spec.data_dir / remote_folder_marker;
-    if (spec.config.location.empty()) return make_durable_folder(disk, root);
-    const std::string line = root.string() + '\n';
+    // The default store moves with the data folder.
+    const std::string line = (spec.config.location.empty() ? root.filename() : root).string() + '\n';
     if (const auto known = storage::read_file(disk, marker); known && base::as_text(*known) == line)
         return {};
     if (auto made = make_durable_folder(disk, root); !made) return made;

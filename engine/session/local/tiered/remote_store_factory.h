@@ -14,7 +14,7 @@ class SharedKeyring;
 
 /// The default store, relative to the data folder.
 inline constexpr const char* remote_storage_folder = "remote-storage";
-/// A file in the data folder. It names the folder elsewhere that was created as the cluster's store.
+/// A file in the data folder. It names the folder that was created as the cluster's store.
 inline constexpr const char* remote_folder_marker = "remote-storage.path";
 
 struct RemoteStoreSpec {
