@@ -36,8 +36,11 @@ class TieredFaults(unittest.TestCase):
         return 'remote_store_failing' in self.ctl('status', '-o', 'json')
 
     def start_load(self, **config):
-        """A segment rolls as soon as the previous one is copied, so a fault usually interrupts a copy."""
-        create_tiered_topic(self.server, TOPIC, 3, local_retention_bytes=0, **config)
+        """The leader rolls a segment as soon as the previous one is copied, so a fault usually interrupts a copy.
+
+        Followers need segment.ms, because retention does not roll a segment that ends above the high watermark.
+        """
+        create_tiered_topic(self.server, TOPIC, 3, local_retention_bytes=0, segment_ms=3000, **config)
         load = PacedLoad(self.server.bootstrap, TOPIC, 3)
         load.start()
         self.addCleanup(load.finish)
