@@ -12,6 +12,9 @@ namespace {
 
 constexpr std::size_t offset_digits = 20;
 constexpr std::uint64_t preallocate_step = 16U << 20U;
+/// The end of a segment is not preallocated, so that a full segment needs no trim when it rolls. Freeing
+/// blocks can make the loop wait for a busy disk.
+constexpr std::uint64_t unallocated_tail = 2U << 20U;
 constexpr std::size_t index_file_limit = 512U << 20U;
 
 } // namespace
@@ -57,7 +60,9 @@ Result<std::shared_ptr<File>> Segment::file() {
 void Segment::preallocate(std::uint64_t upto, const LogConfig& config) {
     // Skip small logs, so that thousands of partitions do not each preallocate space.
     if (upto <= allocated_ || (upto < preallocate_from && !config.preallocate)) return;
-    const auto max_size = static_cast<std::uint64_t>(std::max(config.segment_bytes, 0));
+    auto max_size = static_cast<std::uint64_t>(std::max(config.segment_bytes, 0));
+    if (!config.preallocate) max_size -= std::min(max_size, unallocated_tail);
+    if (upto >= max_size) return;
     const std::uint64_t from = std::max(allocated_, size_);
     const std::uint64_t step = config.preallocate ? max_size : std::min(upto, preallocate_step);
     const std::uint64_t end = std::max(upto, std::min(max_size, from + step));

@@ -62,6 +62,15 @@ private slots:
         }
     }
 
+    void a_full_segment_has_no_preallocated_space_left_to_trim() {
+        fixture_->config.segment_bytes = 4 << 20;
+        auto log = fixture_->open();
+        for (int i = 0; i < 5; ++i)
+            QVERIFY(append(*log, batch_of(1, std::string(750'000, 'x'), 1000)).has_value());
+        const std::uint64_t reserved = fixture_->disk.reserved(fixture_->segment(0));
+        QVERIFY(reserved > 0 && reserved <= log->size());
+    }
+
     void flush_messages_syncs_the_log_after_that_many_records() {
         fixture_->config.flush_messages = 5;
         auto log = fixture_->open();
