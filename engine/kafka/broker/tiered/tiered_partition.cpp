@@ -119,7 +119,8 @@ bool TieredPartition::is_idle() {
 void TieredPartition::tick() {
     if (is_idle()) return;
     // A follower must see the deletions after disabling, or it would rely on those copies once re-enabled.
-    const bool expects_records = awaits_copy() || !partition_.config().remote_storage_enable;
+    const bool expects_records =
+        awaits_copy() || may_lose_copies() || !partition_.config().remote_storage_enable;
     if (syncs_in_flight_ == 0 && (!synced() || (!partition_.leads() && expects_records))) sync({});
     advance();
 }
