@@ -125,7 +125,7 @@ public:
     void restore(base::ProducerId id, const std::optional<ProducerEntry>& before, base::Offset offset);
     void clear() { *this = ProducerState(); }
 
-    /// Encodes Kafka's snapshot file, version 1, which has each producer's last batch.
+    /// Encodes Kafka's snapshot file, version 1, with each producer's last five batches.
     std::vector<base::Byte> encode_snapshot() const;
     /// Returns nullopt if the bytes are malformed or the CRC is wrong.
     static std::optional<ProducerState> decode_snapshot(base::Bytes bytes, base::TimestampMs now);

@@ -11,7 +11,7 @@ struct TopicPolicy {
     /// remote.log.delete.on.disable was set at that time.
     bool enabled = true;
     bool copy_disabled = false;        ///< remote.log.copy.disable
-    std::int64_t retention_ms = -1;    ///< Of both tiers. A negative value means unlimited.
+    std::int64_t retention_ms = -1;    ///< The limit for both tiers; negative means unlimited.
     std::int64_t retention_bytes = -1; ///< Likewise.
 
     bool copies() const { return enabled && !copy_disabled; }

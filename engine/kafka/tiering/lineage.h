@@ -21,7 +21,7 @@ base::LeaderEpoch epoch_at(std::span<const EpochEntry> epochs, base::Offset offs
 
 struct Lineage {
     std::vector<EpochEntry> epochs; ///< The leader epoch cache, which covers both tiers.
-    base::Offset log_start;         ///< Of both tiers.
+    base::Offset log_start;         ///< The first offset in either tier.
     base::Offset log_end;
 
     /// The first offset of the log whose epoch is known. Normally this is `log_start`.

@@ -41,7 +41,7 @@ void TieredPartition::on_changed() {
         if (synced_epoch_) synced_epoch_ = base::no_epoch;
     }
     if (!enabled) disabled_at_ = context_.broker.image().last_offset();
-    if (!partition_.leads()) deletion_in_doubt_ = false;
+    if (!partition_.leads()) deletion_pending_ = false;
     active_at_ = context_.broker.loop().turn_time();
     if (!task_ || (partition_.leads() && task_->epoch() == partition_.leader_epoch())) return;
     runner_.reset();
@@ -137,7 +137,7 @@ void TieredPartition::advance() {
 /// Whether a deletion from the time when tiering was disabled may still be committed. A follower cannot see
 /// the leader's pending writes, so it waits for a copy that began after that time.
 bool TieredPartition::may_lose_copies() const {
-    if (partition_.leads()) return deletion_in_doubt_;
+    if (partition_.leads()) return deletion_pending_;
     return disabled_at_ && !view_.ranges().empty() &&
            tiering::origin_of(*view_.ranges().back().segment).image_offset < *disabled_at_;
 }
@@ -183,7 +183,7 @@ void TieredPartition::run_task(const tiering::LeaderState& state) {
     if (auto step = task_->next(state, context_.metadata.cache(), view_, context_.now())) {
         const bool trims = std::holds_alternative<tiering::AdvanceLogStart>(*step);
         if (!state.policy.enabled && std::holds_alternative<tiering::WriteMetadata>(*step))
-            deletion_in_doubt_ = true;
+            deletion_pending_ = true;
         runner_->run(std::move(*step));
         if (trims) view_.refresh(remote_log(), lineage_of(partition_));
     }
@@ -200,7 +200,7 @@ void TieredPartition::on_step_done(const tiering::Step& step, tiering::StepResul
             ++copy_errors_;
         context_.broker.replicas().on_partition_changed(partition_);
     }
-    if (result.ok && std::holds_alternative<tiering::WriteMetadata>(step)) deletion_in_doubt_ = false;
+    if (result.ok && std::holds_alternative<tiering::WriteMetadata>(step)) deletion_pending_ = false;
     task_->done(std::move(result), active_at_);
     advance();
 }

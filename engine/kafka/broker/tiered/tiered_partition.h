@@ -53,7 +53,7 @@ private:
     std::uint64_t enable_changes_ = 0;              ///< Identifies the syncs that began before such a change.
     /// A record that deletes valid copies, because tiering was disabled, may still be committed. It can
     /// outlast its timeout, so only a successful write clears this.
-    bool deletion_in_doubt_ = false;
+    bool deletion_pending_ = false;
     std::optional<base::Offset>
         disabled_at_; ///< The last metadata offset at which tiering was seen disabled.
     std::int32_t syncs_in_flight_ = 0;

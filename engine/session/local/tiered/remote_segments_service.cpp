@@ -96,13 +96,13 @@ void RemoteSegmentsService::list_segments(Request request) {
         cluster_.fleet ? cluster_.fleet->node({api::NodeKind::broker, request.command.broker}) : nullptr;
     if (!topic || !topic->remote_storage || !host) return respond(std::move(request));
     request.store = host->config().remote_store;
-    const bool asked = host->inspect_broker([this, request, id = topic->id](broker::Broker& node) {
+    const bool requested = host->inspect_broker([this, request, id = topic->id](broker::Broker& node) {
         cluster_.control.post(
             [this, request, ranges = remote_ranges_of(node, id, request.command.partition)] {
                 add_segments(request, ranges);
             });
     });
-    if (!asked)
+    if (!requested)
         respond(std::move(request),
                 "The broker is not running. Choose another replica to see the remote segments.");
 }

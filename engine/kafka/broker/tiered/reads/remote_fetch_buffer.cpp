@@ -178,7 +178,7 @@ bool RemoteFetchBuffer::make_room(Client& client, std::size_t size) {
             for (const Block& block : other.blocks) {
                 const bool has_more = other.bytes - block.bytes >= client.bytes + size;
                 const bool evictable = block.use == Block::Use::idle || block.used_at < stale || has_more;
-                // Of equal blocks, the later one is the least likely to be loading already.
+                // A tie goes to the later block, which is less likely to be loading already.
                 if (!evictable || (victim && rank(*victim) < rank(block))) continue;
                 owner = &other;
                 victim = &block;
