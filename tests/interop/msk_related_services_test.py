@@ -132,7 +132,9 @@ class RelatedServices(unittest.TestCase):
 
     def test_the_cost_uses_only_measured_traffic_and_configured_rates(self):
         self.write(100, bytes(10_000))
-        cost = until(lambda: (estimate := self.account.call_raw('GetCost', clusterArn=self.arn, seconds=60))['bytesIn'] > 0 and estimate, 'traffic')
+        # Metrics lag behind writes, so the first estimates may have only the few bytes of earlier tests.
+        cost = until(lambda: (estimate := self.account.call_raw('GetCost', clusterArn=self.arn, seconds=60))['bytesIn'] > 10_000 and estimate,
+                     'the megabyte is in the metrics')
         self.assertGreater(cost['provisioned']['total'], 2 * 730 * 0.21)
         self.assertGreater(cost['express']['total'], 3 * 730 * 0.408)
         self.assertGreater(cost['kinesis']['total'], 730 * 0.04)
