@@ -68,7 +68,10 @@ std::vector<SegmentPtr> DeletedTopicsTask::listed_segments(const KnownTopics& to
     for (; !listed_.empty() && segments.size() < options_.max_deletions; listed_.pop_back()) {
         SegmentMetadata& segment = listed_.back();
         const bool deleted = !topics.contains(segment.partition.topic_id) && image_is_recent(topics, segment);
-        if (deleted || cache.log(segment.partition).aborted(segment.id))
+        // Another copy of the cluster may have created a topic that this metadata has never had.
+        const bool foreign =
+            !cache.logs().contains(segment.partition) && origin_of(segment) != SegmentOrigin();
+        if ((deleted && !foreign) || cache.log(segment.partition).aborted(segment.id))
             segments.push_back(std::make_shared<const SegmentMetadata>(std::move(segment)));
     }
     if (listed_.empty()) listed_.shrink_to_fit();

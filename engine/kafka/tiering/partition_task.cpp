@@ -1,10 +1,23 @@
 #include "kafka/tiering/partition_task.h"
 
 #include "base/planted.h"
+#include "kafka/tiering/segment_id.h"
 
 #include <utility>
 
 namespace tiering {
+
+namespace {
+
+/// A broker records a copy before it uploads. An object with a broker's id that the metadata never had thus
+/// belongs to another copy of the cluster, or its metadata was lost. It is kept until its offsets expire.
+bool is_orphan(const SegmentMetadata& listed, const RemoteLog& log) {
+    if (log.segment(listed.id)) return false;
+    return log.aborted(listed.id) || listed.start_offset < log.deleted_below() ||
+           origin_of(listed) == SegmentOrigin();
+}
+
+} // namespace
 
 PartitionTask::PartitionTask(TopicIdPartition partition, base::LeaderEpoch epoch, TaskOptions options,
                              std::uint32_t seed)
@@ -135,11 +148,11 @@ std::vector<SegmentPtr> PartitionTask::abandoned_segments(const LeaderState& sta
     return segments;
 }
 
-/// Listed segments without metadata.
+/// The orphans of the last listing.
 std::vector<SegmentPtr> PartitionTask::unknown_segments(const RemoteLog& log) {
     std::vector<SegmentPtr> segments;
     for (; !listed_.empty() && segments.size() < options_.max_deletions; listed_.pop_back())
-        if (listed_.back().partition == partition_ && !log.segment(listed_.back().id))
+        if (listed_.back().partition == partition_ && is_orphan(listed_.back(), log))
             segments.push_back(std::make_shared<const SegmentMetadata>(std::move(listed_.back())));
     if (listed_.empty()) listed_.shrink_to_fit();
     return segments;

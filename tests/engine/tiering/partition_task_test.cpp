@@ -73,17 +73,46 @@ private slots:
     }
 
     void a_copy_that_finishes_before_its_abort_is_kept() {
-        for (const bool start_known : {true, false}) {
-            TieredPartition p({0, 15});
-            const SegmentMetadata segment = p.uploaded(0, 10);
-            if (start_known) QVERIFY(p.cache.apply(segment));
-            p.before_write = [&] {
-                (void)p.cache.apply(segment);
-                (void)p.cache.apply(update_of(segment, SegmentState::copy_finished));
-            };
-            QCOMPARE(p.run(), "deleting ");
-            QCOMPARE(p.view.deletable_below(), Offset(10));
-        }
+        TieredPartition p({0, 15});
+        const SegmentMetadata segment = p.uploaded(0, 10);
+        QVERIFY(p.cache.apply(segment));
+        p.before_write = [&] { (void)p.cache.apply(update_of(segment, SegmentState::copy_finished)); };
+        QCOMPARE(p.run(), "deleting ");
+        QCOMPARE(p.view.deletable_below(), Offset(10));
+    }
+
+    void a_listed_segment_whose_metadata_was_not_read_yet_is_kept() {
+        TieredPartition p({10, 25});
+        QVERIFY(p.cache.apply(update_of(p.copied(0, 10), SegmentState::delete_started)));
+        p.run();
+        const SegmentMetadata segment = p.uploaded(5, 20);
+        p.before_write = [&] {
+            (void)p.cache.apply(segment);
+            (void)p.cache.apply(update_of(segment, SegmentState::copy_finished));
+        };
+        QCOMPARE(p.run(1h), "deleting ");
+        QCOMPARE(p.view.deletable_below(), Offset(20));
+    }
+
+    void a_segment_of_another_copy_of_the_cluster_is_kept_until_its_offsets_expire() {
+        TieredPartition p({10, 15});
+        p.copied(0, 10);
+        p.uploaded(5, 10);
+        const SegmentMetadata later = p.uploaded(10, 20);
+        QCOMPARE(p.run(), "");
+        p.state.policy.retention_bytes = 0;
+        p.run(1h);
+        QCOMPARE(p.store.size(), 1U);
+        QVERIFY(p.store.contains(later.id));
+    }
+
+    void a_topic_of_another_copy_of_the_cluster_is_kept() {
+        TieredPartition p({0, 15});
+        p.uploaded(0, 10);
+        DeletedTopicsTask task{TaskOptions()};
+        const KnownTopics none{Offset(99), [](const base::TopicId&) { return false; }};
+        while (const auto step = task.next(none, p.cache, p.now)) task.done(p.perform(*step), p.now.instant);
+        QCOMPARE(p.store.size(), 1U);
     }
 
     void a_deposed_leader_does_nothing() {

@@ -1,7 +1,7 @@
 #pragma once
 // Records which data folder uses a remote store. A copy of a data folder has the same cluster ID and thus the
-// same objects, which it would delete as orphans or encrypt with its own keys. The records are in the user's
-// state folder. Any thread that may write files. Source: decision 0104.
+// same objects, which it would delete by retention or encrypt with its own keys. The records are in the
+// user's state folder. Any thread that may write files. Source: decision 0104.
 
 #include "session/local/tiered/remote_store_factory.h"
 
