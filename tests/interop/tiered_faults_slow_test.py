@@ -126,6 +126,24 @@ class TieredFaults(unittest.TestCase):
         self.server.start()
         until(lambda: not self.objects(), 'the topic is removed')
 
+    def test_a_loss_of_metadata_is_reported_and_deletes_no_segment(self):
+        self.serve(preset='single')
+        create_tiered_topic(self.server, TOPIC)
+        until(lambda: '__remote_log_metadata' in self.ctl('topic', 'list', '--internal'), 'broker 1 has the only replicas of the metadata')
+        self.ctl('broker', 'add', 'a')
+        self.ctl('reassign', TOPIC, '0', '2')
+        records = fill(self.server, TOPIC)
+        await_offloaded(self.server, TOPIC)
+        objects = set(self.objects())
+        self.ctl('broker', 'stop', '1')
+        for folder in pathlib.Path(self.data).glob('broker-1/__remote_log_metadata-*'):
+            shutil.rmtree(folder)
+        self.ctl('broker', 'start', '1')
+        records += fill(self.server, TOPIC, first=len(records))
+        until(lambda: 'lost committed records' in self.ctl('tiered-storage', 'status'), 'the loss is reported')
+        self.assertTrue(read(self.server, TOPIC, len(records)) == records)
+        self.assertEqual(set(self.objects()), objects)
+
     def test_retention_and_disabling_remove_remote_segments(self):
         self.serve()
         create_tiered_topic(self.server, TOPIC)

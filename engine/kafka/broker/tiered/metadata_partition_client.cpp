@@ -56,7 +56,10 @@ void MetadataPartitionClient::poll() {
     if (operations_.empty()) return timer_.cancel();
     timer_.set_after(remote_metadata_retry_interval, [this] { poll(); });
     const metadata::PartitionInfo* info = partition();
-    if (!info || info->leader == base::no_broker)
+    if (truncated_)
+        last_error_ = "It has lost committed records. Restore its replicas from a backup if you can, and "
+                      "then restart the cluster.";
+    else if (!info || info->leader == base::no_broker)
         last_error_ = "It has no leader.";
     else if (sent_epoch_ != info->leader_epoch) // An earlier leader may never respond.
         send_next();
@@ -160,7 +163,8 @@ void MetadataPartitionClient::produce() {
         const auto row = single_partition_result(
             response->responses, &wire::ProduceResponse::TopicProduceResponse::partition_responses);
         if (!row) return row.error();
-        set_end(base::Offset((*row)->base_offset + count));
+        truncated_ = (*row)->base_offset < position_.value;
+        if (!truncated_) set_end(base::Offset((*row)->base_offset + count));
         return {};
     });
 }

@@ -67,6 +67,7 @@ private:
     std::uint64_t request_ = 0;                   ///< The number of the last request.
     std::optional<base::LeaderEpoch> sent_epoch_; ///< Set while that request is in flight.
     bool wrote_last_ = false;                     ///< Reads and writes take turns.
+    bool truncated_ = false; ///< The log has lost consumed records, so nothing more is sent.
     std::string last_error_;
     net::Timer timer_;
 };
