@@ -152,6 +152,21 @@ private slots:
         fs::remove_all(remote_);
         QVERIFY(fails_with(decrypt_cluster(data_, keys_), "unavailable") && keys_.is_encrypted());
     }
+    void the_encryption_does_not_change_while_a_segment_is_missing() {
+        const fs::path segment = *logs_below(remote_).begin(), backup = data_ / "backup";
+        fs::rename(segment, backup);
+        QVERIFY(fails_with(keys_.open_and_encrypt(), segment) && !keys_.is_encrypted());
+        fs::rename(backup, segment);
+        keys_.open_and_encrypt().value();
+        fs::rename(segment, backup);
+        QVERIFY(keys_.change_key({api::KeyAction::rotate}));
+        QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "orders-0 before offset 3"));
+        QVERIFY(!check_key_unused_remotely(data_, 1));
+        QVERIFY(fails_with(decrypt_cluster(data_, keys_), segment) && keys_.is_encrypted());
+        fs::rename(backup, segment);
+        decrypt_cluster(data_, keys_).value();
+        QVERIFY(content_of_logs(remote_) == remote_part_);
+    }
 
     void a_restart_does_not_replace_an_unmounted_store_with_an_empty_one() {
         const RemoteStoreSpec spec{{root_ / "disk/kafka", {}, {}, {}}, data_, base::Uuid::metadata_topic()};

@@ -4,11 +4,15 @@
 #include "kafka/remote_storage/stores/folder_store.h"
 #include "kafka/security/sealed_blocks.h"
 #include "kafka/storage/checkpoint_text.h"
+#include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/security/encrypted_disk.h"
+#include "session/local/tiered/offline_logs.h"
 #include "session/local/tiered/offline_store.h"
 #include "session/local/tiered/remote_store_factory.h"
+#include "session/local/topology/metadata_scan.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace local {
@@ -40,6 +44,38 @@ Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess 
     return RemoteListing{*raw, std::move(*objects)};
 }
 
+/// Checks the objects that every read needs.
+Result<> check_segment_listed(const RemoteListing& listing, const tiering::SegmentMetadata& segment) {
+    using remote_storage::SegmentPart;
+    for (const SegmentPart part : {SegmentPart::log, SegmentPart::checksums}) {
+        const std::string key = remote_storage::object_key(segment, part);
+        if (std::ranges::binary_search(listing.objects, key, {}, &ObjectInfo::key)) continue;
+        return base::Error(
+            kafka::ErrorCode::kafka_storage_error,
+            fmt::format(
+                "The remote object {} is missing, and could not be restored after this change. Restore it "
+                "first, or start the cluster and delete the records of {}-{} before offset {}.",
+                listing.raw->location(key), segment.partition.topic, segment.partition.partition,
+                segment.end_offset.value + 1));
+    }
+    return {};
+}
+
+/// Compares the listing with the remote log metadata on `disk`. A rewrite would skip a missing object, whose
+/// backup would then need a key that is gone.
+Result<> check_listing_complete(const RemoteListing& listing, storage::Disk& disk, const fs::path& data_dir) {
+    if (!listing.raw) return {};
+    const metadata::ClusterImage image = newest_image(disk, data_dir);
+    const auto cache = OfflineLogs(disk, data_dir).read_remote_metadata(image);
+    if (!cache) return cache.error();
+    for (const auto& [partition, log] : cache->logs()) {
+        if (!image.topic(partition.topic_id)) continue;
+        for (const auto& [position, segment] : log.finished())
+            if (auto listed = check_segment_listed(listing, *segment); !listed) return listed;
+    }
+    return {};
+}
+
 /// Returns nullopt for an unencrypted object.
 Result<std::optional<std::uint32_t>> data_key_of(ObjectStore& raw, const ObjectInfo& object) {
     std::array<base::Byte, SealedBlocks::head> header{};
@@ -64,10 +100,18 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const security::Keyrin
                                 const std::function<void()>& on_object) {
     const auto listing = list_remote_objects(data_dir, StoreAccess::write);
     if (!listing) return listing.error();
+    const auto keys = std::make_shared<SharedKeyring>(ring);
+    // Otherwise this continues an interrupted conversion, whose logs cannot be opened.
+    if (ring.enforced() && goal != RewriteGoal::decrypt) {
+        storage::PosixDisk plain;
+        EncryptedDisk disk(plain);
+        disk.enable_encryption(keys, data_dir);
+        if (auto complete = check_listing_complete(*listing, disk, data_dir); !complete) return complete;
+    }
     const std::shared_ptr<ObjectStore> raw = listing->raw;
     if (auto* folder = dynamic_cast<remote_storage::FolderStore*>(raw.get()))
         folder->discard_interrupted_uploads(); // They may hold plaintext.
-    const auto encrypted = with_encryption(raw, std::make_shared<SharedKeyring>(ring));
+    const auto encrypted = with_encryption(raw, keys);
     for (const ObjectInfo& object : listing->objects) {
         const auto key = data_key_of(*raw, object);
         if (!key) return key.error();
@@ -90,7 +134,8 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const security::Keyrin
 
 Result<> check_remote_objects_reachable(const fs::path& data_dir) {
     const auto listing = list_remote_objects(data_dir, StoreAccess::write);
-    return listing ? Result<>() : listing.error();
+    storage::PosixDisk disk;
+    return listing ? check_listing_complete(*listing, disk, data_dir) : listing.error();
 }
 
 Result<> check_key_unused_remotely(const fs::path& data_dir, std::uint32_t key) {

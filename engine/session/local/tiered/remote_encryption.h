@@ -20,11 +20,13 @@ enum class RewriteGoal {
 };
 
 /// Replaces each object atomically, after calling `on_object`. It can be repeated after a crash or an error.
+/// Unless it continues a conversion, it first fails if the store lacks a segment.
 /// REQUIRES: the caller holds DataDir::lock().
 base::Result<> rewrite_remote_objects(const std::filesystem::path& data_dir, const security::Keyring& ring,
                                       RewriteGoal goal, const std::function<void()>& on_object);
 
-/// Fails if the remote objects cannot be listed, or belong to another data folder.
+/// Fails if the remote objects cannot be listed, are incomplete, or belong to another data folder.
+/// REQUIRES: the folder is not encrypted, and no node runs in it.
 base::Result<> check_remote_objects_reachable(const std::filesystem::path& data_dir);
 
 /// Fails unless all remote objects were re-encrypted with a newer key. It does not access the store.
