@@ -37,7 +37,7 @@ struct RetentionLimits {
 };
 
 struct TieredTopic {
-    double traffic_share = 0; ///< Its part of Usage::bytes_in, from 0 to 1.
+    std::string name;
     double replication_factor = 1;
     RetentionLimits total, local;
     double remote_bytes = 0, remote_only_bytes = 0; ///< Without replication.

@@ -51,14 +51,13 @@ double capped_retention_seconds(std::int64_t ms) {
     return ms < 0 ? month : std::min(month, double(ms) / 1000);
 }
 
-/// Assumes that a topic's share of the traffic is its share of `stored_bytes`.
-TieredTopic tiered_topic_of(const api::RowStore& rows, const api::TopicRow& topic, double stored_bytes,
+TieredTopic tiered_topic_of(const api::RowStore& rows, const api::TopicRow& topic,
                             const CostWhatIf& what_if) {
     const auto limits = [&](std::int64_t ms, std::int64_t bytes) {
         return RetentionLimits{capped_retention_seconds(ms),
                                bytes < 0 ? HUGE_VAL : double(bytes) * topic.partitions};
     };
-    return {.traffic_share = double(api::unreplicated_size(rows, topic)) / std::max(1.0, stored_bytes),
+    return {.name = topic.name,
             .replication_factor = double(what_if.replication_factor > 0 ? what_if.replication_factor
                                                                         : topic.replication_factor),
             .total = limits(topic.retention_ms, topic.retention_bytes),
@@ -68,10 +67,31 @@ TieredTopic tiered_topic_of(const api::RowStore& rows, const api::TopicRow& topi
             .remote_only_bytes = double(api::remote_only_size(rows, topic))};
 }
 
+double sum_of_samples(const std::vector<double>& values) {
+    double sum = 0;
+    for (const double value : values) sum += std::isnan(value) ? 0 : value;
+    return sum;
+}
+
+/// A topic's part of the `written` bytes, from 0 to 1. `by_topic` lists only the busiest topics, and the
+/// others share the rest equally.
+double traffic_share(const std::string& topic, const api::SeriesResponse& by_topic,
+                     const std::vector<double>& written, double topic_count) {
+    const double total = sum_of_samples(written);
+    if (total <= 0) return 0;
+    double rest = 1;
+    for (const api::TimeSeries& listed : by_topic.timeseries) {
+        const double share = std::min(1.0, sum_of_samples(listed.values) / total);
+        if (listed.series.topic == topic) return share;
+        rest -= share;
+    }
+    return std::max(0.0, rest) / std::max(1.0, topic_count - double(by_topic.timeseries.size()));
+}
+
 /// Grows the topic to the size at which retention holds it.
-void project_tiers(TieredTopic& topic, double cluster_bytes_in) {
+void project_tiers(TieredTopic& topic, double bytes_in) {
     const auto retained = [&](const RetentionLimits& limits) {
-        return std::min(limits.bytes, cluster_bytes_in * topic.traffic_share * limits.seconds);
+        return std::min(limits.bytes, bytes_in * limits.seconds);
     };
     topic.remote_bytes = std::max(topic.remote_bytes, retained(topic.total));
     topic.remote_only_bytes =
@@ -126,10 +146,8 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
         ++usage.topics;
         usage.partitions += topic.partitions;
         usage.stored_bytes += double(api::unreplicated_size(rows, topic));
+        if (topic.remote_storage) usage.tiered_topics.push_back(tiered_topic_of(rows, topic, what_if));
     }
-    for (const auto& [key, topic] : rows.topics)
-        if (topic.remote_storage && !topic.internal)
-            usage.tiered_topics.push_back(tiered_topic_of(rows, topic, usage.stored_bytes, what_if));
     usage.connect_mcus = rows.cluster.connect.billed_mcus;
     usage.retention_s = average_retention_seconds(rows);
     return usage;
@@ -140,6 +158,8 @@ std::vector<api::ReadSeries> traffic_queries(std::int64_t until_s, std::int32_t 
     for (const char* metric : {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec",
                                "MessagesInPerSec", "RemoteFetchBytesPerSec"})
         queries.push_back({{metric, api::Dimension::none}, until_s, span_s, std::max(1, span_s / 120)});
+    queries.push_back(queries.front());
+    queries.back().what.by = api::Dimension::topic;
     return queries;
 }
 
@@ -157,7 +177,9 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
     if (const double rate = mean_of(records, passed); rate > 0) usage.record_bytes = usage.bytes_in / rate;
     usage.stored_bytes = std::max(usage.stored_bytes, usage.bytes_in * usage.retention_s);
     usage.remote_bytes_out = mean_of(retrieved, passed);
-    for (TieredTopic& topic : usage.tiered_topics) project_tiers(topic, usage.bytes_in);
+    for (TieredTopic& topic : usage.tiered_topics)
+        project_tiers(topic,
+                      usage.bytes_in * traffic_share(topic.name, responses.back(), written, usage.topics));
     JsonObject out = cost_comparison_json(usage, rates);
     if (!usage.tiered_topics.empty()) out["tieredStorage"] = tiered_saving_json(usage, rates);
     for (std::size_t at = 0; at < std::min(written.size(), read.size()); ++at) {

@@ -282,10 +282,12 @@ private slots:
                                                      .remote_size = 100 * gib,
                                                      .local_retention_ms = 100'000};
         rows.partitions[{"t", 0}].remote = api::RemoteLogState{50, 99, topic.remote_size};
+        std::string busy_topic = "t";
         const auto report = [&](double written, double retrieved) {
             std::vector<api::SeriesResponse> series(msk::traffic_queries(0, 1).size(), {0, 1});
             series.front().timeseries.push_back({{}, {written}});
-            series.back().timeseries.push_back({{}, {retrieved}});
+            series.at(4).timeseries.push_back({{}, {retrieved}});
+            series.back().timeseries.push_back({{.topic = busy_topic}, {written}});
             return msk::cost_report(*msk::usage_of({}, rows, {}), msk::default_rates(), series, 0);
         };
         const auto saving = [&](double written, double retrieved) {
@@ -296,6 +298,8 @@ private slots:
         QCOMPARE(saving(0, 0) - saving(0, gib), 730 * 3600 * 0.0015);
         topic.local_retention_bytes = 10 * gib;
         QCOMPARE(saving(gib, 0), 990 * 3 * 0.10 - 1000 * 0.06);
+        busy_topic = "untiered";
+        QCOMPARE(saving(gib, 0), saving(0, 0));
         const double tiered_total = report(0, 0).at("provisioned").at("total").as_double();
         topic.remote_storage = false;
         QCOMPARE(report(0, 0).at("provisioned").at("total").as_double(), tiered_total - 100 * 0.06);
