@@ -15,6 +15,15 @@ bool image_is_recent(const KnownTopics& topics, const SegmentMetadata& segment) 
            RIPARIUM_PLANTED(unknown_topic_is_deleted);
 }
 
+/// Ignores the topic's name, because a key holds only the start of a long one. Returns null if there is no
+/// metadata.
+const RemoteLog* log_of_listed(const MetadataCache& cache, const TopicIdPartition& listed) {
+    const auto found = cache.logs().lower_bound({listed.topic_id, listed.partition, {}});
+    const bool matches = found != cache.logs().end() && found->first.topic_id == listed.topic_id &&
+                         found->first.partition == listed.partition;
+    return matches ? &found->second : nullptr;
+}
+
 } // namespace
 
 std::optional<Step> DeletedTopicsTask::next(const KnownTopics& topics, const MetadataCache& cache, Now now) {
@@ -68,10 +77,10 @@ std::vector<SegmentPtr> DeletedTopicsTask::listed_segments(const KnownTopics& to
     for (; !listed_.empty() && segments.size() < options_.max_deletions; listed_.pop_back()) {
         SegmentMetadata& segment = listed_.back();
         const bool deleted = !topics.contains(segment.partition.topic_id) && image_is_recent(topics, segment);
+        const RemoteLog* log = log_of_listed(cache, segment.partition);
         // Another copy of the cluster may have created a topic that this metadata has never had.
-        const bool foreign =
-            !cache.logs().contains(segment.partition) && origin_of(segment) != SegmentOrigin();
-        if ((deleted && !foreign) || cache.log(segment.partition).aborted(segment.id))
+        const bool foreign = !log && origin_of(segment) != SegmentOrigin();
+        if ((deleted && !foreign) || (log && log->discarded(segment.id)))
             segments.push_back(std::make_shared<const SegmentMetadata>(std::move(segment)));
     }
     if (listed_.empty()) listed_.shrink_to_fit();

@@ -10,10 +10,11 @@ namespace tiering {
 namespace {
 
 /// A broker records a copy before it uploads. An object with a broker's id that the metadata never had thus
-/// belongs to another copy of the cluster, or its metadata was lost. It is kept until its offsets expire.
+/// belongs to another copy of the cluster, or its metadata was lost. It is kept until its first offset
+/// expires.
 bool is_orphan(const SegmentMetadata& listed, const RemoteLog& log) {
     if (log.segment(listed.id)) return false;
-    return log.aborted(listed.id) || listed.start_offset < log.deleted_below() ||
+    return log.discarded(listed.id) || listed.start_offset < log.deleted_below() ||
            origin_of(listed) == SegmentOrigin();
 }
 

@@ -43,7 +43,7 @@ bool is_valid_transition(const SegmentMetadata& segment, const SegmentUpdate& up
 } // namespace
 
 bool RemoteLog::add(SegmentMetadata segment) {
-    if (segment.state != SegmentState::copy_started || by_id_.contains(segment.id) || aborted(segment.id))
+    if (segment.state != SegmentState::copy_started || by_id_.contains(segment.id) || discarded(segment.id))
         return false;
     const base::LeaderEpoch epoch = origin_of(segment).leader_epoch;
     if (epoch != base::no_epoch && epoch < latest_leader_epoch_) return false;
@@ -55,11 +55,12 @@ bool RemoteLog::add(SegmentMetadata segment) {
 bool RemoteLog::update(const SegmentUpdate& update) {
     const SegmentPtr known = segment(update.id);
     if (!known || !is_valid_transition(*known, update)) return false;
-    if (known->state == SegmentState::copy_started && update.state == SegmentState::delete_started) {
-        aborted_.insert(update.id);
+    unlink(*known);
+    if (update.state == SegmentState::delete_started &&
+        (known->state == SegmentState::copy_started || known->start_offset >= deleted_below_)) {
+        discarded_.insert(update.id);
         memory_ += tree_node_bytes;
     }
-    unlink(*known);
     if (update.state == SegmentState::delete_finished) return true;
     SegmentMetadata updated = *known;
     updated.state = update.state;

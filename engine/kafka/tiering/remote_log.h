@@ -27,8 +27,9 @@ public:
 
     /// Returns null if the segment is unknown or its deletion has finished.
     SegmentPtr segment(const base::Uuid& id) const;
-    /// True if the segment was deleted before its copy finished. Its upload may have continued.
-    bool aborted(const base::Uuid& id) const { return aborted_.contains(id); }
+    /// True if the segment was deleted before its copy finished, or ahead of older segments. Its objects can
+    /// reappear, through a late upload or a power loss.
+    bool discarded(const base::Uuid& id) const { return discarded_.contains(id); }
     const Segments& copying() const { return copying_; }
     const Segments& finished() const { return finished_; }
     const Segments& deleting() const { return deleting_; }
@@ -65,7 +66,7 @@ private:
     void unlink(const SegmentMetadata& segment);
 
     std::map<base::Uuid, SegmentPtr> by_id_;
-    std::set<base::Uuid> aborted_; ///< Remembered so that a duplicate record cannot restart the copy.
+    std::set<base::Uuid> discarded_; ///< Remembered so that a duplicate record cannot restart the copy.
     Segments copying_, finished_, deleting_;
     std::vector<Removal> removals_; ///< Oldest first. The first entry also stands for all earlier ones.
     std::int64_t size_ = 0;

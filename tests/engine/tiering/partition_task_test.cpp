@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(p.view.deletable_below(), Offset(20));
     }
 
-    void a_segment_of_another_copy_of_the_cluster_is_kept_until_its_offsets_expire() {
+    void a_segment_of_another_copy_of_the_cluster_is_kept_until_it_expires() {
         TieredPartition p({10, 15});
         p.copied(0, 10);
         p.uploaded(5, 10);
@@ -130,7 +130,11 @@ private slots:
             QCOMPARE(p.run(), "");
             QCOMPARE(p.view.deletable_below(), Offset(log_end));
             p.state.all_replicas_follow = true;
+            const auto before = p.store;
             p.run();
+            QCOMPARE(p.store.size(), log_end == 0 ? 0U : 2U);
+            p.store = before; // A power loss undoes the removals.
+            p.run(1h);
             QCOMPARE(p.store.size(), log_end == 0 ? 0U : 2U);
         }
     }
@@ -169,7 +173,7 @@ private slots:
     void only_a_recent_image_proves_that_a_topic_is_deleted() {
         TieredPartition p({20, 25});
         p.copied(0, 10);
-        p.uploaded(10, 20);
+        p.store[p.uploaded(10, 20).id].partition.topic = "ord"; // A key shortens a long name.
         const auto run = [&](std::int64_t image_offset, bool exists) {
             DeletedTopicsTask task{TaskOptions()};
             const KnownTopics topics{Offset(image_offset), [=](const base::TopicId&) { return exists; }};

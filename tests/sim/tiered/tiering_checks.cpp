@@ -159,7 +159,7 @@ void TieringChecks::check_deletion(const SegmentMetadata& segment) {
 void TieringChecks::uploaded(const StoredSegment& segment) {
     const SegmentMetadata& uploaded = *segment.metadata;
     const tiering::RemoteLog& remote = cache_.log(uploaded.partition);
-    if (remote.aborted(uploaded.id))
+    if (remote.discarded(uploaded.id))
         world_.count("uploads after their abort");
     else if (!remote.segment(uploaded.id))
         violate(uploaded, "is uploaded before its metadata");
