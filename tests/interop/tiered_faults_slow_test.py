@@ -126,7 +126,7 @@ class TieredFaults(unittest.TestCase):
         self.server.start()
         until(lambda: not self.objects(), 'the topic is removed')
 
-    def test_a_loss_of_metadata_is_reported_and_deletes_no_segment(self):
+    def test_a_loss_of_metadata_is_reported_and_stops_copies_but_not_reads(self):
         self.serve(preset='single')
         create_tiered_topic(self.server, TOPIC)
         until(lambda: '__remote_log_metadata' in self.ctl('topic', 'list', '--internal'), 'broker 1 has the only replicas of the metadata')

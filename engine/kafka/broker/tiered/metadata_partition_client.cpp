@@ -57,8 +57,8 @@ void MetadataPartitionClient::poll() {
     timer_.set_after(remote_metadata_retry_interval, [this] { poll(); });
     const metadata::PartitionInfo* info = partition();
     if (truncated_)
-        last_error_ = "It has lost committed records. Restore its replicas from a backup if you can, and "
-                      "then restart the cluster.";
+        last_error_ = "It has lost committed records. Unless you have a backup, copy the records of the "
+                      "tiered topics elsewhere now: a restart makes their remote segments unreadable.";
     else if (!info || info->leader == base::no_broker)
         last_error_ = "It has no leader.";
     else if (sent_epoch_ != info->leader_epoch) // An earlier leader may never respond.
@@ -133,6 +133,12 @@ void MetadataPartitionClient::list_end_offset() {
         const auto row = single_partition_result(
             response->topics, &wire::ListOffsetsResponse::ListOffsetsTopicResponse::partitions);
         if (!row) return row.error();
+        if ((*row)->offset < position_.value)
+            return base::Error(
+                ErrorCode::offset_not_available,
+                fmt::format(
+                    "It ends at offset {}, but was read up to {}. It may have lost committed records.",
+                    (*row)->offset, position_.value));
         set_end(base::Offset((*row)->offset));
         return {};
     });
