@@ -44,10 +44,12 @@ Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess 
     return RemoteListing{*raw, std::move(*objects)};
 }
 
-/// Checks the objects that every read needs.
+/// Checks the objects that reads need.
 Result<> check_segment_listed(const RemoteListing& listing, const tiering::SegmentMetadata& segment) {
     using remote_storage::SegmentPart;
-    for (const SegmentPart part : {SegmentPart::log, SegmentPart::checksums}) {
+    for (const SegmentPart part :
+         {SegmentPart::log, SegmentPart::checksums, SegmentPart::transaction_index}) {
+        if (part == SegmentPart::transaction_index && segment.txn_index_empty) continue;
         const std::string key = remote_storage::object_key(segment, part);
         if (std::ranges::binary_search(listing.objects, key, {}, &ObjectInfo::key)) continue;
         return base::Error(
