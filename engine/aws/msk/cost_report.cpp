@@ -73,11 +73,10 @@ double sum_of_samples(const std::vector<double>& values) {
     return sum;
 }
 
-/// A topic's part of the `written` bytes, from 0 to 1. `by_topic` lists only the busiest topics, and the
+/// A topic's part of the `total` bytes, from 0 to 1. `by_topic` lists only the busiest topics, and the
 /// others share the rest equally.
-double traffic_share(const std::string& topic, const api::SeriesResponse& by_topic,
-                     const std::vector<double>& written, double topic_count) {
-    const double total = sum_of_samples(written);
+double traffic_share(const std::string& topic, const api::SeriesResponse& by_topic, double total,
+                     double topic_count) {
     if (total <= 0) return 0;
     double rest = 1;
     for (const api::TimeSeries& listed : by_topic.timeseries) {
@@ -158,17 +157,19 @@ std::vector<api::ReadSeries> traffic_queries(std::int64_t until_s, std::int32_t 
     for (const char* metric : {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec",
                                "MessagesInPerSec", "RemoteFetchBytesPerSec"})
         queries.push_back({{metric, api::Dimension::none}, until_s, span_s, std::max(1, span_s / 120)});
-    queries.push_back(queries.front());
-    queries.back().what.by = api::Dimension::topic;
+    // Sums, because an average ignores the time before a topic existed.
+    for (const api::Dimension by : {api::Dimension::none, api::Dimension::topic})
+        queries.push_back(
+            {{"BytesInPerSec", by}, until_s, span_s, queries.front().step_s, api::Statistic::sum});
     return queries;
 }
 
 JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::SeriesResponse>& responses,
                        std::int64_t until_s) {
-    std::array<std::vector<double>, 5> timeseries;
+    std::array<std::vector<double>, 6> timeseries;
     for (std::size_t i = 0; i < timeseries.size(); ++i)
         if (!responses[i].timeseries.empty()) timeseries[i] = responses[i].timeseries[0].values;
-    const auto& [written, read, replicated, records, retrieved] = timeseries;
+    const auto& [written, read, replicated, records, retrieved, written_sums] = timeseries;
     const api::SeriesResponse& first = responses[0];
     const double steps = double(until_s + 1 - first.from_s) / first.step_s,
                  passed = std::clamp(steps + 1 - double(written.size()), 0.001, 1.0);
@@ -178,8 +179,8 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
     usage.stored_bytes = std::max(usage.stored_bytes, usage.bytes_in * usage.retention_s);
     usage.remote_bytes_out = mean_of(retrieved, passed);
     for (TieredTopic& topic : usage.tiered_topics)
-        project_tiers(topic,
-                      usage.bytes_in * traffic_share(topic.name, responses.back(), written, usage.topics));
+        project_tiers(topic, usage.bytes_in * traffic_share(topic.name, responses.back(),
+                                                            sum_of_samples(written_sums), usage.topics));
     JsonObject out = cost_comparison_json(usage, rates);
     if (!usage.tiered_topics.empty()) out["tieredStorage"] = tiered_saving_json(usage, rates);
     for (std::size_t at = 0; at < std::min(written.size(), read.size()); ++at) {

@@ -283,11 +283,13 @@ private slots:
                                                      .local_retention_ms = 100'000};
         rows.partitions[{"t", 0}].remote = api::RemoteLogState{50, 99, topic.remote_size};
         std::string busy_topic = "t";
+        double busy_share = 1;
         const auto report = [&](double written, double retrieved) {
             std::vector<api::SeriesResponse> series(msk::traffic_queries(0, 1).size(), {0, 1});
             series.front().timeseries.push_back({{}, {written}});
             series.at(4).timeseries.push_back({{}, {retrieved}});
-            series.back().timeseries.push_back({{.topic = busy_topic}, {written}});
+            series.at(5) = series.front();
+            series.back().timeseries.push_back({{.topic = busy_topic}, {written * busy_share}});
             return msk::cost_report(*msk::usage_of({}, rows, {}), msk::default_rates(), series, 0);
         };
         const auto saving = [&](double written, double retrieved) {
@@ -300,6 +302,8 @@ private slots:
         QCOMPARE(saving(gib, 0), 990 * 3 * 0.10 - 1000 * 0.06);
         busy_topic = "untiered";
         QCOMPARE(saving(gib, 0), saving(0, 0));
+        busy_share = 0.5;
+        QCOMPARE(saving(gib, 0), 490 * 3 * 0.10 - 500 * 0.06);
         const double tiered_total = report(0, 0).at("provisioned").at("total").as_double();
         topic.remote_storage = false;
         QCOMPARE(report(0, 0).at("provisioned").at("total").as_double(), tiered_total - 100 * 0.06);
