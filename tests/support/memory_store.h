@@ -55,6 +55,7 @@ public:
         std::vector<remote_storage::ObjectInfo> found;
         for (const auto& [key, content] : objects_)
             if (key.starts_with(prefix)) found.push_back({key, content.size()});
+        if (!prefix.empty()) ++prefix_listings;
         return found;
     }
     base::Result<> remove(const std::string& key, std::stop_token stop) override {
@@ -64,7 +65,8 @@ public:
     }
     std::string location(const std::string& key) const override { return "memory:" + key; }
 
-    std::atomic<int> reads{0}; ///< The number of read() calls.
+    std::atomic<int> reads{0};           ///< The number of read() calls.
+    std::atomic<int> prefix_listings{0}; ///< The number of list() calls with a prefix.
 
 private:
     base::Result<> check(const std::string& key, const std::stop_token& stop) const {
