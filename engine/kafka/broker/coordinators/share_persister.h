@@ -11,7 +11,6 @@
 #include "base/result.h"
 #include "base/types.h"
 #include "kafka/broker/broker_context.h"
-#include "kafka/broker/coordinators/coordinators.h"
 #include "kafka/shares/share_key.h"
 #include "kafka/wire/messages/groups/share_state.h"
 
