@@ -169,9 +169,9 @@ void addStoragePanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::local_cluster});
     registry.add(pageAction(u"storage.enable"_s, StoragePage::tr("Enable tiered storage…"),
                             u"change remote store, KIP-405"_s, {u"storage"_s, {}, u"chooseRemoteStore"_s}));
-    registry.add(resourceAction(ResourceType::topic, u"topic.storage"_s,
-                                StoragePage::tr("Show topic storage"),
-                                u"tiering, remote.storage.enable, offload"_s, {u"storage"_s}));
+    registry.add(resourceAction(
+        ResourceType::topic, u"topic.storage"_s, StoragePage::tr("Show topic storage"),
+        u"tiering, enable tiering, disable tiering, remote.storage.enable, offload"_s, {u"storage"_s}));
 }
 
 } // namespace ui
