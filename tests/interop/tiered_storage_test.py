@@ -58,6 +58,14 @@ class TieredStorage(unittest.TestCase):
             self.assertEqual(read(server, 'events', 700), records)
             until(lambda: not tiers(server)['problems'], 'the problem is gone')
             self.assertNotIn('__remote_log_metadata', server.ctl('dump') + server.ctl('topic', 'list'))
+            delete_records = ('topic', 'delete-records', 'events', '-p', '0', '--offset')
+            self.assert_refused('requires --offset', *delete_records, '-1', '-d', self.data)
+            self.assert_refused('outside the range', *delete_records, '701', '-d', self.data)
+            for offset, first in ('150', 150), ('end', 700):
+                server.ctl(*delete_records, offset)
+                self.assertEqual(json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['each_partition'][0]['first_offset'], first)
+            fill(server, 'events', first=700)
+            await_offloaded(server, 'events', 900)
             server.ctl('topic', 'delete', 'events')
             until(lambda: not remote_segments(server, 'events'), 'the remote segments are deleted')
 

@@ -306,6 +306,27 @@ int topic_delete(const Invocation& call) {
     return 0;
 }
 
+int topic_delete_records(const Invocation& call) {
+    const std::string& name = call.arguments[0];
+    const auto partition = integer(call.value("--partition").value_or(""));
+    if (!partition || *partition < 0 || *partition > INT32_MAX)
+        return usage_error("topic delete-records requires --partition with a partition number.");
+    const std::string before = call.value("--offset").value_or("");
+    const auto offset = integer(before);
+    if (before != "end" && offset.value_or(-1) < 0)
+        return usage_error("topic delete-records requires --offset with the first offset to keep, or 'end'.");
+    BlockingSession cluster(call);
+    if (!cluster) return cluster.exit_code();
+    if (name == api::schemas_topic) warn_about_schemas_topic();
+    const std::string subject = fmt::format("partition {}-{}", name, *partition);
+    const std::string records = offset ? fmt::format("the records of {} before offset {}", subject, *offset)
+                                       : "all records of " + subject;
+    if (!confirm(call, fmt::format("Delete {}?", records), {name})) return exit_failed;
+    return cluster.execute(
+        api::DeleteRecords{name, static_cast<std::int32_t>(*partition), offset.value_or(-1)},
+        fmt::format("Deleted {}.", records), subject);
+}
+
 } // namespace
 
 // clang-format off
@@ -331,6 +352,9 @@ Commands topic_commands() {
         {section::kafka, "topic delete", "TOPIC...", "Delete topics and all their records", Target::brokers, topic_delete,
          {{"--if-exists", "", "Do not fail if the topic does not exist"}, yes_option},
          "  ripariumctl topic rm orders --if-exists -y"},
+        {section::kafka, "topic delete-records", "TOPIC", "Delete a partition's records before an offset", Target::brokers, topic_delete_records,
+         {{"--partition", "N", "The partition"}, {"--offset", "N", "The first offset to keep, or 'end' to keep no record"}, yes_option},
+         "The remaining records keep their offsets. In a tiered topic, this applies to both tiers.\n  ripariumctl topic delete-records orders -p 0 --offset 2000"},
     };
 }
 // clang-format on
