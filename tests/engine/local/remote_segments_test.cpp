@@ -160,12 +160,22 @@ private slots:
         keys_.open_and_encrypt().value();
         fs::rename(segment, backup);
         QVERIFY(keys_.change_key({api::KeyAction::rotate}));
-        QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "orders-0 before offset 3"));
+        QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "orders -p 0 --offset 3"));
         QVERIFY(!check_key_unused_remotely(data_, 1));
         QVERIFY(fails_with(decrypt_cluster(data_, keys_), segment) && keys_.is_encrypted());
         fs::rename(backup, segment);
         decrypt_cluster(data_, keys_).value();
         QVERIFY(content_of_logs(remote_) == remote_part_);
+    }
+    void a_missing_segment_whose_records_are_deleted_does_not_prevent_encryption() {
+        fs::remove(*logs_below(remote_).begin());
+        for (const int log_start : {2, 3}) {
+            const std::string text =
+                storage::encode_offsets({{{"orders", base::PartitionIndex(0)}, Offset(log_start)}});
+            QVERIFY(storage::replace_file(disk_, data_ / "broker-1" / storage::log_start_checkpoint,
+                                          base::as_bytes(text), false));
+            QCOMPARE(keys_.open_and_encrypt().has_value(), log_start == 3);
+        }
     }
 
     void a_restart_does_not_replace_an_unmounted_store_with_an_empty_one() {

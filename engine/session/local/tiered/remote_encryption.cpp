@@ -54,13 +54,25 @@ Result<> check_segment_listed(const RemoteListing& listing, const tiering::Segme
         if (std::ranges::binary_search(listing.objects, key, {}, &ObjectInfo::key)) continue;
         return base::Error(
             kafka::ErrorCode::kafka_storage_error,
-            fmt::format(
-                "The remote object {} is missing, and could not be restored after this change. Restore it "
-                "first, or start the cluster and delete the records of {}-{} before offset {}.",
-                listing.raw->location(key), segment.partition.topic, segment.partition.partition,
-                segment.end_offset.value + 1));
+            fmt::format("The remote object {} is missing, and could not be restored after this change. "
+                        "Restore it first. To give up its records and all earlier ones, start the cluster "
+                        "and run 'ripariumctl topic delete-records {} -p {} --offset {}'.",
+                        listing.raw->location(key), segment.partition.topic, segment.partition.partition,
+                        segment.end_offset.value + 1));
     }
     return {};
+}
+
+/// Whether every replica has deleted the segment's records, so that only its removal from the store is
+/// pending.
+bool is_below_log_start(OfflineLogs& logs, const metadata::TopicInfo& topic,
+                        const tiering::SegmentMetadata& segment) {
+    const auto index = static_cast<std::size_t>(segment.partition.partition);
+    if (index >= topic.partitions.size()) return false;
+    const auto replicas = logs.open(topic, index);
+    return replicas && !replicas->empty() && std::ranges::all_of(*replicas, [&](const auto& log) {
+               return segment.end_offset < log->log_start_offset();
+           });
 }
 
 /// Compares the listing with the remote log metadata on `disk`. A rewrite would skip a missing object, whose
@@ -68,12 +80,16 @@ Result<> check_segment_listed(const RemoteListing& listing, const tiering::Segme
 Result<> check_listing_complete(const RemoteListing& listing, storage::Disk& disk, const fs::path& data_dir) {
     if (!listing.raw) return {};
     const metadata::ClusterImage image = newest_image(disk, data_dir);
-    const auto cache = OfflineLogs(disk, data_dir).read_remote_metadata(image);
+    OfflineLogs logs(disk, data_dir);
+    const auto cache = logs.read_remote_metadata(image);
     if (!cache) return cache.error();
     for (const auto& [partition, log] : cache->logs()) {
-        if (!image.topic(partition.topic_id)) continue;
+        const metadata::TopicInfo* topic = image.topic(partition.topic_id);
+        if (!topic) continue;
         for (const auto& [position, segment] : log.finished())
-            if (auto listed = check_segment_listed(listing, *segment); !listed) return listed;
+            if (auto listed = check_segment_listed(listing, *segment);
+                !listed && !is_below_log_start(logs, *topic, *segment))
+                return listed;
     }
     return {};
 }
