@@ -97,7 +97,7 @@ std::string counts_text(const json::object& status, const json::object& counts) 
     if (text(counts, "total") == "0" && has_no_active_controller(status))
         return "Topics and partitions are unknown until a controller is active.\n";
     std::string out = fmt::format(
-        "{}, {}: {} offline, {} refusing writes, {} at min ISR, {} under-replicated\n",
+        "{}, {}: {} offline, {} under min ISR, {} at min ISR, {} under-replicated\n",
         count_with_noun(std::to_string(list(status, "topics").size()), "topic"),
         count_with_noun(text(counts, "total"), "partition"), text(counts, "offline"),
         text(counts, "under_min_isr"), text(counts, "at_min_isr"), text(counts, "under_replicated"));

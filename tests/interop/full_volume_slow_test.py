@@ -70,6 +70,7 @@ class FullVolumeTest(unittest.TestCase):
         self.assertEqual(self.fill('bulk'), 0)
         self.assert_nothing_lost()
         self.assertIn('The volume of broker 1 is full', self.ctl('status'))
+        self.assertIn('writes refused', self.ctl('status').splitlines()[0])
         refused = subprocess.run([CTL, 'produce', 'bulk', '-d', self.folder], input='x\n', capture_output=True, text=True, check=False)
         self.assertIn('broker resize', refused.stderr)
 

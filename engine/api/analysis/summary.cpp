@@ -11,6 +11,7 @@ Verdict verdict_of(const Problem& problem) {
         return Verdict::offline;
     case ProblemKind::writes_refused:
     case ProblemKind::writes_wait:
+    case ProblemKind::volume_full:
         return Verdict::writes_refused;
     case ProblemKind::no_active_controller:
         return Verdict::no_controller;
