@@ -186,6 +186,7 @@ public:
         records_written_ += done.written;
         if (!done.failure) return true;
         base::Error error = *done.failure;
+        if (error.detail.ends_with('.')) error.detail.pop_back();
         error.detail += records_written_ == 0
                             ? ". Nothing was acknowledged."
                             : fmt::format(". Acknowledged: {}, not necessarily the first ones, "

@@ -93,7 +93,8 @@ Result<http::ClientResponse> BucketClient::send(const BucketRequest& request, co
             if (is_last || !(renews || is_transient(*response))) return error_of(request, *response);
         } else if (is_last) {
             return failure(request.key,
-                           response.error().detail + ". Check the S3 endpoint and the network connection.");
+                           response.error().detail + ". Check the S3 endpoint, the network connection, and "
+                                                     "AWS_CA_BUNDLE if the server has a private CA.");
         }
         wait_before_retry(attempt, stop);
     }

@@ -54,7 +54,7 @@ int tiered_storage_status(const Invocation& call) {
     const BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
     const std::string topic = call.arguments.empty() ? "" : call.arguments[0];
-    if (!topic.empty() && !cluster.rows().partitions.contains({topic, 0}))
+    if (!topic.empty() && !cluster.rows().topics.contains({topic}))
         return report_error(base::Error(kafka::ErrorCode::unknown_topic_or_partition), "topic " + topic);
     const boost::json::object status = local::status_json(cluster.rows(), true);
     const std::string store(base::text_at(status.at("cluster").as_object(), "remote_store"));
@@ -75,6 +75,8 @@ int tiered_storage_status(const Invocation& call) {
                                               {"partitions", partitions},
                                               {"problems", problems}});
     if (store.empty()) return print("Tiered storage is off. Run 'ripariumctl tiered-storage enable'.\n");
+    if (!topic.empty() && !cluster.rows().topics.at({topic}).remote_storage)
+        return print(fmt::format("Topic {} is not tiered. Set remote.storage.enable=true on it.\n", topic));
     return print(fmt::format("Remote store: {}\n{}{}", store,
                              partitions.empty()
                                  ? "No tiered partitions. Set remote.storage.enable=true on a topic.\n"

@@ -40,8 +40,8 @@ base::Result<> claim_remote_store(const RemoteStoreSpec& spec) {
             return base::Error(
                 kafka::ErrorCode::policy_violation,
                 fmt::format("The remote segments in {} belong to {}, which has the same cluster ID. Each "
-                            "cluster would delete the other's segments. Give {} a copy of the store, or move "
-                            "the other data folder away.",
+                            "cluster would delete the other's segments. Give {} a copy of the store, or "
+                            "delete the other data folder if you no longer need its records.",
                             remote_root_of(spec).string(), *owner, spec.data_dir.string()));
     }
     fs::create_directories(file.parent_path(), error);
