@@ -57,7 +57,7 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
         segments_ = new TableCard(
             u"segments"_s, tr("Segments"),
             {{tr("Segment")}, {tr("Base offset"), true}, {tr("Size"), true}, {tr("Modified")}, {tr("State")}},
-            {230, 100, 90, 180, -120}, this),
+            {230, 100, 90, 200, -120}, this),
         1);
     notes_ = new QLabel(this);
     notes_->setWordWrap(true);
@@ -87,7 +87,7 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
                                                 {tr("Producer"), true},
                                                 {tr("Sequence"), true},
                                                 {tr("Indexed by")}},
-                                               {130, 80, 60, -150, 75, 55, 110, 60, 60, 70, 95}, this),
+                                               {130, 80, 60, -150, 75, 55, 200, 60, 60, 70, 95}, this),
                       3);
 
     for (Choice* choice : {topic_, broker_})
