@@ -143,11 +143,11 @@ private slots:
             });
         }),
                                  timeout);
-        // A late search for orphans would hold back the deletion below.
-        QTRY_VERIFY_WITH_TIMEOUT(rig.memory->prefix_listings > 0, timeout);
         // One closed segment is in both tiers.
         QVERIFY(rig.produce("orders", 600'000) && rig.produce("orders", 600'000));
         QTRY_COMPARE_WITH_TIMEOUT(rig.remote().segments, 1, timeout);
+        // A late search for orphans would hold back the deletion below.
+        QTRY_VERIFY_WITH_TIMEOUT(rig.memory->prefix_listings > 0, timeout);
 
         QVERIFY(set(metadata_topic, "min.insync.replicas", "3")); // Delays writes, but not reads.
         QVERIFY(set("orders", "remote.storage.enable", "false") && both_synced(false));
