@@ -6,7 +6,7 @@ import unittest
 
 from fault_harness import Load, await_healthy
 from server import Folder
-from tiered_storage import await_offloaded, create_tiered_topic, fill, local_starts, read, remote_segments, tiered_server, until
+from tiered_storage import await_offloaded, create_tiered_topic, files_matching, fill, local_starts, read, remote_segments, tiered_server, until
 
 TOPIC = 'orders'
 
@@ -27,7 +27,7 @@ class TieredFaults(unittest.TestCase):
         self.ctl = self.server.ctl
 
     def objects(self):
-        return list(pathlib.Path(self.data, 'remote-storage').glob(f'{TOPIC}-*/*'))
+        return files_matching(self.server, f'remote-storage/{TOPIC}-*/*')
 
     def first_remote_offset(self):
         return min((int(file.name.split('-')[0]) for file in remote_segments(self.server, TOPIC)), default=-1)
