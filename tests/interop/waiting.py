@@ -1,0 +1,38 @@
+"""The one way for a test to wait: poll a condition, with pauses that grow, until a deadline.
+
+The pauses leave the processor to the cluster under test. A test never sleeps for a time that it has guessed.
+"""
+import time
+
+TIMEOUT_SECONDS = 60
+FIRST_PAUSE_SECONDS = 0.005
+LONGEST_PAUSE_SECONDS = 0.25
+
+
+def attempts(what, seconds=TIMEOUT_SECONDS):
+    """Yields until the caller leaves the loop, and raises AssertionError after `seconds`.
+
+    `what` describes the condition for that error. It is a text, or a function that is called only after the timeout.
+    """
+    deadline = time.monotonic() + seconds
+    pause = FIRST_PAUSE_SECONDS
+    while True:
+        yield
+        if time.monotonic() > deadline:
+            raise AssertionError(f'timed out after {seconds} s: {what() if callable(what) else what}')
+        time.sleep(pause)
+        pause = min(pause * 1.5, LONGEST_PAUSE_SECONDS)
+
+
+def until(probe, what, seconds=TIMEOUT_SECONDS):
+    """Returns the first truthy result of `probe`."""
+    for _ in attempts(what, seconds):
+        if found := probe():
+            return found
+
+
+def until_equal(probe, expected, seconds=TIMEOUT_SECONDS):
+    """Waits until `probe` returns `expected`."""
+    for _ in attempts(lambda: f'expected {expected!r}, but found {found!r}', seconds):
+        if (found := probe()) == expected:
+            return
