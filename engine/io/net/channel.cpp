@@ -113,10 +113,6 @@ void Channel::mute_for(base::Duration duration) {
     unmute_timer_->set(until, [this] { resume_io(); });
 }
 
-void Channel::mute_until_response(std::uint64_t sequence) {
-    if (open_ && !std::exchange(slot(sequence).mutes, true)) ++muting_slots_;
-}
-
 void Channel::resume_io() {
     if (!open_) return;
     if (const auto ended = std::exchange(ended_while_paused_, {})) return on_read(*ended, 0);
@@ -141,7 +137,8 @@ std::string_view Channel::timeout_reason(base::Instant now) const {
 
 bool Channel::can_dispatch() const {
     const ListenerConfig& config = owner_->config;
-    return !suspended() && muting_slots_ == 0 && next_sequence_ - first_sequence_ < config.max_in_flight &&
+    if (next_waits_ && first_sequence_ != next_sequence_) return false;
+    return !suspended() && next_sequence_ - first_sequence_ < config.max_in_flight &&
            in_flight_bytes_ <= config.max_in_flight_bytes &&
            delayed_responses_.size() < config.max_in_flight &&
            held_bytes_ + out_bytes_ + delayed_bytes_ <= config.max_unsent_bytes &&
@@ -206,10 +203,14 @@ void Channel::dispatch_frames() {
     const base::Instant yield_at = now + max_pipeline_time;
     while (open_ && received_.complete()) {
         if (now > yield_at) mute_for(base::Duration::zero());
+        const bool concurrent = owner_->handler.is_concurrent(*this, received_.peek());
+        next_waits_ = !concurrent || !last_is_concurrent_;
         if (!can_dispatch()) {
             blocked_ = true;
             break;
         }
+        next_waits_ = false;
+        last_is_concurrent_ = concurrent;
         base::Buffer frame = received_.take();
         const std::uint64_t sequence = new_slot(frame.size());
         slot(sequence).timing.started = now;
@@ -275,7 +276,6 @@ void Channel::send_response(std::uint64_t sequence, base::Buffers&& response, bo
     entry.state = none ? SlotState::none : SlotState::ready;
     entry.response = std::move(response);
     held_bytes_ += base::total_size(entry.response);
-    if (std::exchange(entry.mutes, false) && --muting_slots_ == 0 && blocked_) resume_later();
     const base::Instant now = entry.timing.responded = std::chrono::steady_clock::now();
     if (entry.timing.handled == base::Instant()) entry.timing.handled = now;
     if (sequence == first_sequence_) release_responses(now);

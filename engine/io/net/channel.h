@@ -45,7 +45,6 @@ private:
         base::Buffers response;
         RequestTiming timing;
         SlotState state = SlotState::waiting;
-        bool mutes = false; ///< See Exchange::mute_until_response().
     };
     struct Segment {
         base::Buffer owner; // Owns the memory or the file.
@@ -59,7 +58,6 @@ private:
     RequestTiming* timing(std::uint64_t sequence) override {
         return open_ ? &slot(sequence).timing : nullptr;
     }
-    void mute_until_response(std::uint64_t sequence) override;
 
     bool can_dispatch() const;
     void read();
@@ -119,8 +117,9 @@ private:
     std::vector<Slot> slots_; // Ring buffer of the requests [first_sequence_, next_sequence_).
     std::uint64_t first_sequence_ = 0, next_sequence_ = 0;
     std::size_t in_flight_bytes_ = 0;
-    std::size_t held_bytes_ = 0; // Responses that wait for the response to an earlier request.
-    std::size_t muting_slots_ = 0;
+    std::size_t held_bytes_ = 0;     // Responses that wait for the response to an earlier request.
+    bool last_is_concurrent_ = true; // FrameHandler::is_concurrent() of the last dispatched request.
+    bool next_waits_ = false;        // The next frame is complete, and must not overlap earlier requests.
 
     std::vector<Segment> out_;
     std::size_t out_head_ = 0, out_bytes_ = 0;

@@ -60,7 +60,6 @@ protected:
     /// Completes request `sequence`. `none` means that it has no response (acks=0).
     virtual void send_response(std::uint64_t sequence, base::Buffers&& response, bool none) = 0;
     virtual RequestTiming* timing(std::uint64_t /*sequence*/) { return nullptr; }
-    virtual void mute_until_response(std::uint64_t /*sequence*/) {}
 
     std::uint64_t id_ = 0;
     Endpoint remote_, local_;
@@ -90,9 +89,6 @@ public:
     /// Ends the exchange and the connection.
     void close_connection(std::string_view reason);
 
-    /// Stops dispatching this connection's requests until this exchange ends. REQUIRES: not ended.
-    void mute_until_response() { connection_->mute_until_response(sequence_); }
-
     /// False once it has ended.
     explicit operator bool() const { return connection_ != nullptr; }
     /// REQUIRES: not ended.
@@ -111,6 +107,9 @@ class FrameHandler {
 public:
     virtual ~FrameHandler() = default;
     virtual void on_open(const std::shared_ptr<Connection>&) {}
+    /// Whether a request may be in progress together with others of its connection. If not, it is dispatched
+    /// after all earlier requests have their responses, and later requests wait for its response.
+    virtual bool is_concurrent(const Connection&, base::Bytes /*frame*/) const { return true; }
     /// Receives a complete frame without its length prefix. `frame` is a writable slice of the receive
     /// buffer.
     virtual void on_frame(Exchange exchange, base::Buffer frame) = 0;

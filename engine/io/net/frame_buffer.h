@@ -26,6 +26,8 @@ public:
     bool refused() const;
     /// Whether the next frame has been fully received.
     bool complete() const;
+    /// The next frame without its length prefix. REQUIRES: complete().
+    base::Bytes peek() const { return waiting().subspan(length_size, static_cast<std::size_t>(length())); }
     /// Removes the next frame and returns it without its length prefix. REQUIRES: complete().
     base::Buffer take();
     /// The received bytes that have not been taken.

@@ -150,6 +150,7 @@ public:
     RateMeter& bytes_out() { return bytes_out_; }
 
 private:
+    bool is_concurrent(const net::Connection& connection, base::Bytes frame) const override;
     void on_frame(net::Exchange exchange, base::Buffer frame) override;
     void serve(net::Exchange exchange, base::Buffer frame);
     void dispatch(net::Exchange exchange, base::Buffer frame);

@@ -85,11 +85,6 @@ bool Request::read(wire::Message& message) {
     return false;
 }
 
-void Request::mute_until_response() {
-    // An Envelope shares its connection with a broker's heartbeats, which must not wait.
-    if (!envelope_) exchange_.mute_until_response();
-}
-
 void Request::reply(const wire::Message& response) {
     reply_as(response, version());
 }

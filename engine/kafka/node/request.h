@@ -42,10 +42,6 @@ public:
     /// them as an event.
     bool count_denial() const;
 
-    /// Keeps later requests of the connection waiting until this one is answered. A handler calls it before
-    /// it starts work that outlasts the turn, so that pipelining cannot multiply that work.
-    void mute_until_response();
-
     void reply(const wire::Message& response);
     /// Responds in a different version than the request's. Only ApiVersions may do this.
     void reply_as(const wire::Message& response, std::int16_t version);

@@ -251,23 +251,25 @@ private slots:
         QVERIFY(std::chrono::steady_clock::now() - start >= 60ms);
     }
 
-    void a_muting_exchange_holds_back_later_requests_until_it_is_answered() {
+    void an_exclusive_request_overlaps_neither_earlier_nor_later_requests() {
         std::vector<net::Exchange> waiting;
-        Server server([&](net::Exchange exchange, const base::Buffer&) {
-            if (waiting.size() == 1) exchange.mute_until_response();
-            waiting.push_back(std::move(exchange));
-        });
+        Server server(
+            [&](net::Exchange exchange, const base::Buffer&) { waiting.push_back(std::move(exchange)); });
         const auto dispatched = [&] {
             std::size_t count = 0;
             server.loop().run([&] { count = waiting.size(); });
             return count;
         };
         RawClient client(server.endpoint());
-        QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
-        QTRY_VERIFY(dispatched() >= 2);
+        QVERIFY(client.send(frame("1") + frame("2") + frame("exclusive") + frame("4") + frame("5")));
+        QTRY_COMPARE(dispatched(), std::size_t{2});
+        server.loop().run([&] { waiting[0].respond(buffers_of("1")); });
+        QCOMPARE(client.receive_frame(), std::string("1"));
         QCOMPARE(dispatched(), std::size_t{2});
-        server.loop().run([&] { waiting[1].respond(buffers_of("2")); }); // The first is still unanswered.
+        server.loop().run([&] { waiting[1].no_response(); });
         QTRY_COMPARE(dispatched(), std::size_t{3});
+        server.loop().run([&] { waiting[2].respond(buffers_of("3")); });
+        QTRY_COMPARE(dispatched(), std::size_t{5});
         server.loop().run([&] { waiting.clear(); });
     }
 

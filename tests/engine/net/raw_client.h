@@ -112,6 +112,9 @@ public:
     static void echo(net::Exchange exchange, const base::Buffer& frame) { exchange.respond({frame}); }
 
     void on_open(const std::shared_ptr<net::Connection>&) override { ++opened; }
+    bool is_concurrent(const net::Connection&, base::Bytes bytes) const override {
+        return base::as_text(bytes) != "exclusive";
+    }
     void on_frame(net::Exchange exchange, base::Buffer bytes) override {
         on_frame_(std::move(exchange), std::move(bytes));
     }

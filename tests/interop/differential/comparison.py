@@ -2,6 +2,7 @@
 
 Brokers invent topic ids, producer ids and member ids. A scenario sees an alias instead, which is the same for both brokers.
 """
+import contextlib
 import dataclasses
 import itertools
 import os
@@ -176,6 +177,18 @@ class Comparison:
             except Difference:
                 if time.monotonic() > deadline:
                     raise
+
+    def pipeline(self, requests, meanwhile):
+        """Sends each (api, version, request) without awaiting a response, calls `meanwhile`, and compares the responses."""
+        with contextlib.ExitStack() as stack:
+            connections = [stack.enter_context(contextlib.closing(Connection(broker.address))) for broker in self.brokers]
+            for api, version, request in requests:
+                self.history.append(f'pipelined {api} v{version} {request}')
+                for broker, connection in zip(self.brokers, connections):
+                    connection.send(api, version, broker.resolved(request))
+            meanwhile()
+            for api, version, request in requests:
+                self.compare(api, version, request, [connection.receive() for connection in connections])
 
     def administer(self, api, version=None, **request):
         response = self.write(api, version, **request)

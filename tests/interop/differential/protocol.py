@@ -1,4 +1,5 @@
 """Kafka requests and responses as nested dicts, named as in data/wire_schema.txt. Tagged fields are left out."""
+import contextlib
 import io
 import select
 import socket
@@ -74,11 +75,12 @@ class Decoder:
 
 
 class Connection:
-    """Carries one request at a time."""
+    """Requests may be pipelined. receive() returns their responses in order."""
 
     def __init__(self, address):
         self.socket = socket.create_connection(address, TIMEOUT)
-        self.expected = None
+        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # A pipelined request must not be delayed.
+        self.expected = []
 
     def send(self, api, version, values):
         message = MESSAGES[api + 'Request']
@@ -86,22 +88,25 @@ class Connection:
         header = struct.pack('>hhih4s', message.key, version, 1, 4, b'test') + b'\0' * flexible
         frame = header + encode(message.fields, version, flexible, values)
         self.socket.sendall(struct.pack('>i', len(frame)) + frame)
-        self.expected = MESSAGES[api + 'Response'], version
+        self.expected.append((MESSAGES[api + 'Response'], version))
 
     def readable(self, seconds):
         return bool(select.select([self.socket], [], [], seconds)[0])
 
+    def read(self, size):
+        """Returns fewer bytes only at the end of the stream. It buffers nothing, so that readable() stays correct."""
+        data = b''
+        with contextlib.suppress(ConnectionError):
+            while len(data) < size and (part := self.socket.recv(size - len(data))):
+                data += part
+        return data
+
     def receive(self):
-        """The response, or CLOSED."""
-        with self.socket.makefile('rb') as stream:
-            try:
-                size = stream.read(4)
-            except ConnectionError:
-                size = b''
-            if not size:
-                return CLOSED
-            frame = stream.read(struct.unpack('>i', size)[0])
-        message, version = self.expected
+        """The next response, or CLOSED."""
+        if not (size := self.read(4)):
+            return CLOSED
+        frame = self.read(struct.unpack('>i', size)[0])
+        message, version = self.expected.pop(0)
         decoder = Decoder(frame[4:], version, version >= message.flexible)
         if message.name != 'ApiVersionsResponse':
             decoder.skip_tags()

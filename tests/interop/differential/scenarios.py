@@ -486,4 +486,39 @@ class Security(Scenario):
         self.both.read('DescribeUserScramCredentials', users=[self.credential() for _ in range(self.any_of(1, 2))])
 
 
-ALL = [ClassicGroups, ConsumerGroups, ShareMembership, ShareDelivery, Transactions, Topics, Security]
+def pipelined_requests(topic, group, offset):
+    """Returns (api, version, request) by API, for partition 0. The Fetch waits for `offset`, and the OffsetCommit commits it."""
+    def topics(**partition):
+        return [{'name': topic, 'topic': topic, 'partitions': [partition], 'partition_data': [partition], 'partition_indexes': [0]}]
+    requests = [('Fetch', 4, {'replica_id': -1, 'max_wait_ms': 20000, 'min_bytes': 1, 'topics': topics(fetch_offset=offset, partition_max_bytes=4096)}),
+                ('Produce', 7, {'transactional_id': None, 'acks': -1, 'timeout_ms': 20000, 'topic_data': topics(records={'count': 1})}),
+                ('ListOffsets', 2, {'replica_id': -1, 'topics': topics(timestamp=-1)}),
+                ('OffsetCommit', 7, {'group_id': group, 'topics': topics(committed_offset=offset)}),
+                ('OffsetFetch', 5, {'group_id': group, 'topics': topics()})]
+    return {request[0]: request for request in requests}
+
+
+class Pipelining(Scenario):
+    """Each request must see the effects of the requests before it on its connection."""
+    steps = 10
+
+    def set_up(self):
+        super().set_up()
+        self.end_offset = 0
+        self.both.read('OffsetFetch', 5, group_id=self.group, topics=[])  # It waits until the coordinator has loaded.
+
+    def send(self, first, meanwhile):
+        requests = pipelined_requests(self.topic, self.group, self.end_offset)
+        apis = self.draw.choices([api for api in requests if api != 'Fetch'], k=6)
+        self.both.pipeline([requests[api] for api in first + apis], meanwhile)
+        self.end_offset += apis.count('Produce')
+
+    def step_writes_and_reads(self):
+        self.send([], lambda: None)
+
+    def step_behind_a_waiting_fetch(self):
+        self.send(['Fetch'], lambda: self.produce(7, 0, count=1))
+        self.end_offset += 1
+
+
+ALL = [ClassicGroups, ConsumerGroups, ShareMembership, ShareDelivery, Transactions, Topics, Security, Pipelining]

@@ -170,7 +170,6 @@ void handle_describe_share_group_offsets(BrokerContext& broker, node::Request re
                             max_described_share_partitions));
     }
     const std::size_t count = places.size();
-    pending->request.mute_until_response();
     broker.background().for_each(
         count,
         [&broker, places = std::move(places)](std::size_t index) {

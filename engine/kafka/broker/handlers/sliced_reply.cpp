@@ -25,7 +25,6 @@ struct SlicedReply {
 void reply_in_slices(BrokerContext& broker, node::Request request,
                      std::shared_ptr<const wire::Message> response, std::size_t rows, AddRow add_row,
                      std::function<void(node::Request)> on_complete) {
-    request.mute_until_response();
     const auto reply = std::make_shared<SlicedReply>(SlicedReply{std::move(request)});
     auto step = [reply, add_row = std::move(add_row)](std::size_t index) -> BackgroundWork::Next {
         if (!reply->request.connection().open()) return {.stop = true};

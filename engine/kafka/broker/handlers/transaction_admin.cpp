@@ -146,7 +146,6 @@ void handle_list_transactions(BrokerContext& broker, node::Request request) {
             });
     });
     if (!pattern) return request.reply(response);
-    request.mute_until_response();
     const auto filtered = std::make_shared<wire::ListTransactionsResponse>(std::move(response));
     broker.background().run([filtered, pattern = *pattern] { keep_matching(*filtered, pattern); },
                             [filtered, waiting = std::make_shared<node::Request>(std::move(request))] {
