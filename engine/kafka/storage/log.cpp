@@ -15,6 +15,19 @@ namespace {
 constexpr std::size_t snapshots_kept = 2;
 constexpr const char* epochs_file = "leader-epoch-checkpoint";
 
+/// Syncs a file that the log's loop may delete or replace at the same time. Compaction renames an index away
+/// and then puts another in its place, so a file that could not be opened may exist a moment later. That is
+/// no disk failure. Unlike a sync, an open is safe to repeat.
+Result<> sync_if_present(Disk& disk, const fs::path& path) {
+    constexpr int max_attempts = 5;
+    for (int attempt = 1;; ++attempt) {
+        const auto file = disk.open(path, OpenMode::read);
+        if (file) return (*file)->fdatasync();
+        if (!disk.exists(path)) return {};
+        if (attempt == max_attempts) return file.error();
+    }
+}
+
 } // namespace
 
 Log::Log(Disk& disk, const base::Clock& clock, fs::path folder, TopicPartition partition, LogConfig config,
@@ -365,10 +378,7 @@ FlushJob Log::flush_job() {
         }
         if (!names) return {};
         for (const fs::path& path : others) {
-            auto file = disk->open(path, OpenMode::read);
-            if (!file && !disk->exists(path)) continue; // its segment or partition was deleted since
-            if (!file) return file.error();
-            if (auto synced = (*file)->fdatasync(); !synced) return synced;
+            if (auto synced = sync_if_present(*disk, path); !synced) return synced;
         }
         if (auto synced = disk->sync_folder(folder); !synced && disk->exists(folder)) return synced;
         return disk->sync_folder(folder.parent_path());

@@ -44,6 +44,17 @@ private slots:
         QVERIFY(!log->compaction_plan(Offset(60))->has_value()); // The log is clean now.
     }
 
+    void a_flush_survives_a_file_that_is_missing_only_during_a_segment_swap() {
+        for (const bool permanent : {false, true}) {
+            fixture_.emplace();
+            auto log = log_with_records(60, 7);
+            const FlushJob job = log->flush_job();
+            // The job syncs each segment, and then opens the other files.
+            fixture_->disk.fail_operation(log->segment_count() + 1, "no such file", permanent);
+            QCOMPARE(job.run().has_value(), !permanent);
+        }
+    }
+
     void compacted_records_are_not_served_from_the_tail_cache() {
         auto log = fixture_->open({.cache = std::make_shared<storage::TailCache>()});
         for (int i = 0; i < 60; ++i) put(*log, {{"key", std::to_string(i)}});
