@@ -2,12 +2,12 @@
 """Tests ACLs with real clients: a resource's first ACL denies other principals, a deny ACL wins, and clients get the right error."""
 import json
 import subprocess
-import time
 import unittest
 
 import clients
 import confluent_kafka
 import server
+from waiting import until_equal
 
 ME = 'User:ANONYMOUS'
 
@@ -41,28 +41,22 @@ class Acls(unittest.TestCase):
         consumer.close()
         return message.error().name() if message.error() else message.value()
 
-    def wait_until(self, query, expected):
-        """Polls, because ACL changes reach the brokers asynchronously."""
-        deadline = time.monotonic() + 20
-        while (result := query()) != expected:
-            self.assertLess(time.monotonic(), deadline, result)
-
     def test_a_deny_acl_blocks_a_producer_until_it_is_removed(self):
         topic = self.topic('denied')
         self.assertIsNone(self.write(topic))
         self.ctl('acl', 'allow', '--principal', '*', '--operation', 'all', '--topic', topic)
         self.ctl('acl', 'deny', '--principal', 'ANONYMOUS', '--operation', 'write', '--topic', topic)
-        self.wait_until(lambda: self.write(topic), 'TOPIC_AUTHORIZATION_FAILED')
+        until_equal(lambda: self.write(topic), 'TOPIC_AUTHORIZATION_FAILED')
         self.assertEqual(self.read(topic, 'denied-readers'), b'x')
         self.assertIn('deny', self.ctl('acl', 'remove', '--principal', ME, '--topic', topic, '--yes'))
-        self.wait_until(lambda: self.write(topic), None)
+        until_equal(lambda: self.write(topic), None)
         self.ctl('acl', 'remove', '--topic', topic, '--yes')
 
     def test_the_first_acl_closes_a_group_to_all_others(self):
         topic = self.topic('grouped')
         self.assertIsNone(self.write(topic))
         self.ctl('acl', 'allow', '--principal', 'alice', '--operation', 'read', '--group', 'hers')
-        self.wait_until(lambda: self.read(topic, 'hers'), 'GROUP_AUTHORIZATION_FAILED')
+        until_equal(lambda: self.read(topic, 'hers'), 'GROUP_AUTHORIZATION_FAILED')
         self.assertEqual(self.read(topic, 'others'), b'x')
         self.ctl('acl', 'remove', '--group', 'hers', '--yes')
 

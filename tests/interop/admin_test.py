@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Tests admin operations with real clients: topics, partitions, configs and offsets by timestamp."""
 import pathlib
-import time
 import unittest
 
 import clients
@@ -12,6 +11,7 @@ import kafka.errors
 import server
 from confluent_kafka.admin import ConfigResource, NewPartitions, NewTopic
 from kafka.admin import ConfigResource as PythonResource, ConfigResourceType
+from waiting import until_equal
 
 NOON = 1_700_000_000_000
 
@@ -28,17 +28,11 @@ class Admin(unittest.TestCase):
         topic = self.confluent.list_topics(name, timeout=30).topics[name]
         return None if topic.error else len(topic.partitions)
 
-    def wait_until(self, query, want):
-        """Polls, because metadata changes reach the brokers asynchronously."""
-        deadline = time.monotonic() + 60
-        while (got := query()) != want:
-            self.assertLess(time.monotonic(), deadline, f'{got} and not {want}')
-
     def has_partitions(self, name, count):
-        self.wait_until(lambda: self.partitions(name), count)
+        until_equal(lambda: self.partitions(name), count)
 
     def has_config(self, name, key, value):
-        self.wait_until(lambda: self.config(name, key), value)
+        until_equal(lambda: self.config(name, key), value)
 
     def config(self, name, key):
         resource = ConfigResource('topic', name)

@@ -5,10 +5,10 @@ Each broker has its own loopback address. Port 9092 is PLAINTEXT, 9094 is mutual
 import contextlib
 import pathlib
 import subprocess
-import time
 
 import apache_kafka
 from server import Folder, die_with_parent
+from waiting import attempts
 
 KRAFT_3 = 'server-3.9.2'
 ZOOKEEPER_2 = 'server-2.8.2'
@@ -146,11 +146,10 @@ class ApacheCluster:
                 cwd=self.folder, stdout=log, stderr=log, preexec_fn=die_with_parent)
 
     def await_port(self, name, address):
-        deadline = time.monotonic() + apache_kafka.START_SECONDS
-        while not apache_kafka.is_listening(address):
-            assert self.processes[name].poll() is None and time.monotonic() < deadline, self.log(name)
-            with contextlib.suppress(subprocess.TimeoutExpired):
-                self.processes[name].wait(0.1)
+        for _ in attempts(lambda: self.log(name), apache_kafka.START_SECONDS):
+            assert self.processes[name].poll() is None, self.log(name)
+            if apache_kafka.is_listening(address):
+                return
 
     def log(self, name):
         return (self.folder / f'{name}.log').read_text()[-3000:]

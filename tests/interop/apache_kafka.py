@@ -8,11 +8,11 @@ import shutil
 import socket
 import subprocess
 import sys
-import time
 from urllib.parse import quote_plus, unquote_plus
 
 from peer import Peer
 from server import Folder, die_with_parent
+from waiting import until
 
 VERSION = '4.3.1'
 OLDER = '3.9.2'
@@ -137,11 +137,10 @@ def broker(settings, address='127.201.0.1'):
         assert formatted.wait(START_SECONDS) == 0, pathlib.Path(log.name).read_text()
         kafka = start('kafka.Kafka', str(file), stdout=log, stderr=log)
         try:
-            deadline = time.monotonic() + START_SECONDS
-            while not is_listening((address, 9092)):
-                assert kafka.poll() is None and time.monotonic() < deadline, pathlib.Path(log.name).read_text()[-3000:]
-                with contextlib.suppress(subprocess.TimeoutExpired):
-                    kafka.wait(0.1)
+            def log_end():
+                return pathlib.Path(log.name).read_text()[-3000:]
+            until(lambda: kafka.poll() is not None or is_listening((address, 9092)), log_end, START_SECONDS)
+            assert kafka.poll() is None, log_end()
             yield address, 9092
         finally:
             kafka.kill()

@@ -4,10 +4,10 @@ import os
 import re
 import signal
 import subprocess
-import time
 
 import clients
 from server import CTL
+from waiting import until, until_equal
 
 
 class ClientCommands:
@@ -67,8 +67,7 @@ class ClientCommands:
         producer.send_offsets_to_transaction([kafka.TopicPartition('pending', 0, 8)], group, 60)
         with subprocess.Popen([CTL, 'consume', 'pending', '--group', 'patient', '--committed'], env=self.environment(),
                               stdout=subprocess.PIPE, text=True) as reader:
-            while reader.poll() is None and 'Stable' not in self.ctl('group', 'describe', 'patient'):
-                pass
+            until(lambda: reader.poll() is not None or 'Stable' in self.ctl('group', 'describe', 'patient'), 'the reader has joined')
             producer.commit_transaction(60)
             self.assertEqual(reader.stdout.read(), 'x\n' * 2)
 
@@ -79,13 +78,8 @@ class ClientCommands:
         for reader in readers:
             self.addCleanup(reader.stdout.close)
             self.addCleanup(reader.kill)
-        until = time.monotonic() + 60
-        owners = set()
-        while len(owners) < 2 and time.monotonic() < until:
-            listed = self.ctl('group', 'list', '--json')
-            if 'team' in listed:
-                owners = {item['member'] for item in json.loads(self.ctl('group', 'describe', 'team', '--json'))[0]['partitions']}
-        self.assertEqual(len(owners - {None}), 2)
+        until(lambda: 'team' in self.ctl('group', 'list', '--json'), 'the group exists')
+        until_equal(lambda: len({item['member'] for item in json.loads(self.ctl('group', 'describe', 'team', '--json'))[0]['partitions']} - {None}), 2)
         for partition in ('0', '1'):
             self.ctl('produce', 'shared', '--partition', partition, stdin=f'to {partition}\n')
         self.assertEqual(sorted(reader.stdout.readline() for reader in readers), ['to 0\n', 'to 1\n'])

@@ -5,12 +5,12 @@ A record is (key, value, headers). The key and value are bytes or None, and the 
 import itertools
 import json
 import subprocess
-import time
 
 import confluent_kafka
 import confluent_kafka.admin
 import kafka
 import kafka.admin
+from waiting import attempts
 
 CODECS = ('none', 'gzip', 'snappy', 'lz4', 'zstd')
 LARGE = 12 * 1024 * 1024
@@ -47,12 +47,11 @@ def enable_eager_compaction(server):
 
 def watermarks(consumer, topic, partition=0, timeout=30):
     """Returns (log start offset, high watermark). Retries after a leader change, because librdkafka does not."""
-    deadline = time.monotonic() + timeout
-    while True:
+    for _ in attempts(f'{topic}-{partition} has a leader', timeout):
         try:
             return consumer.get_watermark_offsets(confluent_kafka.TopicPartition(topic, partition), timeout=timeout)
         except confluent_kafka.KafkaException as error:
-            if error.args[0].code() not in LEADER_CHANGE_ERRORS or time.monotonic() > deadline:
+            if error.args[0].code() not in LEADER_CHANGE_ERRORS:
                 raise
         consumer.list_topics(topic, timeout=timeout)
 

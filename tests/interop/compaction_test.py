@@ -2,7 +2,6 @@
 """Checks that a compacted topic shrinks on every replica and that real clients read the latest value of each key."""
 import json
 import pathlib
-import time
 import unittest
 
 import clients
@@ -70,11 +69,7 @@ class Compaction(unittest.TestCase):
         records += [(b'key 7', None, []), (b'last', b'one', [])]
         clients.Confluent.produce(self.server, 'table', records, enable_idempotence=True)
         type(self).written = len(records)
-        admin = clients.admin(self.server)
-        deadline = time.monotonic() + 60
-        while max(segments.sizes(self.folder, 'table')) > 2_500_000:
-            self.assertLess(time.monotonic(), deadline, f'{segments.sizes(self.folder, "table")} bytes: {self.server.stderr()[-3000:]}')
-            admin.list_topics(timeout=30)
+        until(lambda: max(segments.sizes(self.folder, 'table')) <= 2_500_000, 'every replica is compacted')
         expected = table((key, value) for key, value, _ in records)
         self.assertEqual(self.read(self.confluent), expected)
         self.assertEqual(self.read(self.python), expected)

@@ -1,12 +1,11 @@
 """A base class for slow tests that share one cluster with a Kafka Connect worker."""
 import json
 import pathlib
-import subprocess
-import time
 import unittest
 
 from kafka_connect import ConnectServer
 from server import Folder
+from waiting import attempts
 
 TIMEOUT_SECONDS = 300
 
@@ -34,12 +33,10 @@ class ConnectCase(unittest.TestCase):
 
     def eventually(self, probe, expected, may_fail=False):
         """Polls until `probe` returns `expected`. An exception counts as a wrong result, and a failed task ends the wait."""
-        deadline = time.monotonic() + TIMEOUT_SECONDS
-        while True:
+        for _ in attempts(lambda: report, TIMEOUT_SECONDS):
             try:
                 return self.assertEqual(probe(), expected)
-            except Exception:  # The topic, table or file may not exist yet.
-                statuses = json.dumps(self.server.rest('GET', '/connectors?expand=status'))
-                if time.monotonic() > deadline or ('"FAILED"' in statuses and not may_fail):
-                    self.fail(statuses.replace('\\n', '\n'))
-            self.assertRaises(subprocess.TimeoutExpired, self.server.process.wait, 1)
+            except Exception as error:  # The topic, table or file may not exist yet.
+                statuses = json.dumps(self.server.rest('GET', '/connectors?expand=status')).replace('\\n', '\n')
+                report = f'{error}\n{statuses}'
+                self.assertTrue(may_fail or '"FAILED"' not in statuses, report)

@@ -5,12 +5,12 @@ import os
 import pathlib
 import signal
 import subprocess
-import time
 import unittest
 
 from database_servers import PostgreSql, download
 from kafka_connect import ConnectServer
 from server import CTL, Folder
+from waiting import attempts
 
 PLAIN_JSON = {'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
               'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}
@@ -43,13 +43,11 @@ class ConnectFailures(unittest.TestCase):
         self.create(name, {'connector.class': 'FileStreamSink', 'topics': name, 'file': self.folder / name, **PLAIN_JSON, **(config or {})})
 
     def await_status(self, name, **expected):
-        deadline = time.monotonic() + 240
-        while True:
+        for _ in attempts(lambda: status, 240):
             listed = json.loads(self.ctl('connector', 'list', '-o', 'json'))
             status = next((it for it in listed if it['name'] == name), {})
             if all(status.get(key) == value for key, value in expected.items()):
                 return status
-            self.assertLess(time.monotonic(), deadline, status)
 
     def test_a_missing_class_is_named(self):
         for key in 'connector.class', 'value.converter':

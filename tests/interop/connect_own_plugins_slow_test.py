@@ -29,6 +29,7 @@ import registries
 from database_servers import MySql, OpenSearch, PostgreSql
 from kafka_connect import ConnectServer
 from server import Folder
+from waiting import until
 
 registries.OPTIONAL_WHEELS['pyarrow'] = 'pyarrow==27.0.0'
 TIMEOUT = 300
@@ -97,12 +98,7 @@ class OwnConnectors(unittest.TestCase):
         cls.s3.create_bucket(Bucket='lake')
 
     def eventually(self, probe):
-        deadline = time.monotonic() + TIMEOUT
-        while not (found := probe()):
-            if time.monotonic() > deadline:
-                self.fail(self.server.rest('GET', '/connectors?expand=status'))
-            self.admin.poll(0.3)
-        return found
+        return until(probe, lambda: self.server.rest('GET', '/connectors?expand=status'), TIMEOUT)
 
     def create_topic(self, name):
         if name not in self.admin.list_topics(timeout=TIMEOUT).topics:

@@ -4,11 +4,11 @@ import json
 import os
 import pathlib
 import subprocess
-import time
 import unittest
 
 import kafka_connect
 from server import CTL, Folder, Server
+from waiting import until
 
 STRING = 'org.apache.kafka.connect.storage.StringConverter'
 JSON_VALUES = {'key.converter': STRING, 'value.converter': 'org.apache.kafka.connect.json.JsonConverter', 'value.converter.schemas.enable': 'false'}
@@ -37,11 +37,7 @@ class PipelineTest(unittest.TestCase):
         return {it['name']: it for it in json.loads(self.ctl('connector', 'list', '-o', 'json'))}
 
     def until(self, condition):
-        deadline = time.monotonic() + 120
-        while not (result := condition()):
-            if time.monotonic() > deadline:
-                self.fail(f'timed out: {self.connectors()}')
-        return result
+        return until(condition, self.connectors, 120)
 
     def await_ids(self, *ids):
         self.until(lambda: self.sink.exists() and self.sink.read_text().split() == [f'{{id={number}}}' for number in ids])

@@ -3,13 +3,13 @@
 import json
 import pathlib
 import subprocess
-import time
 import unittest
 import urllib.error
 import urllib.request
 
 import apache_kafka
 from server import Folder, die_with_parent, serve
+from waiting import attempts, until
 
 REST = '127.201.0.2:8083'
 TIMEOUT = 90
@@ -44,24 +44,20 @@ class Connect(unittest.TestCase):
         settings = {key.replace('_', '.'): value for key, value in settings.items()}
         request = urllib.request.Request(f'http://{REST}/connectors/{name}/config', json.dumps(settings).encode(),
                                          {'Content-Type': 'application/json'}, method='PUT')
-        deadline = time.monotonic() + TIMEOUT
-        while True:
+        for _ in attempts('the worker answers', TIMEOUT):
             try:
                 return urllib.request.urlopen(request, timeout=TIMEOUT).read()
             except urllib.error.HTTPError as error:
                 self.assertIn(error.code, (409, 404, 503), error.read())  # The worker is still joining its group.
             except urllib.error.URLError:
                 pass  # The worker is not listening yet.
-            self.assertLess(time.monotonic(), deadline, 'the worker does not answer')
 
     def write(self, lines):
         with open(self.input, 'a', encoding='utf-8') as file:
             file.writelines(line + '\n' for line in lines)
 
     def await_output(self, lines):
-        deadline = time.monotonic() + TIMEOUT
-        while not self.output.exists() or len(self.output.read_text().splitlines()) < len(lines):
-            self.assertLess(time.monotonic(), deadline, self.output.exists() and self.output.read_text()[-500:])
+        until(lambda: self.output.exists() and len(self.output.read_text().splitlines()) >= len(lines), 'all lines have arrived', TIMEOUT)
         self.assertEqual(self.output.read_text().splitlines(), lines)
 
     def test_a_file_is_copied_through_a_topic_across_a_worker_restart(self):

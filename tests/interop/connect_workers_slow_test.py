@@ -8,21 +8,18 @@ import signal
 import socket
 import ssl
 import subprocess
-import time
 import unittest
 import urllib.request
 
 from kafka_connect import ConnectServer, install
 from server import CTL, Folder
+from waiting import until
 
 STRINGS = {'value.converter': 'org.apache.kafka.connect.storage.StringConverter'}
 
 
 def eventually(probe, what):
-    deadline = time.monotonic() + ConnectServer.ready_seconds
-    while not (found := probe()):
-        assert time.monotonic() < deadline, f'never: {what}'
-    return found
+    return until(probe, what, ConnectServer.ready_seconds)
 
 
 def is_alive(pid):

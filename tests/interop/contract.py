@@ -32,6 +32,7 @@ import fault_harness
 from peer import TIMEOUT, Unsupported
 from server import CTL, serve
 from transactions_test import read as read_values
+from waiting import retries, until
 
 # Methods of admin clients that send no request of their own.
 LOCAL_METHODS = {'close', 'Close', 'constructor', 'disconnect', 'logger', 'on', 'poll', 'set_sasl_credentials', 'metrics', 'clientInstanceId',
@@ -100,9 +101,7 @@ class Contract:
         return [part for item in self.groups('describe', group) for part in item['partitions']]
 
     def until(self, what, condition):
-        deadline = time.monotonic() + TIMEOUT
-        while not condition():
-            self.assertLess(time.monotonic(), deadline, what)
+        until(condition, what, TIMEOUT)
 
 
 def produces(case, topic):
@@ -233,15 +232,13 @@ def calls_the_whole_admin_api(case, name):
     prepare_admin_steps(case.server, name)
     for index, method in enumerate(steps):
         # The broker that answers a read may not have seen the last change yet.
-        deadline = time.monotonic() + (10 if re.match('(?i)describe|list|fetch|metadata', method) else 0)
-        while True:
+        for _ in retries(10 if re.match('(?i)describe|list|fetch|metadata', method) else 0):
             expected, *result = case.peer.call('admin_step', name, index)
             text = ' '.join(result)
             if re.search(expected, text) and text.startswith('error:') == expected.startswith('error:'):
                 break
-            if time.monotonic() >= deadline:
-                problems.append(f'{method}: expected {expected} in {text[:400]}')
-                break
+        else:
+            problems.append(f'{method}: expected {expected} in {text[:400]}')
     case.assertFalse(problems, '\n' + '\n'.join(problems))
 
 

@@ -5,7 +5,6 @@ COPY_MEGABYTES sets another size. The two clusters need four times the size on d
 """
 import os
 import random
-import time
 import unittest
 import zlib
 
@@ -14,6 +13,7 @@ import copying
 from copying import Consumer, Copy
 from raw_client import ctl_output
 from server import Folder, Server
+from waiting import attempts
 
 MEGABYTES = int(os.environ.get('COPY_MEGABYTES', 2000))
 TOPIC, PARTITIONS, RECORD_BYTES = 'orders', 12, 1000
@@ -80,12 +80,11 @@ class CopyUnderFaults(unittest.TestCase):
         copy, observer = start(), self.enterContext(Consumer(target.bootstrap))
 
         def await_share(share):
-            deadline = time.monotonic() + TIMEOUT
-            while (copied := copying.total_end_offset(observer, TOPIC, PARTITIONS)) < RECORDS * share:
+            for _ in attempts(lambda: f'stuck at {copied} records', TIMEOUT):
+                if (copied := copying.total_end_offset(observer, TOPIC, PARTITIONS)) >= RECORDS * share:
+                    break
                 if copy.process.poll() is not None:
                     self.fail(f'the copy ended early: {copy.finish()}')
-                self.assertLess(time.monotonic(), deadline, f'stuck at {copied} records')
-                observer.poll(0.1)
             self.assertLess(copied, RECORDS, 'the copy was complete before the fault')
 
         for folder, share in zip(folders, (0.1, 0.25)):

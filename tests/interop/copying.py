@@ -1,4 +1,5 @@
 """Runs `ripariumctl copy`, and reads topics and group offsets with librdkafka to check it independently."""
+import contextlib
 import json
 import subprocess
 import tempfile
@@ -7,6 +8,7 @@ import time
 import confluent_kafka
 from confluent_kafka import KafkaError, KafkaException, TopicPartition
 from server import CTL, die_with_parent
+from waiting import retries
 
 TIMEOUT = 120
 
@@ -46,13 +48,10 @@ def run_copy(source, target, *arguments, code=0, timeout=TIMEOUT):
 
 def retried(action):
     """Retries while a coordinator or a leader is unavailable, because librdkafka does not."""
-    deadline = time.monotonic() + TIMEOUT
-    while True:
-        try:
+    for _ in retries(TIMEOUT):
+        with contextlib.suppress(KafkaException):
             return action()
-        except KafkaException:
-            if time.monotonic() > deadline:
-                raise
+    return action()
 
 
 class Consumer:

@@ -8,11 +8,11 @@ import re
 import shutil
 import socket
 import subprocess
-import time
 import unittest
 from unittest import mock
 
 from server import CTL, Folder, Server, temporary_state_dir, serve
+from waiting import attempts
 
 TIMEOUT = 120
 OTHER_UID = 65534
@@ -155,12 +155,12 @@ class Selection(CtlTest):
 
     def stop_while_starting(self, *arguments):
         """Sends `stop` as soon as the control socket exists, and returns the exit code of the cluster's process."""
-        deadline = time.monotonic() + TIMEOUT
         with subprocess.Popen([CTL, *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
                               env={**os.environ, 'TMPDIR': str(self.folder)}) as process:
             try:
-                while process.poll() is None:
-                    self.assertLess(time.monotonic(), deadline, 'the process did not exit')
+                for _ in attempts('the process exits', TIMEOUT):
+                    if process.poll() is not None:
+                        break
                     for name in os.listdir(self.folder):
                         if os.path.exists(self.folder / name / 'control.sock'):
                             subprocess.run([CTL, 'stop', '-d', self.folder / name], capture_output=True, timeout=TIMEOUT, check=False)

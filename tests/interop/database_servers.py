@@ -13,11 +13,11 @@ import signal
 import socket
 import subprocess
 import sys
-import time
 import urllib.request
 
 import registries
 from server import Folder, die_with_parent
+from waiting import retries
 
 registries.OPTIONAL_WHEELS['database-clients'] = 'PyMySQL==1.1.2 pymongo==4.15.3'
 START_SECONDS = 400
@@ -70,15 +70,12 @@ class DatabaseServer:
         with open(self.folder / 'log', 'ab') as log:
             self.process = subprocess.Popen([*AS_ORDINARY_USER, *self.command()], stdout=log, stderr=log, cwd=self.folder,
                                             preexec_fn=die_with_parent)
-        deadline = time.monotonic() + START_SECONDS
-        while True:
-            try:
+        for _ in retries(START_SECONDS):
+            with contextlib.suppress(Exception):  # Each client library has its own exceptions.
                 return self.probe()
-            except Exception as error:  # Each client library has its own exceptions.
-                if self.process.poll() is not None or time.monotonic() > deadline:
-                    raise AssertionError((self.folder / 'log').read_text()[-3000:]) from error
-            with contextlib.suppress(subprocess.TimeoutExpired):
-                self.process.wait(0.5)
+            if self.process.poll() is not None:
+                break
+        raise AssertionError((self.folder / 'log').read_text()[-3000:])
 
     def stop(self):
         if self.process:

@@ -7,7 +7,6 @@ import os
 import pathlib
 import re
 import subprocess
-import time
 import unittest
 
 import apache_kafka
@@ -15,6 +14,7 @@ import clients
 import confluent_kafka.admin
 import segments
 from server import Folder, Server
+from waiting import until
 
 ERROR_PATTERN = re.compile(r'invalid|corrupt|mismatch|error|exception|could not|not readable|isvalid: false', re.I)
 
@@ -66,10 +66,7 @@ class Dump(unittest.TestCase):
         for codec in clients.CODECS:
             clients.Confluent.produce(running, 'dump-compacted', records + [(b'gone ' + codec.encode(), None, [])], codec, enable_idempotence=True)
             clients.Confluent.produce(running, 'dump-compacted', [(b'large', os.urandom(700_000), []) for _ in range(3)])
-        deadline = time.monotonic() + 60
-        while max(segments.sizes(cls.data_dir, 'dump-compacted')) > 3_000_000:
-            assert time.monotonic() < deadline, running.stderr()[-3000:]
-            client.list_topics(timeout=30)
+        until(lambda: max(segments.sizes(cls.data_dir, 'dump-compacted')) <= 3_000_000, 'the topic is compacted')
 
     def check(self, path, *options):
         out, errors = dump(path, *options)

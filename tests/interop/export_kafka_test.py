@@ -20,6 +20,7 @@ from raw_client import ctl_output
 from confluent_kafka import admin as confluent_admin
 from control_test import ctl, status
 from server import Folder, Server, die_with_parent
+from waiting import retries, until, until_equal
 
 TIMEOUT = 180
 
@@ -101,10 +102,7 @@ class ExportKafka(unittest.TestCase):
         rows = [(b'key %d' % (number % 50), b'%d ' % number + b'x' * 1000, []) for number in range(6000)] + [(b'key 7', None, [])]
         clients.Confluent.produce(running, 'table', rows)
         self.table = compaction_test.table((key, value) for key, value, _ in rows)
-        deadline = time.monotonic() + TIMEOUT
-        while max(segments.sizes(pathlib.Path(self.folder), 'table')) > 2_500_000:
-            self.assertLess(time.monotonic(), deadline, 'the table was not compacted')
-            clients.admin(running).list_topics(timeout=30)
+        until(lambda: max(segments.sizes(pathlib.Path(self.folder), 'table')) <= 2_500_000, 'the table is compacted', TIMEOUT)
 
     def transact(self, running):
         """Commits one transaction with offsets, aborts one, and leaves one open."""
@@ -206,9 +204,8 @@ class ExportKafka(unittest.TestCase):
     def await_kafka(self, bootstrap, rows):
         """Waits until every broker is registered and every partition has a leader."""
         client = confluent_admin.AdminClient({'bootstrap.servers': bootstrap, 'log_level': 0})
-        deadline = time.monotonic() + TIMEOUT
         seen = None
-        while time.monotonic() < deadline:
+        for _ in retries(TIMEOUT):
             exit_error = self.apache.exit_error()
             self.assertIsNone(exit_error, exit_error)
             try:
@@ -287,10 +284,7 @@ class ExportKafka(unittest.TestCase):
             ours = tokens()
         apache = ApacheKafka([line for line in ctl_output(self.folder, 'graduate', *master, '--yes').split('\n') if line.endswith('.properties')], files)
         self.addCleanup(apache.stop)
-        deadline = time.monotonic() + TIMEOUT
-        while (output := outcome('alice')) != 'written':
-            self.assertIsNone(apache.exit_error())
-            self.assertLess(time.monotonic(), deadline, output)
+        until_equal(lambda: self.assertIsNone(apache.exit_error()) or outcome('alice'), 'written', TIMEOUT)
         self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
         self.assertEqual(tokens(), ours)
 

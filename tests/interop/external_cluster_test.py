@@ -2,12 +2,12 @@
 """Runs `ripariumctl` against Apache Kafka, using only its bootstrap address."""
 import json
 import subprocess
-import time
 import types
 import unittest
 
 import apache_kafka
 from client_commands import ClientCommands
+from waiting import until
 
 
 class ExternalCluster(ClientCommands, unittest.TestCase):
@@ -27,9 +27,7 @@ class ExternalCluster(ClientCommands, unittest.TestCase):
         for resource in (['topic', 'orders'], ['broker', '1'], ['cluster']):
             key = 'retention.ms' if resource[0] == 'topic' else 'log.retention.ms'
             self.ctl('config', 'set', *resource, f'{key}=88888888')
-            deadline = time.monotonic() + 20  # Broker config changes apply asynchronously.
-            while '88888888' not in self.ctl('config', 'describe', *resource):
-                self.assertLess(time.monotonic(), deadline)
+            until(lambda: '88888888' in self.ctl('config', 'describe', *resource), 'the change is applied')
             self.ctl('config', 'unset', *resource, key)
         self.assertIn('no.such', self.ctl('config', 'set', 'topic', 'orders', 'no.such=1', code=1))
         self.ctl('topic', 'delete', 'orders')

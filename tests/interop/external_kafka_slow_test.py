@@ -19,6 +19,7 @@ import apache_kafka
 import clients
 import ctl_conventions_test
 from server import CTL, Folder, Server, die_with_parent, temporary_state_dir
+from waiting import until
 
 
 def ids(text):
@@ -54,10 +55,7 @@ class AgreesWithKafka:
         return json.loads(self.remote(f'{line} -o json'))
 
     def assert_eventually(self, condition):
-        """Changes reach the brokers asynchronously. Every check starts a process, so this does not spin."""
-        deadline = time.monotonic() + 60
-        while not condition():
-            self.assertLess(time.monotonic(), deadline)
+        until(condition, 'the change has reached the brokers')
 
     def kafka_partitions(self, topic):
         lines = re.findall(r'Partition: (\d+)\tLeader: (\d+)\tReplicas: (\S+)\tIsr: (\S+)', self.tool('TopicCommand', f'--describe --topic {topic}'))

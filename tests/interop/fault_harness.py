@@ -12,6 +12,7 @@ import clients
 import confluent_kafka
 import kafka.admin
 from control_test import ctl, status
+from waiting import retries
 
 TIMEOUT = 60
 
@@ -36,8 +37,7 @@ def run_ctl(case, folder, *args):
 
 def await_healthy(case, folder):
     """Waits until every broker is online, every replica is in sync and no fault is active."""
-    deadline = time.monotonic() + TIMEOUT
-    while time.monotonic() < deadline:
+    for _ in retries(TIMEOUT):
         rows = status(folder)
         counts = rows['partitions']
         if counts['under_replicated'] == counts['offline'] == 0 and not rows['faults'] \

@@ -1,9 +1,9 @@
 """Helpers for the tests of MSK Connect."""
 import base64
 import json
-import time
 
 import aws
+from waiting import until
 
 IAM_CLUSTER = {'ClientAuthentication': {'Sasl': {'Iam': {'Enabled': True}}}}
 FILE_SINK = 'org.apache.kafka.connect.file.FileStreamSinkConnector'
@@ -12,11 +12,7 @@ WAIT_SECONDS = 400
 
 
 def eventually(probe, what):
-    """Like raw_client.until(), but it waits longer."""
-    start = time.monotonic()
-    while not (found := probe()):
-        assert time.monotonic() - start < WAIT_SECONDS, f'never: {what}'
-    return found
+    return until(probe, what, WAIT_SECONDS)
 
 
 def fixed(workers, mcus=1):

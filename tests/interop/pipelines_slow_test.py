@@ -6,7 +6,6 @@ import json
 import os
 import pathlib
 import signal
-import time
 import unittest
 import zipfile
 
@@ -17,6 +16,7 @@ import registries
 from aws import Account, policy
 from raw_client import ctl_output
 from server import Folder
+from waiting import until
 
 RECORDS, PARTITIONS, TIMEOUT = 100_000, 6, 600
 
@@ -44,10 +44,7 @@ def handle(raw, context):
 
 
 def eventually(probe, what):
-    deadline = time.monotonic() + TIMEOUT
-    while not (found := probe()):
-        assert time.monotonic() < deadline, f'never: {what}'
-    return found
+    return until(probe, what, TIMEOUT)
 
 
 def function_package():

@@ -5,11 +5,11 @@ import socket
 import ssl
 import struct
 import subprocess
-import time
 
 import schema
 from bad_input_test import request
 from server import CTL
+from waiting import until
 
 TIMEOUT = 60
 
@@ -24,14 +24,6 @@ def ctl_output(folder, *args, stdin=None):
 def first_address(bootstrap):
     host, port = bootstrap.split(',')[0].split(':')
     return host, int(port)
-
-
-def until(probe, what):
-    """Polls `probe` and returns its first truthy result. `what` describes the condition in the timeout message."""
-    deadline = time.monotonic() + TIMEOUT
-    while not (found := probe()):
-        assert time.monotonic() < deadline, f'never: {what}'
-    return found
 
 
 def await_audit_entry(folder, **expected):

@@ -3,11 +3,11 @@
 order.
 """
 import json
+import os
 import pathlib
 import shutil
 import socket
 import subprocess
-import time
 import unittest
 
 import clients
@@ -15,6 +15,7 @@ from confluent_kafka import admin as confluent_admin
 from control_test import ctl, status
 from serve_test import refused, snapshot
 from server import CTL, Folder, Server
+from waiting import attempts
 
 GIB = 1 << 30
 RECORDS = [(b'k%d' % number, b'value %d' % number, []) for number in range(300)]
@@ -39,14 +40,12 @@ def addresses(folder):
 
 def await_partitions(folder, partitions):
     """Waits until there are `partitions` user partitions, each with a leader and a full ISR."""
-    deadline = time.monotonic() + 60
-    while time.monotonic() < deadline:
+    for _ in attempts(lambda: counts):
         rows = status(folder)
         counts = rows['partitions']
         users = sum(topic['partitions'] for topic in rows['topics'] if not topic['internal'])  # A consumer creates an internal topic.
         if users == partitions and counts['offline'] + counts['under_replicated'] == 0:
             return
-    raise AssertionError(counts)
 
 
 class Restart(unittest.TestCase):
@@ -160,7 +159,7 @@ class Restart(unittest.TestCase):
                 before = path.read_bytes() if path.is_file() else None
                 process = subprocess.Popen([CTL, '--data-dir', data, 'broker', 'add', 'b'], stderr=subprocess.DEVNULL)
                 while process.poll() is None and (not path.exists() or (before and path.read_bytes() == before)):
-                    pass
+                    os.sched_yield()  # With a pause, the kill would miss the step under test.
             finally:
                 running.kill()
             done = process.wait(20) == 0

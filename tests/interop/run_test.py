@@ -7,11 +7,11 @@ import pty
 import select
 import signal
 import subprocess
-import time
 import unittest
 
 import clients
 from server import CTL, Folder
+from waiting import until, until_equal
 
 TIMEOUT = 30
 
@@ -56,10 +56,7 @@ class Run(unittest.TestCase):
         return list(self.temporary.iterdir()) + self.processes() + list(ranges)
 
     def assert_nothing_is_left(self, within=0):
-        deadline = time.monotonic() + within
-        while self.leftovers() and time.monotonic() < deadline:
-            select.select([], [], [], 0.01)
-        self.assertEqual(self.leftovers(), [])
+        until_equal(self.leftovers, [], within)
 
     def test_the_command_finds_the_cluster_with_its_topics(self):
         script = 'echo $KAFKA_BOOTSTRAP_SERVERS; $CTL topic list --json; $CTL status --json'
@@ -127,8 +124,7 @@ class Run(unittest.TestCase):
 
     def test_a_signal_before_the_command_starts_ends_run(self):
         running = self.start('--preset', 'ha6', '--', 'sleep', '60', stderr=subprocess.DEVNULL)
-        while not list(self.temporary.iterdir()):
-            self.assertIsNone(running.poll())
+        until(lambda: list(self.temporary.iterdir()), 'the cluster has a folder')
         running.terminate()
         self.assertEqual(running.wait(TIMEOUT), 128 + signal.SIGTERM)
         self.assert_nothing_is_left()

@@ -6,7 +6,6 @@ import concurrent.futures
 import json
 import socket
 import struct
-import time
 import unittest
 
 import clients
@@ -14,6 +13,7 @@ import confluent_kafka
 import fault_harness
 from control_test import ctl, status
 from server import Folder, Server
+from waiting import retries, until
 
 WRITABLE_STATES = ('healthy', 'under_replicated', 'at_min_isr')
 UNRESPONSIVE_STATES = ('killed', 'stopped', 'frozen', 'power_lost', 'cut_off', 'offline')
@@ -93,13 +93,12 @@ class StatusAccuracy(unittest.TestCase):
 
     def await_agreement(self, running, fault, written):
         """Waits until status and clients agree and `written` partitions accept writes."""
-        deadline = time.monotonic() + TIMEOUT
-        while True:
+        for _ in retries(TIMEOUT):
             observed, reported, rows = self.compare(running)
             if observed == reported and len(observed['written']) == written:
                 break
-            if time.monotonic() > deadline:
-                self.fail(f'{fault}: clients observe {observed}, status reports {reported}, expected {written} writable partitions')
+        else:
+            self.fail(f'{fault}: clients observe {observed}, status reports {reported}, expected {written} writable partitions')
         counts = rows['partitions']
         self.assertEqual(counts['total'], len(TOPICS) * PARTITIONS)
         self.assertEqual(counts['total'] - counts['under_replicated'], counts['healthy'])
@@ -134,9 +133,7 @@ class StatusAccuracy(unittest.TestCase):
                     fault_harness.await_healthy(self, self.folder)
 
     def await_status(self, condition):
-        deadline = time.monotonic() + TIMEOUT
-        while not condition(rows := self.rows()):
-            self.assertLess(time.monotonic(), deadline, rows)
+        until(lambda: condition(self.rows()), self.rows, TIMEOUT)
 
     def test_a_broker_that_cannot_register_without_a_controller_has_its_partitions_offline(self):
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:

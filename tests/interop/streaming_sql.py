@@ -10,11 +10,11 @@ import os
 import pathlib
 import signal
 import subprocess
-import time
 import urllib.parse
 
 import registries
 from server import CTL, Folder, Server, die_with_parent
+from waiting import until_equal
 
 EARLIEST = {'auto.offset.reset': 'earliest'}
 TIMEOUT_SECONDS = 300
@@ -41,9 +41,7 @@ def class_path():
 
 def eventually(probe, expected):
     """Polls until `probe` returns `expected`."""
-    deadline = time.monotonic() + TIMEOUT_SECONDS
-    while (found := probe()) != expected:
-        assert time.monotonic() < deadline, f'expected {expected}, but found {found}'
+    until_equal(probe, expected, TIMEOUT_SECONDS)
 
 
 class QueryResult(contextlib.AbstractContextManager):

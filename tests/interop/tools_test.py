@@ -13,6 +13,7 @@ import apache_kafka
 import clients
 import fault_harness
 from server import serve
+from waiting import retries
 
 RECORDS = 100
 
@@ -39,7 +40,7 @@ class Tools(unittest.TestCase):
 
     def wait_until(self, query, pattern, found=True):
         """Polls, because changes reach the brokers asynchronously."""
-        for _ in range(50):
+        for _ in retries():
             if bool(re.search(pattern, output := query())) == found:
                 return
         self.fail(f'{pattern} is{" not" if found else ""} in {output}')

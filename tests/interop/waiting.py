@@ -6,22 +6,27 @@ import time
 
 TIMEOUT_SECONDS = 60
 FIRST_PAUSE_SECONDS = 0.005
-LONGEST_PAUSE_SECONDS = 0.25
+LONGEST_PAUSE_SECONDS = 0.2
+
+
+def retries(seconds=TIMEOUT_SECONDS):
+    """Yields at once, and again after each pause, until `seconds` have passed."""
+    deadline = time.monotonic() + seconds
+    pause = FIRST_PAUSE_SECONDS
+    yield
+    while time.monotonic() < deadline:
+        time.sleep(pause)
+        pause = min(pause * 1.25, LONGEST_PAUSE_SECONDS)
+        yield
 
 
 def attempts(what, seconds=TIMEOUT_SECONDS):
-    """Yields until the caller leaves the loop, and raises AssertionError after `seconds`.
+    """Like retries(), but raises AssertionError unless the caller leaves the loop in time.
 
     `what` describes the condition for that error. It is a text, or a function that is called only after the timeout.
     """
-    deadline = time.monotonic() + seconds
-    pause = FIRST_PAUSE_SECONDS
-    while True:
-        yield
-        if time.monotonic() > deadline:
-            raise AssertionError(f'timed out after {seconds} s: {what() if callable(what) else what}')
-        time.sleep(pause)
-        pause = min(pause * 1.5, LONGEST_PAUSE_SECONDS)
+    yield from retries(seconds)
+    raise AssertionError(f'timed out after {seconds} s: {what() if callable(what) else what}')
 
 
 def until(probe, what, seconds=TIMEOUT_SECONDS):

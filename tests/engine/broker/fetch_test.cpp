@@ -16,8 +16,7 @@ constexpr std::int32_t endless_wait_ms = 3'600'000;
 struct OneTopic : NodeFixture {
     explicit OneTopic(std::int32_t partitions = 1, std::map<std::string, std::string> configs = {})
         : NodeFixture(1) {
-        const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(fetch_timeout_ms);
-        while (!ready() && std::chrono::steady_clock::now() < end) std::this_thread::yield();
+        if (!QTest::qWaitFor([this] { return ready(); }, fetch_timeout_ms)) return;
         client::NewTopic topic;
         topic.name = "orders";
         topic.partitions = partitions;

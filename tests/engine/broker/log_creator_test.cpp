@@ -169,7 +169,7 @@ private slots:
             Partition& orders = rig.leader_with_a_batch(0);
             QVERIFY(orders.awaits_folder());
             const auto segment = rig.dir->folder_of(orders.name()) / "00000000000000000000.log";
-            while (!std::filesystem::exists(segment)) std::this_thread::yield();
+            QVERIFY(QTest::qWaitFor([&] { return std::filesystem::exists(segment); }, 60'000));
             rig.write(orders); // The loop has not received the completion yet.
             QVERIFY(!rig.creator->is_creating(orders));
             QCOMPARE(orders.log_end(), Offset(1));

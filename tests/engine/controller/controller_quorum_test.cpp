@@ -179,7 +179,7 @@ struct Observer final : broker::MetadataListener {
             loop.run([&] { alone = channel.use_count() == 1; });
             return alone;
         };
-        while (!ended()) std::this_thread::yield();
+        if (!QTest::qWaitFor(ended, 60'000)) qFatal("the channel is still in use");
         pool.reset();
         loop.run([&] { channel.reset(); });
         loop.stop();

@@ -41,17 +41,16 @@ struct SingleControllerFixture {
     }
     /// Returns false if the controller failed or did not become active within a minute.
     bool wait_for_active() {
-        const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(1);
         bool active = false;
         bool failed = false;
-        while (!active && !failed && std::chrono::steady_clock::now() < end) {
+        const auto settled = [&] {
             loop.run([&] {
                 active = controller.active();
                 failed = controller.failure().has_value();
             });
-            if (!active) std::this_thread::yield();
-        }
-        return active;
+            return active || failed;
+};
+return QTest::qWaitFor(settled, 60'000) && active;
     }
     ~SingleControllerFixture() {
         // Shared for the reason given in set_retention().

@@ -63,10 +63,7 @@ class ApplicationsTest : public QObject {
         }
         /// Waits up to 30 s for the coordinator to report this many group members.
         bool wait_for_members(std::size_t wanted) {
-            const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(30);
-            while (members() != wanted)
-                if (std::chrono::steady_clock::now() > end) return false;
-            return true;
+return QTest::qWaitFor([&] { return members() == wanted; }, 30'000);
         }
         std::size_t members() {
             const auto response = watch.ask(api::DescribeGroups{"billing"});

@@ -9,6 +9,7 @@ import os
 import time
 
 from schema import MESSAGES
+from waiting import attempts, retries
 
 from .protocol import CLOSED, Connection, record_batch
 
@@ -94,21 +95,20 @@ class Broker:
 
     def call(self, api, version, request):
         """The raw response, after retrying transient errors."""
-        deadline = time.monotonic() + SETTLE_SECONDS
-        while True:
+        for _ in retries(SETTLE_SECONDS):
             self.connection.send(api, version, self.resolved(request))
             response = self.connection.receive()
             if response is CLOSED:
                 self.connection.close()
                 self.connection = Connection(self.address)
-            if not TRANSIENT & set(values_of(response, 'error_code')) or time.monotonic() > deadline:
-                return response
+            if not TRANSIENT & set(values_of(response, 'error_code')):
+                break
+        return response
 
     def poll(self, api, version, request, condition):
-        deadline = time.monotonic() + 60
-        while not condition(response := self.call(api, version, request)):
-            assert time.monotonic() < deadline, f'{self.address} still answers {api} with {response}'
-        return response
+        for _ in attempts(lambda: f'{self.address} still answers {api} with {response}'):
+            if condition(response := self.call(api, version, request)):
+                return response
 
     def await_metadata(self):
         """Returns when the broker has applied every earlier metadata change. Kafka shows a change before it has acted on it, so it takes
@@ -170,13 +170,12 @@ class Comparison:
     def read(self, api, version=None, keep=lambda response: response, **request):
         """A request that changes nothing. It is repeated for a while if the responses differ, because Kafka applies some changes later."""
         version = self.version(api) if version is None else version
-        deadline = time.monotonic() + SETTLE_SECONDS
-        while True:
+        for _ in retries(SETTLE_SECONDS):
             try:
                 return self.compare(api, version, request, [broker.call(api, version, request) for broker in self.brokers], keep)
-            except Difference:
-                if time.monotonic() > deadline:
-                    raise
+            except Difference as difference:
+                last = difference
+        raise last
 
     def pipeline(self, requests, meanwhile):
         """Sends each (api, version, request) without awaiting a response, calls `meanwhile`, and compares the responses."""
