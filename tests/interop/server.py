@@ -3,6 +3,7 @@
 RIPARIUM_BIN names the folder of the executables. The default is that of the release preset.
 """
 import atexit
+import contextlib
 import ctypes
 import json
 import os
@@ -13,6 +14,7 @@ import signal
 import subprocess
 import tempfile
 import time
+import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ.get('RIPARIUM_BIN', ROOT / 'build/release/bin'))
@@ -46,6 +48,30 @@ def die_with_parent():
     signal.signal(signal.SIGHUP, signal.SIG_DFL)  # The test runner may ignore SIGHUP.
 
 
+class ClusterTestResult(unittest.TextTestResult):
+    """Prints the logs of the servers that a failed test used, and heals the shared ones for the tests that follow."""
+
+    servers = []  # Those that run, or that ran during the current test.
+
+    def startTest(self, test):
+        self.servers[:] = [each for each in self.servers if each.process.poll() is None]
+        self.earlier_problems = len(self.failures) + len(self.errors)
+        super().startTest(test)
+
+    def stopTest(self, test):
+        super().stopTest(test)
+        if len(self.failures) + len(self.errors) == self.earlier_problems:
+            return
+        for each in self.servers:
+            self.stream.writeln(f'\n{test.id()} failed. The log of {each.arguments[1:]} ends with:\n{each.stderr()[-8000:]}')
+            if each.command == 'serve' and each.ready and each.process.poll() is None:
+                with contextlib.suppress(AssertionError, subprocess.TimeoutExpired):
+                    each.ctl('heal')
+
+
+unittest.TextTestRunner.resultclass = ClusterTestResult
+
+
 class Server:
     """A server process. `with Server('--preset', 'ha') as server:` waits until it is ready and stops it on exit."""
 
@@ -56,6 +82,7 @@ class Server:
         self.arguments = [CTL, self.command, *arguments]
         self.environment = environment
         self.log = tempfile.TemporaryFile()
+        self.final_log = ''
         self.process = None
         self.ready = None
         self.stdout = b''
@@ -63,6 +90,8 @@ class Server:
     def start(self):
         self.process = subprocess.Popen(self.arguments, stdout=subprocess.PIPE, stderr=self.log, env=self.environment,
                                         preexec_fn=die_with_parent)
+        if self not in ClusterTestResult.servers:
+            ClusterTestResult.servers.append(self)
         line = self.read_line()
         if line is None:
             self.process.wait(READY_SECONDS)
@@ -106,8 +135,10 @@ class Server:
         return result.stdout
 
     def stderr(self):
-        self.log.seek(0)
-        return self.log.read().decode(errors='replace')
+        if self.log.closed:
+            return self.final_log
+        # The server shares the file position, so a seek would make it overwrite its log.
+        return os.pread(self.log.fileno(), os.fstat(self.log.fileno()).st_size, 0).decode(errors='replace')
 
     def resident_kb(self):
         for line in pathlib.Path(f'/proc/{self.pid}/status').read_text().splitlines():
@@ -131,12 +162,10 @@ class Server:
 
     def __exit__(self, kind, *_):
         code = self.stop()
-        output = self.stderr()[-4000:]
+        self.final_log = self.stderr()
         self.log.close()
-        if kind is not None:
-            print(output)
-        elif code != 0:
-            raise AssertionError(f'exit {code}: {output}')
+        if kind is None and code != 0:
+            raise AssertionError(f'exit {code}: {self.final_log[-4000:]}')
         return False
 
 
