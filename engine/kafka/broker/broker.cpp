@@ -230,12 +230,12 @@ void Broker::for_each_log(const std::function<void(Partition&)>& visit) {
 // ---- requests
 
 /// Kafka handles one request of a connection at a time, so each sees the effects of the earlier ones. Produce
-/// requests may overlap each other, because ProduceHandler appends them in order. Internal peers share one
+/// requests may overlap each other, because ProduceHandler appends them in order. Nodes share one
 /// connection between independent operations (decision 0120).
 bool Broker::is_concurrent(const net::Connection& connection, base::Bytes frame) const {
     const bool is_produce = frame.size() >= sizeof(std::int16_t) &&
                             base::load_be<std::int16_t>(frame.data()) == wire::ProduceRequest::api.key;
-    return is_produce || is_internal_peer(connection);
+    return is_produce || connection.az() != net::outside;
 }
 
 void Broker::on_frame(net::Exchange exchange, base::Buffer frame) {
