@@ -8,12 +8,12 @@ add_test(NAME interop/download_dependencies COMMAND "${SYSTEM_PYTHON}" -B "${CMA
 set_tests_properties(interop/download_dependencies PROPERTIES LABELS interop TIMEOUT 1800 SKIP_RETURN_CODE 77
                      FIXTURES_SETUP interop_dependencies COST 1000 ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin")
 
-set(apache_tests dump java java_transactions tools)
+set(apache_tests dump java java_transactions streams tools)
 # These compare what a client measured with what the cluster reports, so nothing else may use the CPU.
 set(serial_tests monitoring status_accuracy)
 # These take minutes or keep both cores busy, so they are left out of the default run (decision 0057).
 set(heavy_tests abuse busy_machine configs connect external_cluster java_groups java_share_acks java_shares msk_export msk_replicator
-                order snippets status_accuracy streams)
+                order snippets status_accuracy)
 
 file(GLOB interop_tests CONFIGURE_DEPENDS "*_test.py")
 foreach(file ${interop_tests})
