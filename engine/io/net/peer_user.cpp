@@ -1,10 +1,16 @@
 #include "io/net/peer_user.h"
 
+#include <algorithm>
 #include <arpa/inet.h>
+#include <filesystem>
+#include <fstream>
 #include <linux/inet_diag.h>
 #include <linux/netlink.h>
 #include <linux/sock_diag.h>
+#include <map>
+#include <netinet/tcp.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace net {
@@ -31,10 +37,13 @@ std::optional<inet_diag_req_v2> peer_socket_query(const Endpoint& local, const E
     return query;
 }
 
-std::optional<inet_diag_msg> look_up_socket(const inet_diag_req_v2& query) {
+/// Returns the socket at `remote` that is connected to `local`, or that listens if the port of `local` is 0.
+std::optional<inet_diag_msg> look_up_socket(const Endpoint& local, const Endpoint& remote) {
+    const auto query = peer_socket_query(local, remote);
+    if (!query) return std::nullopt;
     const int kernel = ::socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
     if (kernel < 0) return std::nullopt;
-    NetlinkMessage<inet_diag_req_v2> request{{}, query};
+    NetlinkMessage<inet_diag_req_v2> request{{}, *query};
     request.header.nlmsg_len = sizeof request;
     request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
     request.header.nlmsg_flags = NLM_F_REQUEST;
@@ -45,18 +54,127 @@ std::optional<inet_diag_msg> look_up_socket(const inet_diag_req_v2& query) {
         ::recv(kernel, &response, sizeof response, MSG_DONTWAIT) == ssize_t{sizeof response};
     ::close(kernel);
     if (!complete || response.header.nlmsg_type != SOCK_DIAG_BY_FAMILY) return std::nullopt;
+    // If the connection is gone, the kernel falls back to a listening socket, which has no destination port.
+    if (response.body.id.idiag_dport != query->id.idiag_dport) return std::nullopt;
     return response.body;
+}
+
+/// A socket that is closed or not yet accepted has no inode, and can be reported as root's.
+bool is_open_by_this_user(const std::optional<inet_diag_msg>& socket) {
+    return socket && socket->idiag_inode != 0 && socket->idiag_uid == ::geteuid();
+}
+
+std::string proc_path(int pid, const std::string& name) {
+    return "/proc/" + std::to_string(pid) + '/' + name;
+}
+
+/// Returns the process IDs or descriptors in a folder of /proc. The highest, usually the newest, is first.
+std::vector<int> numbered_entries(const std::string& folder) {
+    std::vector<int> numbers;
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+         entry.increment(error))
+        if (const std::string name = entry->path().filename(); name[0] >= '0' && name[0] <= '9')
+            numbers.push_back(std::atoi(name.c_str()));
+    std::ranges::reverse(numbers);
+    return numbers;
+}
+
+/// Returns an empty string after a failure.
+std::string proc_link_target(const std::string& link) {
+    char target[64];
+    const ssize_t size = ::readlink(link.c_str(), target, sizeof target);
+    return {target, static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
+}
+
+/// Returns the rest of the first entry that starts with `prefix`.
+std::optional<std::string> proc_field(std::ifstream& file, std::string_view prefix, char separator) {
+    for (std::string entry; std::getline(file, entry, separator);)
+        if (entry.starts_with(prefix)) return entry.substr(prefix.size());
+    return std::nullopt;
+}
+
+/// Ancestors count, because a helper may start a program with a new environment.
+PeerKind kind_of_process(int process) {
+    for (int pid = process; pid > 0;) {
+        std::ifstream environment(proc_path(pid, "environ"));
+        // An ancestor that this user cannot inspect, such as sshd or init, is not one of its helpers.
+        if (!environment)
+            return pid != process && (errno == EACCES || errno == EPERM || errno == ENOENT || errno == ESRCH)
+                       ? PeerKind::owner
+                       : PeerKind::stranger;
+        if (const auto helper = proc_field(environment, "RIPARIUM_HELPER=", '\0'))
+            return *helper == "connect"    ? PeerKind::connect_worker
+                   : *helper == "sql"      ? PeerKind::sql_server
+                   : *helper == "function" ? PeerKind::function
+                                           : PeerKind::stranger;
+        std::ifstream status(proc_path(pid, "status"));
+        const auto parent = proc_field(status, "PPid:", '\n');
+        if (!parent) return PeerKind::stranger;
+        pid = std::atoi(parent->c_str());
+    }
+    return PeerKind::owner;
+}
+
+/// Returns nothing if the process does not have the socket open.
+std::optional<PeerKind> kind_of_socket_in(int pid, std::uint32_t inode) {
+    const std::string target = "socket:[" + std::to_string(inode) + ']', folder = proc_path(pid, "fd/");
+    for (const int descriptor : numbered_entries(folder)) {
+        const std::string link = folder + std::to_string(descriptor);
+        if (proc_link_target(link) != target) continue;
+        const PeerKind kind = kind_of_process(pid);
+        // The process must still run and have the socket, because the environment of one that exits is empty.
+        struct stat socket {};
+        if (proc_link_target(proc_path(pid, "exe")).empty() || ::stat(link.c_str(), &socket) != 0 ||
+            socket.st_ino != inode)
+            return std::nullopt;
+        return (socket.st_mode & ACCESSPERMS) == 0 ? PeerKind::proxy : kind;
+    }
+    return std::nullopt;
 }
 
 } // namespace
 
+PeerKind identify_peer(const Endpoint& local, const Endpoint& remote) {
+    const auto socket = look_up_socket(local, remote);
+    if (!is_open_by_this_user(socket)) return PeerKind::stranger;
+
+    // The kernel never reuses a socket's cookie.
+    constexpr std::size_t max_cached_sockets = 4096;
+    thread_local std::map<std::pair<std::uint32_t, std::uint32_t>, PeerKind> by_cookie;
+    thread_local int previous_client = 0;
+    const std::pair cookie(socket->id.idiag_cookie[0], socket->id.idiag_cookie[1]);
+    if (const auto cached = by_cookie.find(cookie); cached != by_cookie.end()) return cached->second;
+    if (by_cookie.size() >= max_cached_sockets) by_cookie.clear();
+
+    std::vector<int> processes = numbered_entries("/proc");
+    processes.insert(processes.begin(), previous_client);
+    for (const int pid : processes)
+        if (const auto kind = kind_of_socket_in(pid, socket->idiag_inode)) {
+            previous_client = pid;
+            if (*kind != PeerKind::stranger) by_cookie[cookie] = *kind; // A failure may be temporary.
+            return *kind;
+        }
+    return PeerKind::stranger;
+}
+
+bool mark_as_proxy(int socket) {
+    return ::fchmod(socket, 0) == 0; // The mode of a TCP socket has no other effect, and /proc shows it.
+}
+
+bool is_own_server(const Endpoint& local, const Endpoint& remote) {
+    // Closing a listener resets the connections in its queue. So a connection that is still queued at the
+    // second lookup belongs to the listener that the first lookup found.
+    const auto listener = look_up_socket({local.host, 0}, remote);
+    const auto socket = look_up_socket(local, remote);
+    const bool is_queued = socket && socket->idiag_inode == 0 &&
+                           (socket->idiag_state == TCP_ESTABLISHED || socket->idiag_state == TCP_SYN_RECV);
+    return is_open_by_this_user(is_queued ? listener : socket);
+}
+
 std::optional<uid_t> peer_user(const Endpoint& local, const Endpoint& remote) {
-    const auto query = peer_socket_query(local, remote);
-    const auto found = query ? look_up_socket(*query) : std::nullopt;
-    // A closed socket has no inode and is reported as root's. If the connection is gone, the kernel falls
-    // back to a listening socket on the same port, which has no destination port.
-    if (!found || found->idiag_inode == 0 || found->id.idiag_dport != query->id.idiag_dport)
-        return std::nullopt;
+    const auto found = look_up_socket(local, remote);
+    if (!found || found->idiag_inode == 0) return std::nullopt;
     return found->idiag_uid;
 }
 

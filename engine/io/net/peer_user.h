@@ -1,5 +1,5 @@
-// Identifies the operating-system user at the other end of a local TCP connection. Any thread; it makes one
-// kernel lookup and does not block. Source: sock_diag(7).
+// Identifies who is at the other end of a local TCP connection (docs/threat-model.md). Any thread.
+// io.riparium.access has the same rules for the Java helpers. Sources: sock_diag(7), proc(5).
 #pragma once
 
 #include "io/net/address.h"
@@ -8,6 +8,30 @@
 #include <sys/types.h>
 
 namespace net {
+
+/// The principal behind a connection. All but `stranger` run as the same user as this process.
+enum class PeerKind {
+    stranger, ///< Another user, machine or container, or a peer that cannot be identified.
+    owner,    ///< A program that the user started, or Riparium acting for the user.
+    proxy,    ///< Riparium acting for somebody else. See mark_as_proxy().
+    connect_worker,
+    sql_server,
+    function, ///< The AWS emulator or a Lambda function.
+};
+
+/// Identifies the client at `remote` of a connection that was accepted at `local`. A process is a helper if
+/// it or an ancestor has RIPARIUM_HELPER in its environment, whichever Riparium process started it.
+/// The first call for a connection of the same user searches /proc, which takes milliseconds. Other calls
+/// make one kernel lookup. A client that has closed its socket is a stranger.
+PeerKind identify_peer(const Endpoint& local, const Endpoint& remote);
+
+/// Makes every process identify `socket` as PeerKind::proxy. Call it before connecting, and do not connect
+/// if it returns false.
+[[nodiscard]] bool mark_as_proxy(int socket);
+
+/// Whether the server at `remote`, to which this process has connected from `local`, runs as the same user.
+/// The server need not have accepted the connection yet. It does not block.
+bool is_own_server(const Endpoint& local, const Endpoint& remote);
 
 /// Returns the user who owns the socket at `remote` that is connected to `local`. Returns nothing if the peer
 /// is on another machine or in another network namespace (a container), or has closed its socket.

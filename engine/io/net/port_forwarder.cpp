@@ -38,9 +38,9 @@ std::multiset<RelayedConnection> relayed_connections;
 /// One client connection and its connection to a target. Its pending operations keep it alive.
 class Relay : public std::enable_shared_from_this<Relay> {
 public:
-    Relay(tcp::socket client, std::vector<Endpoint> targets)
+    Relay(tcp::socket client, std::vector<Endpoint> targets, bool for_owner)
         : client_(std::move(client)), target_(client_.get_executor()), timeout_(client_.get_executor()),
-          targets_(std::move(targets)) {}
+          targets_(std::move(targets)), for_owner_(for_owner) {}
     ~Relay() {
         close(); // The connection must not outlive its entry.
         const std::lock_guard lock(relayed_mutex);
@@ -90,7 +90,7 @@ private:
         target_.close(error);
         const auto source = client_.remote_endpoint(error).address();
         if (!error) target_.open(tcp::v4(), error);
-        if (error) return false;
+        if (error || (!for_owner_ && !mark_as_proxy(target_.native_handle()))) return false;
         close_on_exec(target_.native_handle());
         target_.set_option(tcp::no_delay(true), error);
         client_.set_option(tcp::no_delay(true), error);
@@ -116,6 +116,7 @@ private:
     tcp::socket client_, target_;
     boost::asio::steady_timer timeout_;
     const std::vector<Endpoint> targets_;
+    const bool for_owner_;
     std::optional<RelayedConnection> connection_;
     Chunk requests_{}, responses_{};
 };
@@ -165,7 +166,7 @@ struct PortForwarder::State : std::enable_shared_from_this<State> {
         close_on_exec(client.native_handle());
         std::erase_if(relays, [](const std::weak_ptr<Relay>& relay) { return relay.expired(); });
         if (relays.size() >= max_relays || (same_user_only && !is_client_of_same_user(client))) return;
-        const auto started = std::make_shared<Relay>(std::move(client), targets());
+        const auto started = std::make_shared<Relay>(std::move(client), targets(), same_user_only);
         relays.push_back(started);
         started->connect(0);
     }

@@ -48,6 +48,7 @@ std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions
     const fs::path temporary =
         layout.root / fmt::format("tmp-{:08x}", base::crc32c(base::as_bytes(state.native())));
     std::map<std::string, std::string> variables{
+        {"RIPARIUM_HELPER", "function"}, // See net::identify_peer().
         {"HOME", temporary},
         {"TMPDIR", temporary},
         {"PYTHONPATH", layout.packages},
