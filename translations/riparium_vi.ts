@@ -17697,6 +17697,10 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
         <translation>Hãy thêm ACL cho phép thao tác này.</translation>
     </message>
     <message>
+        <source>Riparium reserves this name for one of its services, so no ACL can allow it. Use another name.</source>
+        <translation>Riparium dành riêng tên này cho một dịch vụ của mình, nên không ACL nào cho phép được. Hãy dùng tên khác.</translation>
+    </message>
+    <message>
         <source>Remove that ACL. A Deny ACL overrides every Allow.</source>
         <translation>Hãy xóa ACL đó. ACL Deny thắng mọi Allow.</translation>
     </message>

@@ -95,7 +95,7 @@ class CopyTest(unittest.TestCase):
         for group, offset in groups.items():
             expected = {} if group == 'active' else {0: sum(item < offset for item in offsets)}
             self.assertEqual(committed(self.target.bootstrap, group, topic, 1), expected, group)
-        self.assertNotIn('__riparium', ctl_output(self.folders[0], 'topic', 'list'))
+        self.assertNotIn('__riparium', ctl_output(self.folders[0], 'topic', 'list', '--internal'))
         self.assertNotIn('too early', ' '.join(self.copy(topic, '--groups')['warnings']))
 
         for offset in range(0, 300, 7):  # Some of these fall between two offset syncs.

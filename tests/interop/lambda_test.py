@@ -173,6 +173,7 @@ class Plaintext(MappingTest):
         for wrong in ({'FunctionName': 'missing'}, {'Topics': None}, {'StartingPosition': 'AT_TIMESTAMP'}, {'MaximumRecordAgeInSeconds': 5},
                       {'EventSourceArn': self.arn + 'x'}, {'FilterCriteria': {'Filters': [{'Pattern': '{"value": 1}'}]}},
                       {'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::mine/x:other'}}},
+                      {'Topics': ['__riparium_connect_configs']}, {'DestinationConfig': {'OnFailure': {'Destination': 'kafka://_schemas'}}},
                       {'DestinationConfig': {'OnFailure': {'Destination': f'kafka://{self.name}'}}}):
             self.assertEqual(aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong)
         self.assertEqual(self.client.delete_event_source_mapping(UUID=self.uuid)['State'], 'Deleting')

@@ -62,18 +62,43 @@ class OtherUser(unittest.TestCase):
         error = aws.expect_error(client.create_custom_plugin, name='a', contentType='ZIP', location=location('plugins', 'a.zip'))
         self.assertIn('can run code', error[2])
 
-    def test_only_the_owner_can_write_the_config_topics_of_connect_workers(self):
-        def produce_error(uid, address, topic):
-            request = struct.pack('>hhii', -1, 1, 1000, 1) + encode_string(topic) + struct.pack('>iii', 1, 0, -1)
+    def test_only_the_owner_can_use_service_topics(self):
+        def denied(uid, address, topic):
+            """Returns the names of the requests that fail with TOPIC_AUTHORIZATION_FAILED."""
+            name, one = encode_string(topic), struct.pack('>i', 1)
+            fetch = struct.pack('>iiib', 0, 0, 1000, 0) + one + name + struct.pack('>iiqi', 1, 0, 0, 1000)
+            requests = {  # The API key, the version, the body, and the bytes between the topic and its error in the response.
+                'create': (19, 2, one + name + struct.pack('>ihiiib', 1, 1, 0, 0, 5000, 0), 0),
+                'produce': (0, 3, struct.pack('>hhi', -1, 1, 1000) + one + name + struct.pack('>iii', 1, 0, -1), 8),
+                'fetch': (1, 4, struct.pack('>i', -1) + fetch, 8),
+                'fetch as a follower': (1, 4, struct.pack('>i', 2) + fetch, 8),
+                'delete records': (21, 0, one + name + struct.pack('>iiqi', 1, 0, 0, 1000), 16),
+                'add partitions': (37, 0, one + name + struct.pack('>iiib', 2, -1, 5000, 1), 0),
+                'alter configs': (33, 0, one + b'\2' + name + struct.pack('>ib', 0, 1), None),
+                'delete': (20, 1, one + name + struct.pack('>i', 5000), 0)}
+            found = set()
             with RawConnection(self.relay(uid, address)) as connection:
-                return struct.unpack('>hqqi', connection.call(0, 3, request)[-22:])[0]
-        unknown_topic, topic_authorization_failed = 3, 29
+                for request, (key, version, body, gap) in requests.items():
+                    response = connection.call(key, version, body)
+                    at = response.index(one, 4) + 4 if gap is None else response.index(name) + len(name) + gap
+                    if struct.unpack_from('>h', response, at)[0] == 29:
+                        found.add(request)
+            return found
+        changes = {'create', 'produce', 'delete records', 'add partitions', 'alter configs', 'delete'}
+        everything = changes | {'fetch', 'fetch as a follower'}
         with Folder() as folder, Server('--preset', 'single', '--data-dir', folder, environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()}) as server:
-            for topic in b'__riparium_connect_configs', b'__amazon_msk_connect_configs_sink_1':
-                self.assertEqual(produce_error(0, server.bootstrap, topic), unknown_topic)
+            for topic, expected in (('__riparium_connect_configs', everything), ('__amazon_msk_connect_offsets_sink_1', everything),
+                                    ('_confluent-ksql-default__command_topic', everything), ('_schemas', changes),
+                                    ('__riparium_copy', changes), ('orders', set())):
+                server.ctl('topic', 'create', topic)
                 for address in server.bootstrap, '127.0.0.1:9092':
-                    self.assertEqual(produce_error(OTHER_UID, address, topic), topic_authorization_failed)
-                    self.assertEqual(produce_error(OTHER_UID, address, b'orders'), unknown_topic)
+                    self.assertEqual(denied(OTHER_UID, address, topic.encode()), expected, topic)
+                self.assertEqual(denied(0, server.bootstrap, topic.encode()), set(), topic)
+                if expected == everything:
+                    for helper in 'connect', 'sql':
+                        with mock.patch.dict(os.environ, RIPARIUM_HELPER=helper):
+                            is_own = ('sql' in helper) == ('sql' in topic)
+                            self.assertEqual(denied(0, server.bootstrap, topic.encode()) - {'delete'}, set() if is_own else everything - {'delete'})
 
     def test_the_aws_endpoint_accepts_unknown_keys_only_from_the_owner(self):
         def list_clusters(uid, keys):

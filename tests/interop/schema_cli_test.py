@@ -75,7 +75,8 @@ class Confluent(Case):
         self.assertEqual([self.ctl(f'{copy} -o json')['schemas'] for _ in range(2)], [3, 0])
         for command in 'list', 'list orders --deleted', 'config orders', 'config':
             self.assertEqual(self.ctl(f'schema {command} {a}'), self.ctl(f'schema {command} {b}'))
-        self.assertIn('No topic', self.ctl('copy --from a --to b --topic _schemas', code=1))
+        self.ctl(f'topic create __riparium_connect_configs _confluent-ksql-default__command_topic {a}')
+        self.assertIn('No topic', self.ctl('copy --from a --to b --topic _.*', code=1))
         self.register(a, 'y', '"long"')
         self.register(a, 'first', '"float"')
         self.register(b, 'other', '"string"')

@@ -47,7 +47,6 @@ class SqlHosting(unittest.TestCase):
         cluster = self.enterContext(SqlCluster('--preset', 'single', '--listeners', 'scram', '--schema-registry', variables=EXACTLY_ONCE))
         for resource in '--topic', '--group':
             cluster.ctl('acl', 'deny', '--principal', 'User:*', '--operation', 'all', resource, '*')
-        cluster.ctl('acl', 'deny', '--principal', 'User:*', '--operation', 'all', '--topic', '_confluent-ksql-default_', '--prefixed')
         cluster.execute(TOTALS.format('AVRO'))
         sell(cluster, 1, total=1)
         self.assertNotIn('PRIVATE KEY', json.dumps(cluster.execute('SHOW PROPERTIES;')) + cluster.ctl('sql', 'logs'))

@@ -1,7 +1,6 @@
 // ripariumctl topic ...
 
 #include "api/analysis/destructive_configs.h"
-#include "api/analysis/sql_topics.h"
 #include "api/commands/config_commands.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/metadata_commands.h"
@@ -12,6 +11,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "app/ctl/topic_spec.h"
+#include "base/topics/service_topics.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -180,8 +180,7 @@ int topic_list(const Invocation& call) {
     auto& topics = response->topics;
     if (!call.has("--internal"))
         std::erase_if(topics, [](const api::TopicMetadata& topic) {
-            return topic.internal || topic.name == "__remote_log_metadata" ||
-                   api::is_sql_internal_topic(topic.name);
+            return topic.internal || base::is_service_topic(topic.name);
         });
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
     if (call.wants_json()) {

@@ -4,6 +4,7 @@
 #include "api/analysis/schema_graph.h"
 #include "api/sql_declarations.h"
 #include "base/text.h"
+#include "base/topics/service_topics.h"
 
 #include <algorithm>
 #include <charconv>
@@ -221,7 +222,7 @@ void name_password_variables(const std::vector<UserSpec>& users, std::vector<Res
 
 bool is_system_topic(std::string_view name) {
     return name.starts_with("__") || name.starts_with("_confluent") || name.starts_with("_redpanda") ||
-           name == "_schemas";
+           base::is_service_topic(name);
 }
 
 std::string_view resource_type_name(ResourceType type) {
@@ -259,8 +260,7 @@ std::string located_message(const ClusterResources& resources, ResourceType type
     std::string text(message);
     if (found != resources.locations.end()) text = fmt::format("{}: {}", found->second, message);
     // A stranger's names could hold a terminal's escape sequence.
-    std::ranges::replace_if(
-        text, [](char c) { return static_cast<unsigned char>(c) < ' '; }, '?');
+    std::ranges::replace_if(text, [](char c) { return static_cast<unsigned char>(c) < ' '; }, '?');
     return text;
 }
 

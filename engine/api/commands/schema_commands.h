@@ -7,12 +7,13 @@
 // unreachable.
 
 #include "api/commands/command.h"
+#include "base/topics/service_topics.h"
 #include "serde/schema/definition.h"
 
 namespace api {
 
 /// The compacted topic that holds the state of a Confluent-compatible registry.
-inline constexpr std::string_view schemas_topic = "_schemas";
+using base::schemas_topic;
 
 struct SchemaVersion {
     std::string subject;

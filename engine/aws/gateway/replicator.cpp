@@ -6,6 +6,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "base/assert.h"
+#include "base/topics/service_topics.h"
 #include "services/replication/selection.h"
 
 #include <algorithm>
@@ -85,6 +86,7 @@ std::optional<Replicator::ClusterPair> Replicator::ends() const {
 bool Replicator::is_copied(const api::TopicRow& topic) const {
     const TopicReplication& how = entry().replication.topics;
     if (replication::is_internal_topic(topic.name, topic.internal) ||
+        base::is_service_topic(name_at_target(topic.name)) ||
         topic.name.starts_with(entry().target_alias + '.'))
         return false;
     if (!denial_reason(Side::source, wire::ResourceType::topic, wire::AclOperation::describe, topic.name)

@@ -375,17 +375,13 @@ base::Result<Partition*> Broker::leader_in(const metadata::TopicInfo& topic, std
 void Broker::forward(node::Request request) {
     // An oversized Envelope would make the controller close the connection that carries the heartbeats.
     if (!request.check_size()) return;
-    const base::Buffer frame = request.frame();
-    const security::Caller caller = request.caller();
-    channel_->forward(frame, caller,
-                      [waiting = std::make_shared<node::Request>(std::move(request))](
-                          base::Result<base::Buffers> response) {
-                          if (!response) return waiting->reply_error(response.error());
-                          const base::Duration throttle_time = throttle_time_of(*response, waiting->header());
-                          if (throttle_time > base::Duration::zero())
-                              waiting->connection().mute_for(throttle_time);
-                          waiting->reply_encoded(std::move(*response));
-                      });
+    const auto waiting = std::make_shared<node::Request>(std::move(request));
+    channel_->forward(waiting->frame(), *waiting, [waiting](base::Result<base::Buffers> response) {
+        if (!response) return waiting->reply_error(response.error());
+        const base::Duration throttle_time = throttle_time_of(*response, waiting->header());
+        if (throttle_time > base::Duration::zero()) waiting->connection().mute_for(throttle_time);
+        waiting->reply_encoded(std::move(*response));
+    });
 }
 
 void Broker::on_appended(Partition& partition) {

@@ -2,13 +2,14 @@
 // The settings of `__remote_log_metadata`, and the rules that keep clients from damaging it (decision 0102).
 // Any thread. Source: Apache Kafka's TopicBasedRemoteLogMetadataManager.
 
+#include "base/topics/service_topics.h"
 #include "kafka/metadata/image.h"
 
 #include <array>
 
 namespace metadata {
 
-inline constexpr std::string_view remote_log_metadata_topic = "__remote_log_metadata";
+using base::remote_log_metadata_topic;
 
 /// The configs that the topic must override, so that no broker default can remove or reject its records.
 inline constexpr std::array<std::pair<std::string_view, std::string_view>, 6> remote_log_metadata_configs{{

@@ -1,6 +1,7 @@
 #include "kafka/node/access.h"
 
 #include "aws/iam/cluster_access.h"
+#include "base/topics/service_topics.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/wire/api_table.h"
 
@@ -63,6 +64,19 @@ void explain_by_policies(const iam::ClusterAccess& access, const security::Calle
         event.detail += fmt::format(" ({})", decided.deciding_statement);
     else
         event.cause = api::RefusalCause::policy_missing;
+}
+
+bool is_restricted(const base::ServiceTopic& entry, wire::AclOperation operation, wire::ResourceType type) {
+    if (type != wire::ResourceType::topic && !entry.is_prefix) return false;
+    if (operation == wire::AclOperation::read) return entry.is_confidential;
+    return operation != wire::AclOperation::describe && operation != wire::AclOperation::describe_configs;
+}
+
+/// The services other than Connect and SQL run inside Riparium, and so connect as the owner.
+bool is_owner_or_service(net::PeerKind peer, base::TopicService service) {
+    return peer == net::PeerKind::owner ||
+           (peer == net::PeerKind::connect_worker && service == base::TopicService::connect) ||
+           (peer == net::PeerKind::sql_server && service == base::TopicService::sql);
 }
 
 } // namespace
@@ -146,12 +160,37 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
     auto event = make_access_event<api::AccessRefused>(request, operation, type, name, verdict);
     event.cause = verdict.acl ? api::RefusalCause::acl_denies : api::RefusalCause::acl_missing;
     if (is_by_iam(caller)) explain_by_policies(*account_->access(), caller, clock_.wall_ms(), event);
+    report_denial(request, std::move(event));
+    return authorization_error_for(type);
+}
+
+kafka::ErrorCode AccessControl::check_reserved_name(const Request& request, Operation operation,
+                                                    wire::ResourceType type, std::string_view name) {
+    const base::ServiceTopic* entry = base::find_service_topic(name);
+    if (!entry || !is_restricted(*entry, operation, type) ||
+        is_owner_or_service(request.peer(), entry->service))
+        return kafka::ErrorCode::none;
+    // A super user already has every right in the cluster, but a connector would give it the owner's machine.
+    if (entry->service != base::TopicService::connect &&
+        authorizer_.decide(request.caller(), operation, type, name).reason ==
+            security::DecisionReason::super_user)
+        return kafka::ErrorCode::none;
+    if (request.count_denial()) {
+        auto event = make_access_event<api::AccessRefused>(request, operation, type, name, {});
+        event.cause = api::RefusalCause::acl_denies;
+        event.detail = "the name is reserved for one of Riparium's services and the cluster's owner";
+        report_denial(request, std::move(event));
+    }
+    return authorization_error_for(type);
+}
+
+void AccessControl::report_denial(const Request& request, api::AccessRefused event) {
+    const security::Caller& caller = request.caller();
     if (!request.forwarded()) event.listener = listener_kind(request.connection().listener());
     event.host = caller.host;
     event.client_id = request.header().client_id.value_or("");
     event.principal = caller.principal.text();
     refusals_.publish(std::move(event));
-    return authorization_error_for(type);
 }
 
 kafka::ErrorCode AccessControl::authorize_producer_id(const Request& request) {

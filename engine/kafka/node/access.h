@@ -1,7 +1,8 @@
 #pragma once
 // Authorization on one node: its copy of the ACLs from the metadata log, and the checks that handlers make.
 // With no ACLs and allow.everyone.if.no.acl.found, a check costs one comparison. IAM principals are
-// authorized by IAM policies instead. Thread: the node's loop. Source: Apache Kafka's AuthHelper.
+// authorized by IAM policies instead. Neither opens a service topic (decision 0114). Thread: the node's loop.
+// Source: Apache Kafka's AuthHelper.
 
 #include "kafka/metadata/image.h"
 #include "kafka/node/grants.h"
@@ -49,6 +50,13 @@ public:
     /// An idempotent producer needs no separate permission if it may write to some topic (KIP-679).
     kafka::ErrorCode authorize_producer_id(const Request& request);
 
+    /// Applies only the rule for service topics. Call it where a permission on the cluster, or
+    /// allows_everything(), replaces authorize_topic() for an operation that reads or changes a topic.
+    kafka::ErrorCode authorize_service_topic(const Request& request, Operation operation,
+                                             std::string_view name) {
+        return check_reserved_name(request, operation, wire::ResourceType::topic, name);
+    }
+
     /// Checks without reporting a denial. Use it to filter results, or where another permission may suffice.
     bool is_allowed(const Request& request, Operation operation, wire::ResourceType type,
                     std::string_view name) const {
@@ -63,7 +71,7 @@ public:
     /// Like is_allowed(), for a decision that is made after the request has been answered.
     bool allows(const security::Caller& caller, Operation operation, wire::ResourceType type,
                 std::string_view name) const;
-    /// Whether the caller is currently allowed everything.
+    /// Whether the caller is currently allowed everything, apart from service topics.
     bool allows_everything(const Request& request) const {
         return allows_all_ && !is_by_iam(request.caller());
     }
@@ -77,8 +85,14 @@ private:
     static bool is_by_iam(const security::Caller& caller) { return caller.principal.type == "IAM"; }
     kafka::ErrorCode authorize(const Request& request, Operation operation, wire::ResourceType type,
                                std::string_view name) {
-        return allows_everything(request) ? kafka::ErrorCode::none : decide(request, operation, type, name);
+        const kafka::ErrorCode code = check_reserved_name(request, operation, type, name);
+        return code != kafka::ErrorCode::none || allows_everything(request)
+                   ? code
+                   : decide(request, operation, type, name);
     }
+    kafka::ErrorCode check_reserved_name(const Request& request, Operation operation, wire::ResourceType type,
+                                         std::string_view name);
+    void report_denial(const Request& request, api::AccessRefused event);
     kafka::ErrorCode decide(const Request& request, Operation operation, wire::ResourceType type,
                             std::string_view name);
 

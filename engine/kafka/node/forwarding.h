@@ -3,15 +3,18 @@
 // KIP-590; the encoding is that of Kafka's DefaultKafkaPrincipalBuilder.
 
 #include "base/result.h"
+#include "io/net/peer_user.h"
 #include "kafka/security/caller.h"
 #include "kafka/wire/messages/admin/cluster.h"
 
 namespace node {
 
 /// Sets the principal and client address fields of `envelope`.
-void encode_caller(const security::Caller& caller, wire::EnvelopeRequest& envelope);
+void encode_caller(const security::Caller& caller, wire::EnvelopeRequest& envelope,
+                   net::PeerKind peer = net::PeerKind::stranger);
 
 /// Returns PRINCIPAL_DESERIALIZATION_FAILURE if the principal cannot be decoded.
-base::Result<security::Caller> decode_caller(const wire::EnvelopeRequest& envelope);
+base::Result<security::Caller> decode_caller(const wire::EnvelopeRequest& envelope,
+                                             net::PeerKind* peer = nullptr);
 
 } // namespace node

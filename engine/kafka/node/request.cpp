@@ -1,6 +1,7 @@
 #include "kafka/node/request.h"
 
 #include "base/log.h"
+#include "io/net/faults/links.h"
 #include "kafka/node/codes.h"
 #include "kafka/node/error_response.h"
 #include "kafka/node/request_limits.h"
@@ -39,10 +40,10 @@ Request::Request(net::Exchange exchange, wire::RequestHeader header, base::Buffe
     : exchange_(std::move(exchange)), header_(std::move(header)), frame_(std::move(frame)),
       body_(std::move(body)) {}
 
-Request::Request(Request envelope, security::Caller caller, wire::RequestHeader header, base::Buffer frame,
-                 base::Buffer body)
+Request::Request(Request envelope, security::Caller caller, net::PeerKind peer, wire::RequestHeader header,
+                 base::Buffer frame, base::Buffer body)
     : envelope_(std::make_unique<Request>(std::move(envelope))), forwarded_for_(std::move(caller)),
-      header_(std::move(header)), frame_(std::move(frame)), body_(std::move(body)) {}
+      peer_(peer), header_(std::move(header)), frame_(std::move(frame)), body_(std::move(body)) {}
 
 net::Connection& Request::connection() const {
     return envelope_ ? envelope_->connection() : exchange_.connection();
@@ -50,6 +51,15 @@ net::Connection& Request::connection() const {
 
 const security::Caller& Request::caller() const {
     return envelope_ ? forwarded_for_ : exchange_.connection().caller;
+}
+
+net::PeerKind Request::peer() const {
+    // Without ACLs anybody may send an Envelope, so its claim counts only if a broker sent it.
+    if (envelope_ && envelope_->peer() != net::PeerKind::owner) return net::PeerKind::stranger;
+    if (const net::Connection& from = connection(); !peer_)
+        peer_ = from.az() != net::outside ? net::PeerKind::owner
+                                          : net::identify_peer(from.local(), from.remote());
+    return *peer_;
 }
 
 kafka::ErrorCode Request::injected_error(std::string_view topic) const {

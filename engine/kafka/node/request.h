@@ -4,9 +4,11 @@
 
 #include "base/bytes.h"
 #include "io/net/connection.h"
+#include "io/net/peer_user.h"
 #include "kafka/wire/codec.h"
 
 #include <memory>
+#include <optional>
 
 namespace node {
 
@@ -15,8 +17,8 @@ public:
     Request(net::Exchange exchange, wire::RequestHeader header, base::Buffer frame, base::Buffer body);
     /// A request that a broker forwarded in `envelope` for `caller`. Its response goes in the Envelope
     /// response.
-    Request(Request envelope, security::Caller caller, wire::RequestHeader header, base::Buffer frame,
-            base::Buffer body);
+    Request(Request envelope, security::Caller caller, net::PeerKind peer, wire::RequestHeader header,
+            base::Buffer frame, base::Buffer body);
 
     std::int16_t key() const { return header_.request_api_key; }
     std::int16_t version() const { return header_.request_api_version; }
@@ -29,6 +31,9 @@ public:
     net::Connection& connection() const;
     /// The original client, even for a forwarded request. REQUIRES: no response was sent yet.
     const security::Caller& caller() const;
+    /// Whether the original client is the owner, a helper or somebody else. The first call for a connection
+    /// can take milliseconds. REQUIRES: no response was sent yet.
+    net::PeerKind peer() const;
 
     /// The error that a fault rule injects for this topic, or NONE.
     kafka::ErrorCode injected_error(std::string_view topic) const;
@@ -61,6 +66,7 @@ private:
     net::Exchange exchange_;
     std::unique_ptr<Request> envelope_;
     security::Caller forwarded_for_;
+    mutable std::optional<net::PeerKind> peer_; ///< Cached, or what the Envelope claims.
     wire::RequestHeader header_;
     base::Buffer frame_;
     base::Buffer body_;

@@ -1,6 +1,6 @@
 #include "services/replication/selection.h"
 
-#include "api/commands/schema_commands.h"
+#include "base/topics/service_topics.h"
 #include "kafka/groups/topic_pattern.h"
 
 #include <algorithm>
@@ -25,8 +25,7 @@ bool matches_pattern(const std::string& text, std::string_view name) {
 } // namespace
 
 bool is_internal_topic(std::string_view name, bool flagged) {
-    return flagged || name == checkpoint_topic || name == api::schemas_topic ||
-           name == "__remote_log_metadata" || name.starts_with("__amazon_msk_");
+    return flagged || base::is_never_copied(name);
 }
 
 base::Result<> check_patterns(const std::vector<std::string>& patterns) {

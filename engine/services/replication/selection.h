@@ -4,6 +4,7 @@
 
 #include "api/rows/security.h"
 #include "base/result.h"
+#include "base/topics/service_topics.h"
 
 #include <optional>
 #include <set>
@@ -13,7 +14,7 @@
 namespace replication {
 
 /// The topic on the target in which the copier keeps its checkpoints.
-inline constexpr std::string_view checkpoint_topic = "__riparium_copy";
+inline constexpr std::string_view checkpoint_topic = base::copy_checkpoint_topic;
 
 /// Whether a topic holds the state of its own cluster. `flagged` is the flag of the Metadata response.
 bool is_internal_topic(std::string_view name, bool flagged);

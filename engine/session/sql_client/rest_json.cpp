@@ -1,6 +1,7 @@
 #include "session/sql_client/rest_json.h"
 
 #include "api/analysis/sql_script.h"
+#include "base/topics/service_topics.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -33,7 +34,7 @@ void complete_queries(api::SqlCatalogResponse& catalog, const ServerInfo& server
     for (api::SqlQuery& query : catalog.queries) {
         if (query.source_topics.empty()) query.source_topics.swap(topics[query.id]);
         if (query.group.empty() && query.persistent)
-            query.group = fmt::format("_confluent-ksql-{}query_{}",
+            query.group = fmt::format("{}{}query_{}", base::sql_prefix,
                                       server.service_id.substr(0, max_topic_length), query.id);
     }
 }

@@ -72,6 +72,13 @@ QString attemptedAccessText(const api::AccessRefused& denial) {
 }
 
 /// The message for a missing or rejected client certificate.
+QString denyAclRemedy(const api::AccessRefused& denial) {
+    if (!denial.acl)
+        return SecurityText::tr("Riparium reserves this name for one of its services, so no ACL can "
+                                "allow it. Use another name.");
+    return SecurityText::tr("Remove that ACL. A Deny ACL overrides every Allow.");
+}
+
 QString certificateDenialMessage(const api::AccessRefused& denial, const QString& subjectText) {
     switch (denial.cause) {
     case api::RefusalCause::certificate_missing:
@@ -409,7 +416,7 @@ QString denialRemedy(const api::AccessRefused& denial) {
     case api::RefusalCause::acl_missing:
         return SecurityText::tr("Add an ACL that allows it.");
     case api::RefusalCause::acl_denies:
-        return SecurityText::tr("Remove that ACL. A Deny ACL overrides every Allow.");
+        return denyAclRemedy(denial);
     }
     return {};
 }

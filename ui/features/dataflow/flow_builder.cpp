@@ -1,5 +1,6 @@
 #include "ui/features/dataflow/flow_builder.h"
 
+#include "base/topics/service_topics.h"
 #include "ui/core/style/format.h"
 
 #include <QHash>
@@ -12,8 +13,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::string_view session_software = "riparium";
-/// Starts the names of a SQL server's internal topics, consumer groups and clients.
-constexpr std::string_view sql_server_prefix = "_confluent-ksql-";
 
 QString topicNodeId(const QString& name) {
     return u"topic/"_s + name;
@@ -83,8 +82,7 @@ private:
     }
 
     void addTopic(const api::TopicRow& topic) {
-        if (topic.internal || topic.name.starts_with("__") || topic.name.starts_with(sql_server_prefix))
-            return;
+        if (topic.internal || topic.name.starts_with("__") || base::is_service_topic(topic.name)) return;
         const auto schema = inputs_.schemas.find(topic.name + "-value");
         QString fact = topic.cleanup_policy.starts_with("compact") ? u"compact"_s : QString();
         // Without producers in the graph, only the topic can show the incoming rate.
@@ -121,7 +119,7 @@ private:
 
     /// A group with members stays, because it may be a query of a server that the session does not know.
     bool isEndedQuery(const std::string& id, const FlowGroup& group) const {
-        return id.starts_with(sql_server_prefix) && group.members == 0 && !groupNodes_.contains(qt(id));
+        return id.starts_with(base::sql_prefix) && group.members == 0 && !groupNodes_.contains(qt(id));
     }
 
     void addGroup(const std::string& id, const FlowGroup& group) {
@@ -193,7 +191,7 @@ private:
                 inputs_.groups.at(id).topics.at(traffic.topic).commitRate;
         if (!groups.empty()) return;
         const QString application = applicationOf(traffic);
-        if (application.isEmpty() && traffic.client_id.starts_with(sql_server_prefix)) return;
+        if (application.isEmpty() && traffic.client_id.starts_with(base::sql_prefix)) return;
         count(application.isEmpty() ? addNode(clientNode(traffic)) : application, traffic);
     }
 

@@ -1,7 +1,7 @@
 #include "ui/features/migration/copy_topics_step.h"
 
-#include "api/analysis/sql_topics.h"
 #include "api/analysis/tier_sizes.h"
+#include "base/topics/service_topics.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"
 #include "ui/core/widgets/card.h"
@@ -23,8 +23,7 @@ namespace {
 
 /// The same rule as replication::is_internal_topic.
 bool isNeverCopied(const api::TopicRow& topic) {
-    return (topic.internal && !api::is_sql_internal_topic(topic.name)) || topic.name == "__riparium_copy" ||
-           topic.name.starts_with("__amazon_msk_");
+    return topic.internal || base::is_never_copied(topic.name);
 }
 
 } // namespace

@@ -1,7 +1,7 @@
 #include "ui/features/topics/delete_topic_dialog.h"
 
-#include "api/analysis/sql_topics.h"
 #include "api/commands/topic_commands.h"
+#include "base/topics/service_topics.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"
@@ -45,7 +45,7 @@ void DestructiveDialog::build(const QString& title, const QString& message, cons
     column_->insertWidget(0, head);
     column_->insertWidget(1, what);
     const QString warning =
-        api::is_sql_internal_topic(topic_.name)
+        base::is_topic_of(base::TopicService::sql, topic_.name)
             ? tr("SQL servers store their statements or a query's state in this topic. Use DROP or TERMINATE "
                  "instead, unless those servers are no longer used.")
             : schemasTopicWarning(topic_.name);

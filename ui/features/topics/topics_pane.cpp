@@ -1,7 +1,7 @@
 #include "ui/features/topics/topics_pane.h"
 #include "api/commands/schema_commands.h"
 
-#include "api/analysis/sql_topics.h"
+#include "base/topics/service_topics.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
@@ -38,7 +38,8 @@ namespace {
 
 /// The topics of the schema registry and of SQL servers can be deleted after a warning.
 bool isProtectedTopic(const api::TopicRow& topic) {
-    return topic.internal && topic.name != api::schemas_topic && !api::is_sql_internal_topic(topic.name);
+    return topic.internal && topic.name != api::schemas_topic &&
+           !base::is_topic_of(base::TopicService::sql, topic.name);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "aws/gateway/msk_connect/worker_settings.h"
 
 #include "base/text.h"
+#include "base/topics/service_topics.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -74,7 +75,7 @@ std::string worker_group_name(const Connector& connector) {
 api::WorkerGroupSpec worker_group_spec(const ConnectStore& store, const Connector& connector) {
     using Listener = api::WorkerGroupSpec::Listener;
     const auto internal = [&](const char* kind) {
-        return fmt::format("__amazon_msk_connect_{}_{}_{}", kind, connector.name, connector.id());
+        return fmt::format("{}{}_{}_{}", base::msk_connect_prefix, kind, connector.name, connector.id());
     };
     api::WorkerGroupSpec spec;
     spec.name = worker_group_name(connector);

@@ -4,6 +4,7 @@
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/service_topic_guard.h"
 #include "aws/pipelines/firehose/settings.h"
 #include "base/base64.h"
 
@@ -104,6 +105,7 @@ void apply_source(const Call& call, DeliveryStream& stream) {
     stream.direct_put = object_at(call.in, "DirectPutSourceConfiguration");
     stream.msk_source = object_at(call.in, "MSKSourceConfiguration");
     if (stream.msk_source.empty()) return;
+    reject_service_topic(text_at(stream.msk_source, "TopicName"), "InvalidArgumentException");
     const std::string cluster = text_at(stream.msk_source, "MSKClusterARN");
     if (!call.store().msk.clusters.contains(cluster))
         throw_invalid_argument(fmt::format("The MSK cluster {} does not exist.", cluster));

@@ -6,6 +6,7 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/service_topic_guard.h"
 #include "aws/iam/cluster_access.h"
 #include "base/text.h"
 
@@ -94,6 +95,7 @@ JsonObject respond_when_visible(Call& call, const char* status, std::int64_t par
 
 JsonObject change_topic(Call& call, Call::ClusterRequests requests, const char* status,
                         std::int64_t partitions) {
+    reject_service_topic(call.text("topicName"), "BadRequestException");
     return call.send_command(std::move(requests), [=](Call& again, const Call::ClusterResponses& responses) {
         throw_failures(responses);
         return respond_when_visible(again, status, partitions, again.now + 3000);

@@ -6,6 +6,7 @@
 #include "aws/gateway/pipelines/mapping_registry.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/service_topic_guard.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
 #include "aws/iam/sigv4.h"
@@ -106,6 +107,11 @@ void check_error_handling(const Call& call, const MappingSettings& settings) {
     for (const std::string& topic : settings.topics)
         if (destination == "kafka://" + topic)
             throw_invalid_mapping("The on-failure destination cannot be the source topic.");
+    for (const std::string& topic : settings.topics)
+        reject_service_topic(topic, "InvalidParameterValueException");
+    if (to_kafka)
+        reject_service_topic(destination.substr(destination.find("//") + 2),
+                             "InvalidParameterValueException");
     const std::int32_t age = settings.max_record_age_s.value_or(-1);
     if (age >= 0 && age < 60) throw_invalid_mapping("MaximumRecordAgeInSeconds must be -1, or 60 to 604800.");
     const bool gives_up = age >= 0 || settings.max_retries.value_or(-1) >= 0;

@@ -1,10 +1,14 @@
 // Requests to the active controller, made by the broker itself or forwarded for clients. Source: KIP-590.
+#include "base/topics/service_topics.h"
 #include "io/net/completion_token.h"
 #include "io/net/liveness_clock.h"
 #include "kafka/broker/controller_channel/channel_timers.h"
 #include "kafka/node/forwarding.h"
 #include "kafka/wire/messages/admin/cluster.h"
+#include "kafka/wire/messages/admin/topics.h"
 #include "kafka/wire/messages/producer_ids.h"
+
+#include <algorithm>
 
 namespace broker {
 
@@ -70,10 +74,16 @@ ControllerChannel::Awaitable<void> ControllerChannel::send_call(std::shared_ptr<
     done(std::move(called));
 }
 
-void ControllerChannel::forward(const base::Buffer& frame, const security::Caller& caller, OnResponse done) {
+void ControllerChannel::forward(const base::Buffer& frame, const node::Request& client, OnResponse done) {
     wire::EnvelopeRequest request;
     request.request_data.assign(frame.bytes().begin(), frame.bytes().end());
-    node::encode_caller(caller, request);
+    // Identifying the peer is slow, and matters only for service topics. DeleteTopics can name them by ID.
+    const bool needs_peer =
+        client.key() == wire::DeleteTopicsRequest::api.key ||
+        std::ranges::any_of(base::service_topics, [text = base::as_text(frame.bytes())](const auto& topic) {
+            return text.find(topic.name) != text.npos;
+        });
+    node::encode_caller(client.caller(), request, needs_peer ? client.peer() : net::PeerKind::stranger);
     spawn(send_envelope(std::move(request), std::move(done)));
 }
 

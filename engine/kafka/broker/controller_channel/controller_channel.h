@@ -15,6 +15,7 @@
 #include "kafka/node/metadata_log.h"
 #include "kafka/node/metadata_snapshots.h"
 #include "kafka/node/node.h"
+#include "kafka/node/request.h"
 #include "kafka/security/caller.h"
 #include "kafka/wire/messages/admin/cluster.h"
 
@@ -100,7 +101,7 @@ public:
     /// Forwards a client's request, including its header, to the active controller, retrying across
     /// failovers, and passes on the encoded response. Errors: REQUEST_TIMED_OUT if no active controller
     /// responded within 30 s of liveness time, or the error of the Envelope response.
-    void forward(const base::Buffer& frame, const security::Caller& caller, OnResponse done);
+    void forward(const base::Buffer& frame, const node::Request& client, OnResponse done);
     void allocate_producer_ids(ProducerIds::OnBlock done);
 
 private:

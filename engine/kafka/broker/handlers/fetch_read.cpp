@@ -75,14 +75,13 @@ FetchHandler::Read FetchHandler::read(Fetch& fetch, bool first_read) {
 ErrorCode FetchHandler::authorize_read(const Fetch& fetch, const replica::FetchItem& item,
                                        const metadata::TopicInfo* topic) const {
     node::AccessControl& access = broker_.access();
-    if (access.allows_everything(fetch.request)) return ErrorCode::none;
-    if (fetch.follower != base::no_broker) {
-        const ErrorCode authz_error =
-            access.authorize_cluster(fetch.request, wire::AclOperation::cluster_action);
-        return authz_error == ErrorCode::none ? authz_error : ErrorCode::topic_authorization_failed;
-    }
     // An empty name means an unknown topic id.
     const std::string& name = topic ? topic->name : item.topic;
+    if (fetch.follower != base::no_broker) {
+        if (access.authorize_cluster(fetch.request, wire::AclOperation::cluster_action) != ErrorCode::none)
+            return ErrorCode::topic_authorization_failed;
+        return access.authorize_service_topic(fetch.request, wire::AclOperation::read, name);
+    }
     if (name.empty()) return ErrorCode::none;
     return access.authorize_topic(fetch.request, wire::AclOperation::read, name);
 }

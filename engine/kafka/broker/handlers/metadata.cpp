@@ -79,7 +79,7 @@ void create_topics(BrokerContext& broker, const std::vector<std::string>& names,
     std::vector<base::Byte> frame;
     for (const base::Buffer& part : parts)
         frame.insert(frame.end(), part.bytes().begin(), part.bytes().end());
-    broker.channel().forward(base::Buffer::of(std::move(frame)), client_request.caller(),
+    broker.channel().forward(base::Buffer::of(std::move(frame)), client_request,
                              [](const base::Result<base::Buffers>&) {});
 }
 

@@ -1,7 +1,5 @@
 #include "kafka/broker/handlers/produce.h"
 
-#include "io/net/peer_user.h"
-#include "io/net/port_forwarder.h"
 #include "kafka/broker/background_work.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
@@ -65,15 +63,6 @@ bool has_transactional_records(const wire::ProduceRequest& request) {
     return std::ranges::any_of(request.topic_data, [](const auto& topic) {
         return std::ranges::any_of(topic.partition_data, is_transactional);
     });
-}
-
-/// A record in the config topic of Riparium's Connect workers starts a connector, which runs code as our
-/// operating-system user. So only that user may write one, whatever the ACLs allow (decision 0090).
-bool is_foreign_connector_write(std::string_view topic, const net::Connection& connection) {
-    if (topic != "__riparium_connect_configs" && !topic.starts_with("__amazon_msk_connect_configs_"))
-        return false;
-    return net::is_relayed(connection.local(), connection.remote()) ||
-           !net::is_same_user(connection.local(), connection.remote());
 }
 
 /// `topic` is a topic of a response, which has either a name or an ID.
@@ -209,10 +198,7 @@ ErrorCode ProduceHandler::authorize_write(const node::Request& request,
     const metadata::TopicInfo* known = by_id ? broker_.image().topic(topic.topic_id) : nullptr;
     if (by_id && !known) return ErrorCode::none;
     const std::string& name = known ? known->name : topic.name;
-    if (is_foreign_connector_write(name, request.connection())) return ErrorCode::topic_authorization_failed;
-    node::AccessControl& access = broker_.access();
-    if (access.allows_everything(request)) return ErrorCode::none;
-    return access.authorize_topic(request, wire::AclOperation::write, name);
+    return broker_.access().authorize_topic(request, wire::AclOperation::write, name);
 }
 
 void ProduceHandler::refuse_topic(Pending& pending, const wire::ProduceRequest& request, std::size_t topic,

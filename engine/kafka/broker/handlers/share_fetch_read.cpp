@@ -37,7 +37,6 @@ base::Buffers batches_in_range(const base::Buffers& read, Offset first, Offset l
 
 kafka::ErrorCode ShareFetchHandler::authorize_read(const node::Request& request,
                                                    const base::TopicId& topic) const {
-    if (broker_.access().allows_everything(request)) return kafka::ErrorCode::none;
     const metadata::TopicInfo* known = broker_.image().topic(topic);
     return known ? broker_.access().authorize_topic(request, wire::AclOperation::read, known->name)
                  : kafka::ErrorCode::none;

@@ -42,8 +42,10 @@ void write_marker(BrokerContext& broker, const std::shared_ptr<PendingMarkers>& 
                   const wire::WriteTxnMarkersRequest::WritableTxnMarker& marker, const std::string& topic,
                   std::int32_t index, const MarkerPosition& at) {
     const auto found = broker.replicas().leader_of(topic, index);
-    const ErrorCode refused =
-        found ? broker.coordinators().check_marker_allowed((*found)->key()) : found.error().code;
+    ErrorCode refused =
+        broker.access().authorize_service_topic(pending->request, wire::AclOperation::write, topic);
+    if (refused == ErrorCode::none)
+        refused = found ? broker.coordinators().check_marker_allowed((*found)->key()) : found.error().code;
     if (refused != ErrorCode::none) {
         code_at(pending->response, at) = node::to_wire(refused);
         return;

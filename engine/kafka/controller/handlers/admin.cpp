@@ -274,15 +274,16 @@ void handle_envelope(Controller& controller, node::Request request) {
         request.reply(response);
     };
     if (!parsed) return refuse(kafka::ErrorCode::invalid_request);
-    auto caller = node::decode_caller(body);
+    auto peer = net::PeerKind::stranger;
+    auto caller = node::decode_caller(body, &peer);
     if (!caller) return refuse(caller.error().code);
     if (!controller.active()) return refuse(kafka::ErrorCode::not_controller);
     const auto* api = node::find_api(controller_apis(), parsed->header.request_api_key);
     if (!api || !api->forwardable || !api->versions.contain(parsed->header.request_api_version))
         return refuse(kafka::ErrorCode::invalid_request);
     const wire::RequestHeader header = parsed->header;
-    api->handle(controller, node::Request(std::move(request), std::move(*caller), header, std::move(frame),
-                                          std::move(parsed->body)));
+    api->handle(controller, node::Request(std::move(request), std::move(*caller), peer, header,
+                                          std::move(frame), std::move(parsed->body)));
 }
 
 } // namespace controller

@@ -103,7 +103,6 @@ ErrorCode authorize_alter_configs(node::AccessControl& access, const node::Reque
 template <class Response, class Body, class Decide>
 Decision<Response> decide_on_configs(node::AccessControl& access, const node::Request& request,
                                      const Body& body, Decide decide) {
-    if (access.allows_everything(request)) return decide(body);
     Body allowed = body;
     std::vector<ErrorCode> codes;
     const auto refused = extract_denied(allowed.resources, [&](const auto& resource) {
@@ -145,10 +144,12 @@ bool may_delete(Controller& controller, const node::Request& request, const std:
     const metadata::TopicInfo* topic = name ? nullptr : controller.core().image().topic(id);
     if (!name && !topic) return true; // The core reports the unknown topic.
     const std::string& of = name ? *name : topic->name;
-    const bool known = access.is_allowed_on_topic(request, Operation::describe, of);
+    const bool any = access.is_allowed_on_cluster(request, Operation::delete_);
+    const bool known = any || access.is_allowed_on_topic(request, Operation::describe, of);
     const bool missing = name && !controller.core().image().topic(std::string_view(of));
     if (known && missing) return true;
-    const ErrorCode code = access.authorize_topic(request, Operation::delete_, of);
+    const ErrorCode code = any ? access.authorize_service_topic(request, Operation::delete_, of)
+                               : access.authorize_topic(request, Operation::delete_, of);
     if (code == ErrorCode::none && known) return true;
     auto& result = response.responses.emplace_back();
     if (name || known) result.name = of;
@@ -171,10 +172,10 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
     if (access.account().forces_three_replicas())
         for (auto& topic : allowed.topics)
             if (topic.assignments.empty()) topic.replication_factor = 3;
-    if (access.allows_everything(request)) return controller.core().create_topics(allowed, quota);
     const bool any = access.is_allowed_on_cluster(request, Operation::create);
     const auto refused = extract_denied(allowed.topics, [&](const auto& topic) {
-        return any || access.authorize_topic(request, Operation::create, topic.name) == ErrorCode::none;
+        return (any ? access.authorize_service_topic(request, Operation::create, topic.name)
+                    : access.authorize_topic(request, Operation::create, topic.name)) == ErrorCode::none;
     });
     wire::CreateTopicsResponse rejected;
     if (access.is_serverless(request))
@@ -204,9 +205,6 @@ Decision<wire::DeleteTopicsResponse> delete_topics(Controller& controller, const
                                                    const wire::DeleteTopicsRequest& body,
                                                    const metadata::MutationQuota& quota) {
     const std::int16_t version = request.version();
-    node::AccessControl& access = controller.access();
-    if (access.allows_everything(request) || access.is_allowed_on_cluster(request, Operation::delete_))
-        return controller.core().delete_topics(body, version, quota);
     wire::DeleteTopicsRequest allowed = body;
     wire::DeleteTopicsResponse refused;
     extract_denied(allowed.topic_names, [&](const std::string& name) {
@@ -225,7 +223,6 @@ Decision<wire::CreatePartitionsResponse> create_partitions(Controller& controlle
                                                            const wire::CreatePartitionsRequest& body,
                                                            const metadata::MutationQuota& quota) {
     node::AccessControl& access = controller.access();
-    if (access.allows_everything(request)) return controller.core().create_partitions(body, quota);
     wire::CreatePartitionsRequest allowed = body;
     const auto refused = extract_denied(allowed.topics, [&](const auto& topic) {
         return access.authorize_topic(request, Operation::alter, topic.name) == ErrorCode::none;

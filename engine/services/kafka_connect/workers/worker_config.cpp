@@ -1,6 +1,7 @@
 #include "services/kafka_connect/workers/worker_config.h"
 
 #include "api/analysis/connector_secrets.h"
+#include "base/topics/service_topics.h"
 #include "services/components/jars/java_server.h"
 
 #include <algorithm>
@@ -54,8 +55,10 @@ api::ConnectProperties kafka_client_properties(const KafkaAccess& access,
     return client;
 }
 
+static_assert(std::string_view(default_config_topic).starts_with(base::connect_prefix));
+
 api::ConnectProperties default_worker_properties(const std::string& group) {
-    const std::string id = group.empty() ? "__riparium_connect" : "__riparium_connect-" + group;
+    const std::string id = std::string(base::connect_prefix) + (group.empty() ? "" : "-" + group);
     api::ConnectProperties defaults{
         {"group.id", id},
         {"config.storage.topic", id + "_configs"},
