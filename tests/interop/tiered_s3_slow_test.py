@@ -60,7 +60,8 @@ class MinIO(unittest.TestCase):
         return tiered_server('--data-dir', self.data, '--remote-store', 's3://logs/kafka', '--s3-endpoint', self.endpoint, *arguments)
 
     def keys(self, suffix=''):
-        return [item['Key'] for item in self.s3.list_objects_v2(Bucket='logs').get('Contents', []) if item['Key'].endswith(suffix)]
+        return [item['Key'] for item in self.s3.list_objects_v2(Bucket='logs').get('Contents', [])
+                if item['Key'].endswith(suffix) and not item['Key'].endswith('/generation')]
 
     def unfinished_uploads(self):
         """Reads MinIO's folder, because its API lists uploads reliably only for an exact key."""

@@ -95,6 +95,36 @@ class TieredStorage(unittest.TestCase):
         with Server(document, '--remote-store', other) as server:
             self.assertEqual(read(server, 'events', len(records)), records)
 
+    def test_an_old_backup_changes_the_store_only_after_taking_it_over(self):
+        spare, away = self.folder / 'spare', self.folder / 'away'
+
+        def swap_data_folders():
+            for source, target in (self.data, away), (spare, self.data), (away, spare):
+                source.rename(target)
+            run('approval', 'grant', self.data, '--yes')
+        with tiered_server('--remote-store', self.store, '--data-dir', self.data, *FAST) as server:
+            records = offload(server)
+        shutil.copytree(self.data, spare)
+        with Server('--data-dir', self.data):
+            pass
+        swap_data_folders()
+        self.assert_refused('outdated backup', 'serve', '-d', self.data)
+        self.assert_refused('outdated backup', 'serve', '-d', self.data, '--master-key', self.folder / 'key')
+        self.assertEqual(run('tiered-storage', 'take-over', '-d', self.data, '--yes').returncode, 0)
+
+        # Now the other folder is fenced. It starts only because the store is unreachable.
+        swap_data_folders()
+        self.store.rename(away)
+        with Server('--data-dir', self.data) as server:
+            away.rename(self.store)
+            server.ctl('topic', 'delete-records', 'events', '-p', '0', '--offset', 'end')
+            until(lambda: 'outdated backup' in str(tiers(server)['problems']), 'the refused deletion is shown')
+
+        swap_data_folders()
+        (self.data / 'broker-1/events-0/remote-tier-checkpoint').unlink()
+        with Server('--data-dir', self.data) as server:
+            self.assertEqual(read(server, 'events', len(records)), records)
+
     def test_a_temporary_cluster_empties_its_store(self):
         with tiered_server('--remote-store', self.store, *FAST) as server:
             offload(server)

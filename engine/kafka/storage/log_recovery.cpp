@@ -94,7 +94,10 @@ Result<> Log::load_folder() {
         entries = disk_.list_with_sizes(folder_, ".log");
         if (!entries) return entries.error();
     }
-    if (std::ranges::count(*entries, tier_checkpoint_file, &DirectoryEntry::name) > 0) {
+    const auto tiered = [](const DirectoryEntry& entry) {
+        return entry.name == tier_checkpoint_file || entry.name == tier_marker_file;
+    };
+    if (std::ranges::any_of(*entries, tiered)) {
         if (auto loaded = tiering().load(*entries); !loaded) return loaded;
     }
     for (const DirectoryEntry& entry : *entries) {

@@ -11,6 +11,7 @@
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
 #include "session/local/tiered/remote_store_factory.h"
+#include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_lifecycle.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/kafka_export.h"
@@ -63,7 +64,8 @@ bool belongs_to_cluster(const fs::path& entry) {
     const std::string name = name_without_temporary_suffix(entry);
     for (const std::string_view known :
          {node_list_name, loss_list_name, event_history_name, control_socket_name, account_file,
-          remote_folder_marker, monitoring::store_name, monitoring::settings_name, "audit.jsonl"})
+          remote_folder_marker, remote_generations_file, monitoring::store_name, monitoring::settings_name,
+          "audit.jsonl"})
         if (name == known) return true;
     return is_numbered_name(name, "audit.", ".jsonl");
 }

@@ -167,6 +167,25 @@ private slots:
         decrypt_cluster(data_, keys_).value();
         QVERIFY(content_of_logs(remote_) == remote_part_);
     }
+    void an_interrupted_decryption_keeps_the_keys_while_a_segment_is_missing() {
+        const fs::path segment = *logs_below(remote_).begin(), backup = data_ / "backup";
+        keys_.open_and_encrypt().value();
+        QVERIFY(keys_.change([](security::Keyring& ring) {
+            ring.set_enforced(false); // The first step of a decryption.
+            return base::Result<>();
+        }));
+        fs::rename(segment, backup);
+        QVERIFY(fails_with(keys_.change_key({api::KeyAction::re_encrypt}), "interrupted"));
+        QVERIFY(fails_with(decrypt_cluster(data_, keys_), segment) && keys_.is_encrypted());
+        fs::rename(backup, segment);
+        decrypt_cluster(data_, keys_).value();
+        QVERIFY(content_of_logs(remote_) == remote_part_);
+    }
+    void an_export_does_not_need_the_tier_checkpoint() {
+        QVERIFY(fs::remove(replica_ / storage::tier_checkpoint_file));
+        write_kafka_export(data_).value();
+        QVERIFY(content_of_logs(replica_) == remote_part_ + local_part_);
+    }
     void a_missing_segment_whose_records_are_deleted_does_not_prevent_encryption() {
         fs::remove(*logs_below(remote_).begin());
         for (const int log_start : {2, 3}) {

@@ -115,6 +115,9 @@ private slots:
         QCOMPARE(error_of(watcher.ask(api::StopCluster{})), "");
         QVERIFY(enable(path("other")).find("left behind") != std::string::npos);
 
+        fs::copy(path("shop.data"), path("backup.data"), fs::copy_options::recursive);
+        QVERIFY(local::check_remote_objects_reachable(path("shop.data"))); // This advances the generation.
+
         // A copy of the folder has no approval, so deleting it spares the original's segments.
         fs::copy(path("shop.data"), path("copy.data"), fs::copy_options::recursive);
         QVERIFY(local::delete_cluster_files({}, path("copy.data")).value() ==
@@ -122,8 +125,14 @@ private slots:
         check_approved_copy(watcher.cluster.layout);
         QVERIFY(!fs::is_empty(path("store") / watcher.cluster.cluster_id));
 
-        // A moved folder takes the store over.
+        // An outdated backup spares them too, although the original is no longer at its path.
         fs::rename(path("shop.data"), path("moved.data"));
+        local::ApprovalStore().grant(
+            local::remote_store_approval(path("backup.data"), {.location = path("store")}));
+        QVERIFY(!local::check_remote_objects_reachable(path("backup.data")));
+        QCOMPARE(local::delete_cluster_files({}, path("backup.data")).value().size(), 1U);
+
+        // A moved folder takes the store over.
         local::ApprovalStore().grant(
             local::remote_store_approval(path("moved.data"), {.location = path("store")}));
         QVERIFY(local::delete_cluster_files({}, path("moved.data")).value().empty());

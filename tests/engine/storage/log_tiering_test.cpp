@@ -202,6 +202,13 @@ private slots:
         rig.crash();
         QCOMPARE(rig.described(), TieredLog::intact(4));
     }
+    void a_deleted_checkpoint_does_not_raise_the_log_start_offset() {
+        TieredLog rig;
+        QVERIFY(rig.fill().offload(4));
+        QVERIFY(rig.disk.remove(rig.folder / tier_checkpoint_file));
+        rig.crash();
+        QCOMPARE(rig.described(), TieredLog::intact(4));
+    }
     void a_truncation_cancels_local_retention() {
         for (const bool committed : {false, true}) {
             TieredLog rig;

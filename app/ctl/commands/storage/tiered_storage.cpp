@@ -1,7 +1,8 @@
-// ripariumctl tiered-storage enable and status.
+// ripariumctl tiered-storage enable, status and take-over.
 
 #include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/cluster_selection.h"
 #include "app/ctl/layouts.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress_text.h"
@@ -9,7 +10,11 @@
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "base/json_members.h"
+#include "kafka/storage/disk/posix_disk.h"
 #include "session/local/control/rows_json.h"
+#include "session/local/data_dir.h"
+#include "session/local/security/approval_scan.h"
+#include "session/local/tiered/offline_store.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -31,6 +36,21 @@ int tiered_storage_enable(const Invocation& call) {
     return cluster.execute_with_progress(
         command, "Enabling tiered storage", restart_progress,
         "Tiered storage is enabled. Set remote.storage.enable=true on the topics that should use it.");
+}
+
+int tiered_storage_take_over(const Invocation& call) {
+    const auto data_dir = named_data_dir_of(call);
+    if (!data_dir) return usage_error(data_dir.error().detail);
+    if (const auto safe = local::check_symlinks(*data_dir); !safe) return report_failure(safe.error().detail);
+    storage::PosixDisk disk;
+    const auto lock = local::DataDir(disk, *data_dir).lock();
+    if (!lock) return report_failure(lock.error().detail);
+    if (!confirm(call, "This data folder's retention will apply to the remote segments, and no other copy of "
+                       "the cluster can use them any more.\nTake over the remote store?"))
+        return exit_failed;
+    const auto store = local::open_offline_store(*data_dir, local::StoreAccess::take_over);
+    if (!store) return report_failure(store.error().detail);
+    return report_done("This data folder now owns the remote store.");
 }
 
 std::string tiers_table(const api::RowStore& rows, const std::string& topic) {
@@ -94,6 +114,8 @@ Commands tiered_storage_commands() {
          "The store is tested first. As on Amazon MSK, this cannot be undone. For a stopped cluster, pass --tiered-storage to `serve`.\n  ripariumctl tiered-storage enable\n  ripariumctl tiered-storage enable --remote-store s3://segments --s3-profile dev"},
         {section::nodes, "tiered-storage status", "[TOPIC]", "Show the local and remote part of tiered partitions", Target::local_cluster, tiered_storage_status, {output_option},
          "FIRST, FIRST LOCAL and END are offsets. LOCAL is the size on the leader. COPY LAG is the size of the closed segments that are not copied yet.\n  ripariumctl tiered-storage status orders"},
+        {section::nodes, "tiered-storage take-over", "", "Make a restored backup the owner of its remote store", Target::local_cluster, tiered_storage_take_over, {yes_option},
+         "The cluster must be stopped. Use this only if the newer data folder is lost, or the backup has its own copy of the store: the backup can delete segments that the newer folder needs.\n  ripariumctl tiered-storage take-over -d shop.data"},
     };
 }
 // clang-format on

@@ -24,6 +24,12 @@ std::optional<Offset> first_segment_in(const std::vector<DirectoryEntry>& entrie
     return std::nullopt;
 }
 
+/// The marker is redundant, so a failure only leaves it to the next move or load.
+void write_tier_marker(Disk& disk, const fs::path& folder) {
+    if (const fs::path path = folder / tier_marker_file; !disk.exists(path))
+        (void)write_new_file(disk, path, {});
+}
+
 } // namespace
 
 LogTiering::~LogTiering() {
@@ -36,11 +42,14 @@ LogTiering::~LogTiering() {
 /// Reads the checkpoint, and removes the files below its local start from the disk and from `entries`.
 Result<> LogTiering::load(std::vector<DirectoryEntry>& entries) {
     const fs::path path = log_.folder_ / tier_checkpoint_file;
-    const auto bytes = read_file(log_.disk_, path, INT32_MAX);
+    const bool exists = std::ranges::count(entries, tier_checkpoint_file, &DirectoryEntry::name) > 0;
+    const auto bytes = exists ? read_file(log_.disk_, path, INT32_MAX) : std::vector<Byte>();
     if (!bytes) return bytes.error();
+    write_tier_marker(log_.disk_, log_.folder_);
     auto checkpoint = TierCheckpoint::decode(*bytes);
     if (!checkpoint) {
-        base::log::warn("storage", "{} is corrupt; the log's other checkpoints are used", path.string());
+        base::log::warn("storage", "{} is missing or corrupt; the log's other checkpoints are used",
+                        path.string());
         checkpoint = {
             log_.log_start_offset_, first_segment_in(entries).value_or(log_.log_start_offset_), {}, {}};
     }
@@ -209,6 +218,7 @@ Result<RetentionResult> LogTiering::finish() {
         return RetentionResult();
     }
     checkpoint_ = std::make_shared<TierCheckpoint>(std::exchange(job_, nullptr)->checkpoint());
+    write_tier_marker(log_.disk_, log_.folder_);
     const Offset start = checkpoint_->local_start;
     auto result = restarting_ ? finish_restart() : log_.delete_oldest(log_.segment_holding(start));
     if (!result) return log_.fail(result.error());
@@ -251,6 +261,7 @@ void LogTiering::cancel() {
 /// The removal becomes durable with the next flush, like that of the segments. REQUIRES: no job.
 Result<> LogTiering::remove_checkpoint() {
     if (!std::exchange(checkpoint_, nullptr)) return {};
+    if (auto removed = log_.disk_.remove(log_.folder_ / tier_marker_file); !removed) return removed;
     return log_.disk_.remove(log_.folder_ / tier_checkpoint_file);
 }
 

@@ -16,6 +16,9 @@
 namespace storage {
 
 inline constexpr std::string_view tier_checkpoint_file = "remote-tier-checkpoint";
+/// An empty file beside the checkpoint. Without it, a log whose checkpoint was deleted would seem to start at
+/// its first local segment, and the remote segments before that would be deleted as expired.
+inline constexpr std::string_view tier_marker_file = ".tiered";
 
 struct TierCheckpoint {
     base::Offset log_start;

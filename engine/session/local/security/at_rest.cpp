@@ -428,9 +428,14 @@ base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest
     if (const auto genuine = FolderRewriter(data_dir, *ring, FolderRewriter::Goal::verify).run(); !genuine)
         return genuine;
     if (const auto saved = set_enforced(keys, false); !saved) return saved.error();
-    const auto count = FolderRewriter(data_dir, std::move(*ring), FolderRewriter::Goal::decrypt)
-                           .run(keys.progress_callback());
+    const auto count =
+        FolderRewriter(data_dir, *ring, FolderRewriter::Goal::decrypt).run(keys.progress_callback());
     if (!count) return count;
+    // After an interruption, the remote log metadata is readable only now. The keys stay until every segment
+    // is present and decrypted, including one that was restored during this run.
+    auto complete = check_remote_objects_reachable(data_dir);
+    if (complete) complete = rewrite_remote_objects(data_dir, *ring, RewriteGoal::decrypt, [] {});
+    if (!complete) return complete.error();
     for (const char* name : {oldest_remote_key_file, keyring_file, master_key_location_file})
         if (auto removed = plain.remove(data_dir / name); !removed) return removed.error();
     return count;

@@ -4,6 +4,7 @@
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_owner.h"
 #include "session/local/topology/metadata_scan.h"
 #include "session/local/topology/node_list.h"
@@ -45,9 +46,12 @@ open_offline_store(const std::filesystem::path& data_dir, StoreAccess access) {
     if (!spec) return spec.error();
     if (const auto approved = check_remote_store_approved(data_dir, spec->config); !approved)
         return approved.error();
-    if (access == StoreAccess::write)
-        if (const auto claimed = claim_remote_store(*spec); !claimed) return claimed.error();
-    return open_raw_store(*spec);
+    auto raw = open_raw_store(*spec);
+    if (!raw || access == StoreAccess::read) return raw;
+    if (const auto claimed = claim_remote_store(*spec); !claimed) return claimed.error();
+    const StoreFence fence(*spec, *raw);
+    const auto owned = access == StoreAccess::take_over ? fence.take_over({}) : fence.advance({});
+    return owned ? raw : owned.error();
 }
 
 } // namespace local

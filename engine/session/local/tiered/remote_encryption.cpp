@@ -118,6 +118,10 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const security::Keyrin
                                 const std::function<void()>& on_object) {
     const auto listing = list_remote_objects(data_dir, StoreAccess::write);
     if (!listing) return listing.error();
+    if (listing->raw && goal == RewriteGoal::encrypt && !ring.enforced())
+        return base::Error(kafka::ErrorCode::invalid_request,
+                           "The remote segments cannot be checked, because an encryption or decryption was "
+                           "interrupted. Start the cluster once, and then re-encrypt it.");
     const auto keys = std::make_shared<SharedKeyring>(ring);
     // Otherwise this continues an interrupted conversion, whose logs cannot be opened.
     if (ring.enforced() && goal != RewriteGoal::decrypt) {

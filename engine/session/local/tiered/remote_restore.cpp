@@ -78,7 +78,9 @@ Result<> RemoteRestore::plan(const metadata::ClusterImage& image, const std::vec
 
 Result<> RemoteRestore::plan_replica(PartitionPlan& partition, std::unique_ptr<storage::Log> log,
                                      const tiering::RemoteLog& remote) {
-    if (!disk_.exists(log->folder() / storage::tier_checkpoint_file)) return {};
+    if (!disk_.exists(log->folder() / storage::tier_checkpoint_file) &&
+        !disk_.exists(log->folder() / storage::tier_marker_file))
+        return {};
     const Offset end = log->local_log_start_offset();
     // A replica that was offline has not learned what retention deleted meanwhile.
     const Offset start = std::clamp(remote.deleted_below(), log->log_start_offset(), end);
@@ -142,7 +144,9 @@ Result<> RemoteRestore::run(const RestoreOptions& options) {
 Result<> RemoteRestore::commit(const Replica& replica) {
     const storage::Log& log = *replica.log;
     const fs::path& folder = log.folder();
-    const auto bytes = storage::read_file(disk_, folder / storage::tier_checkpoint_file, INT32_MAX);
+    const fs::path checkpoint = folder / storage::tier_checkpoint_file;
+    const auto bytes = disk_.exists(checkpoint) ? storage::read_file(disk_, checkpoint, INT32_MAX)
+                                                : std::vector<base::Byte>();
     if (!bytes) return bytes.error();
     const auto tier = storage::TierCheckpoint::decode(*bytes);
     const bool is_current = tier && tier->local_start == log.local_log_start_offset();
@@ -159,7 +163,8 @@ Result<> RemoteRestore::commit(const Replica& replica) {
     if (done) done = logs_.raise_checkpoint(log, storage::log_start_checkpoint, replica.start);
     if (done && is_current)
         done = logs_.raise_checkpoint(log, storage::recovery_point_checkpoint, tier->local_start);
-    if (done) done = disk_.remove(folder / storage::tier_checkpoint_file);
+    if (done) done = disk_.remove(folder / storage::tier_marker_file);
+    if (done) done = disk_.remove(checkpoint);
     return done ? disk_.sync_folder(folder) : done;
 }
 

@@ -7,6 +7,7 @@
 #include "kafka/remote_storage/stores/store_helpers.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/security/encrypted_disk.h"
+#include "session/local/tiered/store_fence.h"
 
 #include <fmt/format.h>
 
@@ -20,6 +21,11 @@ using remote_storage::ObjectStore;
 fs::path remote_root_of(const RemoteStoreSpec& spec) {
     if (spec.config.location.empty()) return spec.data_dir / remote_storage_folder;
     return fs::path(spec.config.location) / spec.cluster_id.text();
+}
+
+bool is_outside_data_dir(const RemoteStoreSpec& spec) {
+    std::error_code error;
+    return !spec.config.location.empty() || fs::is_symlink(remote_root_of(spec), error);
 }
 
 namespace {
@@ -79,11 +85,14 @@ Result<std::shared_ptr<remote_storage::FaultStore>> open_remote_store(const Remo
                                                                       std::shared_ptr<SharedKeyring> keys) {
     const auto raw = open_raw_store(spec);
     if (!raw) return raw.error();
+    const StoreFence fence(spec, *raw);
+    if (const auto owned = fence.with_timeout(&StoreFence::check); is_fenced(owned)) return owned.error();
     if (!spec.config.is_s3()) {
         if (const auto created = create_remote_root(spec); !created) return created.error();
         FolderStore(remote_root_of(spec)).discard_interrupted_uploads();
     }
-    return std::make_shared<remote_storage::FaultStore>(keys ? with_encryption(*raw, keys) : *raw);
+    const auto guarded = fence.guarded_store();
+    return std::make_shared<remote_storage::FaultStore>(keys ? with_encryption(guarded, keys) : guarded);
 }
 
 Result<> probe_remote_store(const RemoteStoreSpec& spec, const std::stop_token& stop) {

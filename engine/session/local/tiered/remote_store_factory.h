@@ -25,9 +25,12 @@ struct RemoteStoreSpec {
 
 /// The folder, or the s3:// prefix, that holds the cluster's objects.
 std::filesystem::path remote_root_of(const RemoteStoreSpec& spec);
+/// Whether a copy of the data folder would use the same store.
+bool is_outside_data_dir(const RemoteStoreSpec& spec);
 
 /// Returns the store for a starting cluster's brokers: faults over encryption over a folder or S3. `keys` is
-/// null if the cluster is not encrypted. It uses no network, and succeeds while the store is unavailable.
+/// null if the cluster is not encrypted. It fails if the data folder is fenced (store_fence.h), but succeeds
+/// after at most two seconds while the store is unavailable.
 /// A folder elsewhere is created only once, so that an unmounted disk is never replaced by an empty store.
 /// Thread: control. REQUIRES: the data folder is locked, and no broker uses this store.
 base::Result<std::shared_ptr<remote_storage::FaultStore>>

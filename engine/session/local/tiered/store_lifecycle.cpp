@@ -7,6 +7,7 @@
 #include "session/local/data_dir.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/offline_store.h"
+#include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_owner.h"
 #include "session/local/topology/node_list.h"
 
@@ -104,14 +105,18 @@ Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& la
 
 Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_token& stop) {
     if (spec.config.location.empty() || !claim_remote_store(spec)) return {};
+    const auto store = open_raw_store(spec);
     if (may_have_remote_segments(spec.data_dir)) {
-        const auto store = open_raw_store(spec);
-        const auto objects = store ? list_segment_objects(spec, stop) : store.error();
+        const auto owned = store ? StoreFence(spec, *store).check(stop) : store.error();
+        if (is_fenced(owned))
+            return segments_remain(spec, {owned.error().code, "A newer copy has used the store."});
+        const auto objects = owned ? list_segment_objects(spec, stop) : owned.error();
         if (!objects) return segments_remain(spec, objects.error());
         for (const auto& [key, size] : *objects)
             if (const auto removed = (*store)->remove(key, stop); !removed)
                 return segments_remain(spec, removed.error());
     }
+    if (store) (void)StoreFence(spec, *store).with_timeout(&StoreFence::release);
     release_remote_store(spec);
     if (!spec.config.is_s3()) (void)::rmdir(store_root_text(spec).c_str()); // Only if it is empty.
     return {};

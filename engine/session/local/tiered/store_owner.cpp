@@ -20,7 +20,7 @@ fs::path owner_file_of(const RemoteStoreSpec& spec) {
     const fs::path state = AddressRegistry::default_path().parent_path();
     fs::path root = remote_root_of(spec);
     std::error_code error;
-    if (state.empty() || (spec.config.location.empty() && !fs::is_symlink(root, error))) return {};
+    if (state.empty() || !is_outside_data_dir(spec)) return {};
     if (!spec.config.is_s3())
         if (const fs::path resolved = fs::weakly_canonical(root, error); !error) root = resolved;
     const std::string name = root.lexically_normal();

@@ -53,6 +53,8 @@ RemoteStoreSpec TieredStorageService::spec_of(const api::RemoteStoreConfig& conf
 
 void TieredStorageService::use_store(std::shared_ptr<remote_storage::FaultStore> store) {
     store_ = std::move(store);
+    fence_.reset();
+    next_generation_ = {};
     for (node::Config& broker : cluster_.plan.brokers) broker.remote_store = store_;
 }
 
@@ -67,8 +69,31 @@ Result<> TieredStorageService::prepare() {
     return {};
 }
 
+void TieredStorageService::tick() {
+    if (!store_ || cluster_.control.turn_time() < next_generation_) return;
+    if (!fence_) {
+        const RemoteStoreSpec spec = spec_of(*cluster_.layout.tiered_storage);
+        const auto raw = open_raw_store(spec);
+        if (!raw) return;
+        fence_.emplace(spec, *raw);
+    }
+    next_generation_ = base::Instant::max();
+    jobs_.run([fence = *fence_](const std::stop_token& stop) { return fence.advance(stop); },
+              [this, starts = starts_](const Result<>& advanced) {
+                  if (starts != starts_) return;
+                  if (is_fenced(advanced)) return base::log::error("cluster", "{}", advanced.error().detail);
+                  next_generation_ = cluster_.control.turn_time() + std::chrono::seconds(advanced ? 60 : 5);
+              });
+}
+
 void TieredStorageService::on_stopped() {
     jobs_.cancel();
+    if (const auto advanced = fence_ ? fence_->with_timeout(&StoreFence::advance) : Result<>();
+        !advanced && !is_fenced(advanced))
+        base::log::warn("cluster",
+                        "the remote store could not record this run, so do not start a backup with it until "
+                        "this cluster has run again: {}",
+                        advanced.error().detail);
     if (store_ && cluster_.data_dir.temporary() && cluster_.row.state == api::ClusterState::stopping)
         if (const auto deleted = delete_remote_segments(spec_of(*cluster_.layout.tiered_storage)); !deleted)
             base::log::error("cluster", "{}", deleted.error().detail);

@@ -4,7 +4,7 @@
 
 #include "api/commands/storage_commands.h"
 #include "session/local/services/rolling_restart_service.h"
-#include "session/local/tiered/remote_store_factory.h"
+#include "session/local/tiered/store_fence.h"
 #include "session/local/tiered/store_jobs.h"
 
 namespace local {
@@ -17,6 +17,9 @@ public:
 
     void register_commands(router::CommandRouter& router) override;
     base::Result<> prepare() override;
+    void start() override { tick(); }
+    /// Advances the store's generation when that is due.
+    void tick() override;
     void on_stopped() override;
 
 private:
@@ -35,6 +38,8 @@ private:
     RollingRestartService& restarts_;
     std::shared_ptr<remote_storage::FaultStore> store_; ///< Null while stopped or without tiered storage.
     std::uint64_t starts_ = 0;                          ///< Detects a start during the check of a store.
+    std::optional<StoreFence> fence_;                   ///< Set once the cluster runs with a store.
+    base::Instant next_generation_{};
     StoreJobs jobs_;
 };
 
