@@ -100,6 +100,15 @@ class Approvals(unittest.TestCase):
         run_ctl('approval', 'revoke', self.data)
         self.assertEqual(len(blocked(self.data)), 3)
 
+    def test_another_folder_at_the_same_path_inherits_no_approval(self):
+        with Server('--preset', 'single', '--data-dir', self.data, '--remote-store', self.outside):
+            ctl_output(self.data, 'alarm', 'add', 'own', *ALWAYS_IN_ALARM, '--command', 'true')
+        self.assertEqual(blocked(self.data), {})
+        shutil.copytree(self.data, self.root / 'archive')
+        shutil.rmtree(self.data)
+        shutil.copytree(self.root / 'archive', self.data)
+        self.assertEqual(set(blocked(self.data)), {'command', 'remote-store'})
+
     def test_editing_or_restoring_a_blocked_alarm_does_not_approve_it(self):
         actions = ('--command', 'true ', '--webhook', 'http://127.0.0.1:1/hook')
         with Server('--preset', 'single', '--data-dir', self.data):

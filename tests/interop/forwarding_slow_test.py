@@ -105,6 +105,11 @@ class Lifecycle(unittest.TestCase):
                 self.assertIn('ripariumctl approval grant', aws.expect_error(account.client('s3').list_buckets)[2])
                 subprocess.run([CTL, 'approval', 'grant', f'{root}/copy', '--yes'], check=True, capture_output=True)
                 self.assertEqual([bucket['Name'] for bucket in account.client('s3').list_buckets()['Buckets']], ['kept'])
+            with aws.Account(f'{root}/own') as account:
+                account.client('s3').list_buckets()
+            shutil.copytree(f'{root}/copy/aws-emulator/state', f'{root}/own/aws-emulator/state', dirs_exist_ok=True)
+            with aws.Account(f'{root}/own') as account:
+                self.assertIn('ripariumctl approval grant', aws.expect_error(account.client('s3').list_buckets)[2])
 
 
 

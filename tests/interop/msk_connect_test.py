@@ -5,6 +5,7 @@ import http.server
 import io
 import json
 import pathlib
+import subprocess
 import threading
 import unittest
 import zipfile
@@ -13,7 +14,7 @@ import aws
 from msk_connect import (CONVERTERS, FILE_SINK, IAM_CLUSTER, connector_request, create_plugin, create_role, delete_connector, encoded, fixed,
                          location, scaling, settled)
 from raw_client import until
-from server import temporary_state_dir
+from server import CTL, Folder, temporary_state_dir
 
 
 def archive(name, content):
@@ -41,7 +42,8 @@ class MskConnect(unittest.TestCase):
     def setUpClass(cls):
         upstream = cls.enterClassContext(http.server.ThreadingHTTPServer(('127.0.0.1', 0), Bucket))
         threading.Thread(target=upstream.serve_forever, daemon=True).start()
-        aws.serve(cls, '--upstream', f'http://127.0.0.1:{upstream.server_port}')
+        cls.upstream = f'http://127.0.0.1:{upstream.server_port}'
+        aws.serve(cls, '--upstream', cls.upstream)
         cls.bootstrap = cls.account.brokers(cls.account.create('shop', Provisioned=aws.provisioned(**IAM_CLUSTER)), 'SaslIam')
         cls.plugin = create_plugin(cls.account.client('kafkaconnect'), 'shared', 'good.zip', 'plugins')
 
@@ -69,6 +71,15 @@ class MskConnect(unittest.TestCase):
         self.assert_refused(404, 'eu-west-1', self.account.client('kafkaconnect', region='eu-west-1').delete_custom_plugin, customPluginArn=arn)
         self.client.delete_custom_plugin(customPluginArn=arn)
         until(lambda: not folder.exists(), 'its files are removed')
+
+    def test_plugins_that_change_while_the_account_is_closed_lose_their_approval(self):
+        folder = self.enterContext(Folder())
+        with aws.Account(folder, '--upstream', self.upstream) as account:
+            create_plugin(account.client('kafkaconnect'), 'own', 'good.zip', 'plugins')
+        for state in 'approved', 'blocked':
+            with aws.Account(folder):
+                self.assertIn(state, subprocess.check_output([CTL, 'approval', 'list', folder], text=True))
+            next(pathlib.Path(folder).rglob('*sink.jar')).write_text('other code')
 
     def test_a_bad_plugin_fails_with_its_cause(self):
         for bucket, key, cause in (('plugins', 'missing.zip', 'NoSuchKey'), ('plugins', 'escape.zip', 'path traversal'), ('plugins', 'text.zip', 'ZIP'),

@@ -118,7 +118,7 @@ Commands approval_commands() {
          "make yourself are approved automatically.\n  ripariumctl approval list shop.riparium"},
         {section::clusters, "approval grant", "PATH [APPROVAL-ID...]", "Approve blocked settings by ID, or all of them", Target::no_cluster, approval_change,
          {document_data_option, yes_option},
-         "`approval list` shows the IDs. An approval applies to one folder, and ends if the setting changes. It is stored in $XDG_STATE_HOME/riparium/approvals. Network "
+         "`approval list` shows the IDs. An approval applies to one folder, and ends if the setting changes or the folder is replaced. It is stored in $XDG_STATE_HOME/riparium/approvals. Network "
          "access takes effect at the next start. In a script, name the IDs or pass --yes.\n"
          "  ripariumctl approval grant demo.riparium"},
         {section::clusters, "approval revoke", "PATH [APPROVAL-ID...]", "Revoke approvals by ID, or all of them", Target::no_cluster, approval_change,

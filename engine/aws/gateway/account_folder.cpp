@@ -83,6 +83,15 @@ api::Approval connectors_approval(const fs::path& account) {
     return {api::ApprovalKind::command, account, "the custom plugins and connectors of MSK Connect"};
 }
 
+fs::path plugins_folder(const fs::path& account) {
+    return account / "custom-plugins";
+}
+
+std::string connectors_fingerprint(const fs::path& account) {
+    return local::files_fingerprint(account / local::account_store_file) +
+           local::files_fingerprint(plugins_folder(account));
+}
+
 api::Approval adoption_approval(const fs::path& account, const Cluster& cluster) {
     return {api::ApprovalKind::cluster, account, cluster.folder};
 }

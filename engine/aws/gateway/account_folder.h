@@ -41,6 +41,10 @@ api::Approval local_function_approval(const std::filesystem::path& account, cons
 
 /// The approval that the account needs to start the workers of MSK Connect.
 api::Approval connectors_approval(const std::filesystem::path& account);
+/// Where the custom plugins of MSK Connect are unpacked.
+std::filesystem::path plugins_folder(const std::filesystem::path& account);
+/// The content that connectors_approval() is pinned to while the account is closed.
+std::string connectors_fingerprint(const std::filesystem::path& account);
 
 /// Lists all approvals that the account and its own clusters need, whether granted or not. Reads files.
 base::Result<std::vector<api::ApprovalStatus>> scan_account(const std::filesystem::path& account);

@@ -47,6 +47,9 @@ AwsGateway::~AwsGateway() {
     firehose_.reset();
     // Stop all clusters in parallel.
     for (const auto& [arn, reconciler] : reconcilers_) reconciler->request_stop();
+    if (!connectors_) return; // The account was never opened.
+    connectors_.reset();      // This ends the downloads of plugins.
+    local::ApprovalStore().pin(connectors_approval(options_.folder), connectors_fingerprint(options_.folder));
 }
 
 base::Result<> AwsGateway::open() {
@@ -65,6 +68,8 @@ base::Result<> AwsGateway::open() {
                         "to. Stop the other process, or choose another folder.",
                         options_.folder.string()));
     lock_ = std::move(*lock);
+    local::ApprovalStore().check_pin(connectors_approval(options_.folder),
+                                     connectors_fingerprint(options_.folder));
     if (const auto read = load_store(); !read) return read;
     if (const auto ready = local::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
     component_installs_ = std::make_unique<ComponentInstalls>();

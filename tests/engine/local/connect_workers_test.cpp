@@ -60,6 +60,26 @@ private slots:
         QVERIFY(problem_of(watch, "").contains(u"not installed"));
     }
 
+    void connectors_that_change_while_the_cluster_is_stopped_lose_their_approval() {
+        local::EmbeddedOptions options;
+        options.data_dir = dir_.path().toStdString() + "/changed";
+        auto layout = *api::preset("single");
+        layout.connect_workers = 1;
+        local::EmbeddedCluster session(layout, options);
+        Watcher watch(session);
+        const char* topic = kafka_connect::default_config_topic;
+        QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+        QVERIFY(watch.ask(cluster_test::topic(topic, 1)).is<api::Done>());
+        QVERIFY(!watch.ask(cluster_test::record(topic, "connector-a", "{}")).is<api::Failed>());
+        const auto log = options.data_dir / "broker-1/__riparium_connect_configs-0/00000000000000000000.log";
+        for (const bool changed : {false, true}) {
+            QVERIFY(watch.ask(api::StopCluster{}).is<api::Done>());
+            if (changed) resize_file(log, file_size(log) + 1);
+            QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
+            QCOMPARE(problem_of(watch, "").contains(u"not approved"), changed);
+        }
+    }
+
     void a_crafted_folder_gets_no_approval() {
         namespace fs = std::filesystem;
         local::EmbeddedOptions options;

@@ -1,5 +1,6 @@
 #include "aws/gateway/msk_connect/plugin_reconciler.h"
 
+#include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/sigv4.h"
@@ -85,7 +86,7 @@ void remove_other_plugins(const std::filesystem::path& root, const std::set<std:
 } // namespace
 
 PluginReconciler::PluginReconciler(AwsGateway& gateway)
-    : gateway_(gateway), root_(gateway.options().folder / "custom-plugins") {}
+    : gateway_(gateway), root_(plugins_folder(gateway.options().folder)) {}
 
 void PluginReconciler::reconcile() {
     if (is_busy_) return;

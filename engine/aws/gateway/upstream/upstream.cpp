@@ -117,14 +117,15 @@ private:
 
     base::Result<> approve_state() const {
         const local::ApprovalStore approvals;
+        approvals.check_pin(emulator_approval(account_), local::files_fingerprint(emulator_folder(account_)));
         if (std::error_code error; !exists(emulator_folder(account_), error))
             approvals.grant(emulator_approval(account_));
         if (approvals.contains(emulator_approval(account_))) return {};
-        return upstream_error(
-            fmt::format("The AWS emulator was not started, because its state was created elsewhere and can "
-                        "contain code. If "
-                        "you trust it, run `ripariumctl approval grant {}`. Otherwise delete {}.",
-                        account_.string(), emulator_folder(account_).string()));
+        return upstream_error(fmt::format(
+            "The AWS emulator was not started, because its state was created or changed elsewhere and can "
+            "contain code. If "
+            "you trust it, run `ripariumctl approval grant {}`. Otherwise delete {}.",
+            account_.string(), emulator_folder(account_).string()));
     }
 
     base::Result<> start() {
@@ -146,8 +147,11 @@ private:
         run.stopping = std::stop_source();
         run.ended = ended->get_future();
         run.supervisor.reset(new components::Supervisor(std::move(launch->program)),
-                             [ended](const components::Supervisor* it) {
+                             [ended, account = account_](const components::Supervisor* it) {
                                  delete it;
+                                 local::ApprovalStore().pin(
+                                     emulator_approval(account),
+                                     local::files_fingerprint(emulator_folder(account)));
                                  ended->set_value();
                              });
         lock.lock();

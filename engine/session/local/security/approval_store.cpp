@@ -2,12 +2,15 @@
 
 #include "base/log.h"
 #include "kafka/security/digest.h"
+#include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/topology/address_registry.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <mutex>
 #include <set>
+#include <sys/stat.h>
 
 namespace local {
 
@@ -33,6 +36,29 @@ std::string digest_of(const api::Approval& approval) {
                                        approval.value));
 }
 
+/// Tells a folder from another one at the same path. No archive or copy can set these values.
+struct FolderIdentity {
+    std::uint64_t inode = 0;
+    statx_timestamp created{}; ///< Zero if the file system does not record it.
+};
+
+FolderIdentity identity_of_folder(const fs::path& folder) {
+    struct statx info{};
+    if (::statx(AT_FDCWD, folder.c_str(), 0, STATX_INO | STATX_BTIME, &info) != 0) return {};
+    return {info.stx_ino, (info.stx_mask & STATX_BTIME) != 0 ? info.stx_btime : statx_timestamp()};
+}
+
+/// Earlier versions stored approvals without the folder's identity. One is renamed to `file` unless the
+/// folder was created later. `serve` granted its options just before it created the folder.
+void upgrade_approval(const api::Approval& approval, const fs::path& file) {
+    const fs::path old = file.parent_path() / digest_of(approval);
+    struct stat granted{};
+    if (::stat(old.c_str(), &granted) != 0) return;
+    const FolderIdentity folder = identity_of_folder(approval.folder);
+    if (std::error_code ignored; folder.inode != 0 && folder.created.tv_sec <= granted.st_mtime + 2)
+        fs::rename(old, file, ignored);
+}
+
 /// Approvals that could not be stored, by digest. The control, watch and gateway threads share them.
 std::mutex unstored_mutex;
 std::set<std::string> unstored_approvals;
@@ -44,7 +70,12 @@ ApprovalStore::ApprovalStore() : root_(AddressRegistry::default_path().parent_pa
 }
 
 fs::path ApprovalStore::file_of(const api::Approval& approval) const {
-    return root_ / folder_digest(approval.folder) / digest_of(approval);
+    const auto [inode, created] = identity_of_folder(approval.folder);
+    const fs::path file =
+        root_ / folder_digest(approval.folder) /
+        fmt::format("{}-{}-{}.{}", digest_of(approval), inode, created.tv_sec, created.tv_nsec);
+    if (!root_.empty()) upgrade_approval(approval, file);
+    return file;
 }
 
 std::string ApprovalStore::id_of(const api::Approval& approval) {
@@ -66,6 +97,10 @@ api::ApprovalStatus ApprovalStore::status_of(api::Approval approval) const {
 }
 
 base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) const {
+    if (storage::PosixDisk disk; approved && !disk.exists(approval.folder)) {
+        if (auto made = disk.make_folder(approval.folder); !made) return made;
+        storage::restrict_to_owner(approval.folder);
+    }
     if (root_.empty())
         return base::Error(
             kafka::ErrorCode::kafka_storage_error,
@@ -87,16 +122,46 @@ base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) 
 }
 
 void ApprovalStore::grant(const api::Approval& approval) const {
-    if (contains(approval)) return;
+    if (contains(approval)) return pin(approval, {});
     const auto stored = set(approval, true);
     if (stored) return;
     base::log::warn("cluster", "{} This approval lasts until the process ends.", stored.error().detail);
     const std::lock_guard lock(unstored_mutex);
-    unstored_approvals.insert(digest_of(approval));
+    unstored_approvals.insert(file_of(approval).filename());
+}
+
+void ApprovalStore::pin(const api::Approval& approval, std::string_view fingerprint) const {
+    const fs::path file = file_of(approval);
+    std::error_code error;
+    if (root_.empty() || !fs::exists(file, error)) return;
+    if (fingerprint.empty()) return fs::resize_file(file, 0, error); // This works on a full disk.
+    if (const auto saved = storage::write_private_file(file, fingerprint); !saved)
+        base::log::warn("cluster", "a change of the code in {} will not need a new approval: {}",
+                        approval.folder, saved.error().detail);
+}
+
+void ApprovalStore::check_pin(const api::Approval& approval, std::string_view fingerprint) const {
+    const auto pinned = storage::read_private_file(file_of(approval));
+    if (pinned && fingerprint.starts_with(*pinned)) return pin(approval, {});
+    (void)set(approval, false);
 }
 
 void ApprovalStore::revoke_all(const fs::path& folder) const {
     if (std::error_code error; !root_.empty()) fs::remove_all(root_ / folder_digest(folder), error);
+}
+
+std::string files_fingerprint(const fs::path& path) {
+    std::set<std::string> files;
+    const auto add = [&](const fs::path& file) {
+        if (struct stat info{}; ::stat(file.c_str(), &info) == 0 && S_ISREG(info.st_mode))
+            files.insert(fmt::format("{} {} {}.{}", info.st_ino, info.st_size, info.st_ctim.tv_sec,
+                                     info.st_ctim.tv_nsec));
+    };
+    add(path);
+    std::error_code error;
+    for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error))
+        add(at->path());
+    return approval_digest(fmt::format("{} {}", error.value(), fmt::join(files, "\n")));
 }
 
 } // namespace local

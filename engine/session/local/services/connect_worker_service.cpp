@@ -1,8 +1,12 @@
 #include "session/local/services/connect_worker_service.h"
 
 #include "base/log.h"
+#include "kafka/security/digest.h"
 #include "services/components/installer.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/topology/metadata_scan.h"
+
+#include <set>
 
 namespace local {
 namespace {
@@ -14,6 +18,27 @@ bool has_config_topic_files(const std::filesystem::path& data_dir) {
          at.increment(error))
         if (at->path().filename().native().starts_with(kafka_connect::default_config_topic)) return true;
     return static_cast<bool>(error);
+}
+
+/// The cluster ID, and a digest of each distinct segment of the config topic. Encryption does not change it.
+/// REQUIRES: no node runs.
+std::string connectors_fingerprint(ClusterContext& cluster) {
+    storage::Disk& disk = cluster.encrypted_disk;
+    std::set<std::string> digests;
+    for (const std::int32_t broker : broker_folders(cluster.posix_disk, cluster.data_dir.path())) {
+        const auto folder = cluster.data_dir.path() /
+                            fmt::format("broker-{}/{}-0", broker, kafka_connect::default_config_topic);
+        const auto files = disk.list(folder);
+        if (!files) continue;
+        for (const storage::DirectoryEntry& file : *files) {
+            if (file.size == 0 || !(file.name.ends_with(".log") || file.name.ends_with(".swap"))) continue;
+            const auto bytes = storage::read_file(disk, folder / file.name);
+            digests.insert(
+                bytes ? fmt::format("{:02x}", fmt::join(security::hash(security::Digest::sha256, *bytes), ""))
+                      : files_fingerprint(folder / file.name));
+        }
+    }
+    return fmt::format("{} [{}]", cluster.cluster_id.text(), fmt::join(digests, " "));
 }
 
 } // namespace
@@ -90,6 +115,9 @@ void ConnectWorkerService::delete_group(api::RequestId request_id, const api::De
 // ---- Starting and stopping
 
 base::Result<> ConnectWorkerService::prepare() {
+    ApprovalStore().check_pin(connectors_approval(cluster_.data_dir.path()),
+                              connectors_fingerprint(cluster_));
+    pin_checked_ = true;
     if (!choice_for_next_start_) return {};
     cluster_.layout.connect_workers = *choice_for_next_start_;
     cluster_.refresh_row();
@@ -121,6 +149,8 @@ void ConnectWorkerService::drain(std::function<void()> done) {
 
 void ConnectWorkerService::on_stopped() {
     pool_.reset();
+    if (std::exchange(pin_checked_, false))
+        ApprovalStore().pin(connectors_approval(cluster_.data_dir.path()), connectors_fingerprint(cluster_));
     access_.clear();
     status_ = {};
     update_row();
@@ -129,7 +159,11 @@ void ConnectWorkerService::on_stopped() {
 // ---- The plan
 
 base::Result<> ConnectWorkerService::check_approval() {
-    approved_ = approved_ || approvals_.is_approved(connectors_approval(cluster_.data_dir.path()));
+    if (const auto approval = connectors_approval(cluster_.data_dir.path());
+        !approved_ && approvals_.is_approved(approval)) {
+        approved_ = true;
+        ApprovalStore().pin(approval, cluster_.cluster_id.text()); // This much still holds after a crash.
+    }
     if (approved_) return {};
     return base::Error(
         kafka::ErrorCode::policy_violation,

@@ -51,6 +51,7 @@ private:
     std::optional<std::int32_t> choice_for_next_start_;
     bool active_ = false; ///< From start() until drain().
     bool approved_ = false;
+    bool pin_checked_ = false; ///< Only then may a stop pin the approval to the stored connectors.
     std::map<std::string, api::WorkerGroupSpec> named_groups_;
     WorkerAccess access_{cluster_};
     RestRelay rest_;
