@@ -2,6 +2,7 @@
 
 #include "app/cluster_copy.h"
 #include "app/crash_handler.h"
+#include "app/ctl/cleanup_process.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -31,7 +32,7 @@ std::atomic<bool> copy_interrupted{false};
 
 /// A second SIGINT or SIGTERM terminates the program, which is also safe.
 void catch_copy_interrupt() {
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = [](int) { copy_interrupted = true; };
     action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
     for (const int signal : {SIGINT, SIGTERM}) ::sigaction(signal, &action, nullptr);
@@ -186,14 +187,17 @@ int copy_topics(const Invocation& call) {
                to = parse_cluster_reference(*call.value("--to"));
     if (!from || !to) return usage_error((from ? to : from).error().detail);
 
-    catch_copy_interrupt();
+    if (options->schemas)
+        continue_in_child_process(); // A subject must not stay in IMPORT mode.
+    else
+        catch_copy_interrupt();
     const auto started = CopyClock::now();
     api::CopyProgress result;
     {
         CopyReporter reporter;
         std::stop_source stop;
         const auto on_progress = [&](const api::CopyProgress& progress) {
-            if (copy_interrupted) stop.request_stop();
+            if (copy_interrupted || is_cleanup_requested()) stop.request_stop();
             reporter.update(progress);
         };
         result = app::copy_cluster(*from, *to, *options, stop.get_token(), on_progress);

@@ -4,6 +4,7 @@
 #include "api/commands/security_commands.h"
 #include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
+#include "app/ctl/cleanup_process.h"
 #include "app/ctl/listeners.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
@@ -136,28 +137,6 @@ int elect_leaders(const Invocation& call) {
                            "Ran an unclean leader election.");
 }
 
-/// An external cluster continues the reassignment without this process, and so keeps the throttle.
-void print_throttle_removal(const api::RowStore& rows, const std::string& topic) {
-    const auto& external = rows.cluster.external;
-    if (!external || external->read_only) return;
-    const std::string target =
-        external->context.empty() ? "-b " + rows.cluster.bootstrap : "--context " + external->context;
-    std::string brokers;
-    for (const auto& [key, broker] : rows.brokers) brokers += fmt::format(" {}", broker.id);
-    std::cerr << "If you interrupt this command, the reassignment continues and its throttle stays. To "
-                 "remove it, run:\n"
-              << printable(fmt::format(
-                     "  for id in{}; do ripariumctl config unset broker $id "
-                     "leader.replication.throttled.rate follower.replication.throttled.rate {}; done",
-                     brokers, target))
-              << '\n'
-              << printable(
-                     fmt::format("  ripariumctl config unset topic {} leader.replication.throttled.replicas "
-                                 "follower.replication.throttled.replicas {}",
-                                 topic, target))
-              << '\n';
-}
-
 int reassign_partition(const Invocation& call) {
     const auto replicas = parse_id_list(call.arguments[2]);
     if (!replicas) return usage_error("Replicas must be comma-separated broker IDs, e.g. 1,2,3.");
@@ -167,10 +146,22 @@ int reassign_partition(const Invocation& call) {
     if (!values.ok()) return exit_usage;
     const std::string what =
         fmt::format("{}-{} to brokers {}", move.topic, move.partition, call.arguments[2]);
+    // A local cluster removes the throttle itself. On an external one, only this command can. Without its
+    // throttle the reassignment could overload the brokers, so an interruption cancels it.
+    const auto selection = select_cluster(call);
+    if (command.throttle > 0 && selection && selection->context) continue_in_child_process();
     BlockingSession cluster(call, subscribe_to_rows);
     if (!cluster) return cluster.exit_code();
-    if (command.throttle > 0) print_throttle_removal(cluster.rows(), move.topic);
-    return cluster.execute_with_progress(command, "Reassigning " + what, reassignment_progress,
+    if (is_cleanup_requested()) return report_failure("Interrupted. Nothing was changed.");
+    bool cancelled = false;
+    const auto progress = [&](const api::RowStore& rows) {
+        if (is_cleanup_requested() && !cancelled)
+            cancelled = BlockingSession(*selection, BlockingSession::Rows::without, std::chrono::seconds(5))
+                            .request(api::ReassignPartitions{{{move.topic, move.partition, {}}}})
+                            .has_value();
+        return cancelled ? std::string("Cancelling the reassignment") : reassignment_progress(rows);
+    };
+    return cluster.execute_with_progress(command, "Reassigning " + what, progress,
                                          "Reassigned " + what + '.');
 }
 

@@ -3,6 +3,7 @@
 #include "kafka/wire/messages/produce.h"
 #include "base/hash.h"
 #include "kafka/client/routing.h"
+#include "kafka/client/sequenced_produce.h"
 #include "kafka/records/builder.h"
 
 #include <algorithm>
@@ -31,8 +32,14 @@ struct PendingBatch {
     std::size_t size = 0; ///< Estimated bytes.
 };
 
-base::Buffer batch_of(const std::vector<const ProducerRecord*>& records, std::int64_t now) {
+base::Buffer batch_of(const std::vector<const ProducerRecord*>& records, std::int64_t now,
+                      std::int64_t producer_id = -1, std::int32_t sequence = -1) {
     records::BatchOptions options;
+    if (producer_id >= 0) {
+        options.producer_id = producer_id;
+        options.producer_epoch = 0;
+        options.base_sequence = sequence;
+    }
     options.codec = records.front()->codec;
     records::BatchBuilder builder(options);
     for (const ProducerRecord* record : records) {
@@ -232,7 +239,13 @@ Awaitable<base::Result<Produced>> ClusterClient::produce_one(ProducerRecord reco
 }
 
 Awaitable<ProduceAllResult> ClusterClient::produce_all(std::vector<ProducerRecord> records) {
-    const auto state = state_;
+    return produce_sequenced(*this, std::move(records), ProducerSequences());
+}
+
+Awaitable<ProduceAllResult> produce_sequenced(const ClusterClient& cluster,
+                                              std::vector<ProducerRecord> records,
+                                              ProducerSequences sequences) {
+    const auto state = cluster.state();
     ProduceAllResult all;
     if (records.empty()) co_return all;
     const auto topic = co_await resolve_produce_topic(state, records.front().topic);
@@ -244,11 +257,14 @@ Awaitable<ProduceAllResult> ClusterClient::produce_all(std::vector<ProducerRecor
     while (!waiting.empty()) {
         const PendingBatch next_pending = std::move(waiting.front());
         waiting.pop_front();
-        const base::Buffer batch = batch_of(next_pending.records, state->clock.wall_ms());
+        std::int32_t& sequence = sequences.next[next_pending.partition];
+        const base::Buffer batch =
+            batch_of(next_pending.records, state->clock.wall_ms(), sequences.producer_id, sequence);
         const wire::ProduceRequest request =
             request_of(*next_pending.records.front(), next_pending.partition, batch);
         const auto done = co_await write_batch(state, request);
         if (done) {
+            sequence += static_cast<std::int32_t>(next_pending.records.size());
             if (all.written == 0) all.first_offset = done->offset;
             all.written += static_cast<std::int64_t>(next_pending.records.size());
         } else if (done.error().code == kafka::ErrorCode::message_too_large &&

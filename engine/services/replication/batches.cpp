@@ -29,6 +29,11 @@ std::size_t encoded_size(const records::RecordView& record) {
     return size;
 }
 
+/// REQUIRES: `batch` is one valid batch.
+records::BatchHeader header_of_own_batch(const base::Buffer& batch) {
+    return records::BatchWalker(batch.bytes()).next().value().header;
+}
+
 } // namespace
 
 base::Result<std::vector<FetchedBatch>> committed_batches(const wire::FetchResponse::PartitionData& data,
@@ -108,6 +113,18 @@ std::uint32_t record_checksum(const records::RecordView& record, std::uint32_t c
         add_bytes(header.value);
     }
     return checksum;
+}
+
+bool has_same_records(const FetchedBatch& stored, const OutgoingBatch& sent) {
+    const auto checksum_of = [](const FetchedBatch& batch) {
+        std::uint32_t checksum = 0;
+        const auto read = for_each_record(
+            batch, [&](const records::RecordView& record) { checksum = record_checksum(record, checksum); });
+        return read ? std::optional(checksum) : std::nullopt;
+    };
+    if (stored.header.crc == sent.after.batch_crc) return true;
+    const auto checksum = checksum_of(stored);
+    return checksum && checksum == checksum_of({header_of_own_batch(sent.bytes), sent.bytes, 0});
 }
 
 base::Result<> BatchConverter::add(const FetchedBatch& batch) {
@@ -192,6 +209,7 @@ void BatchConverter::flush_builder() {
 
 void BatchConverter::add_output(base::Buffer bytes, std::int32_t count) {
     next_.leader_epoch = std::max(next_.leader_epoch, -1);
+    next_.batch_crc = header_of_own_batch(bytes).crc;
     output_bytes_ += bytes.size();
     checkpoint_.positions.push_back(next_);
     output_.push_back({std::move(bytes), next_, count});

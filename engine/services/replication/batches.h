@@ -34,6 +34,9 @@ struct OutgoingBatch {
     std::int32_t count = 0;
 };
 
+/// Whether a batch on the target has the records of `sent`. The target may have recompressed it.
+bool has_same_records(const FetchedBatch& stored, const OutgoingBatch& sent);
+
 /// Converts consecutive batches of one partition. A large batch only gets a new header. Small batches are
 /// merged, because a Produce request holds one batch per partition. Batches with gaps, with LogAppendTime or
 /// above the size limit are rebuilt with the same codec. Each batch's sequence number is its offset on the

@@ -6,7 +6,8 @@
 namespace replication {
 namespace {
 
-constexpr std::int64_t checkpoint_version = 1;
+/// Version 2 appends the checksum of each position's batch.
+constexpr std::int64_t checkpoint_version = 2;
 
 /// The format is a sequence of big-endian 64-bit integers and raw bytes.
 struct CheckpointWriter {
@@ -73,12 +74,14 @@ std::vector<base::Byte> encode(const Checkpoint& checkpoint) {
     writer.number(std::ssize(checkpoint.syncs.runs()));
     for (const OffsetSyncs::Run& run : checkpoint.syncs.runs())
         for (const std::int64_t each : {run.source, run.target, run.count}) writer.number(each);
+    for (const Position& position : checkpoint.positions) writer.number(position.batch_crc);
     return std::move(writer.out);
 }
 
 std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
     CheckpointReader reader{bytes, true};
-    if (reader.number() != checkpoint_version) return std::nullopt;
+    const std::int64_t version = reader.number(1);
+    if (version > checkpoint_version) return std::nullopt;
     Checkpoint checkpoint;
     checkpoint.run = reader.number();
     checkpoint.source_cluster = base::as_text(reader.bytes());
@@ -91,6 +94,9 @@ std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
     std::vector<OffsetSyncs::Run> runs;
     for (std::int64_t left = reader.number(); left > 0 && reader.valid; --left)
         runs.push_back({reader.number(), reader.number(), reader.number(1)});
+    if (version >= 2)
+        for (Position& position : checkpoint.positions)
+            position.batch_crc = static_cast<std::uint32_t>(reader.number());
     if (!reader.valid || !reader.rest.empty()) return std::nullopt;
     checkpoint.syncs = OffsetSyncs(std::move(runs));
     return checkpoint;
@@ -99,6 +105,7 @@ std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
 void ResumeSearch::observe(Checkpoint saved) {
     if (saved.target_id != result_.target_id) return; // The target topic was deleted since.
     superseded_ = superseded_ || saved.run > own_run_;
+    announced_end_ = std::max(announced_end_, saved.positions.back().target);
     const std::int64_t log_end = result_.acknowledged().target;
     const auto at = std::ranges::find(saved.positions, log_end, &Position::target);
     if (saved.source_cluster != result_.source_cluster || saved.source_id != result_.source_id) {
@@ -106,15 +113,32 @@ void ResumeSearch::observe(Checkpoint saved) {
             saved.source_cluster != result_.source_cluster ? Outcome::other_source : Outcome::recreated;
         // That copy began on an empty log, so what earlier checkpoints announced was never written.
         found_ = found_ && log_end == 0;
+        candidates_.clear();
     } else if (at == saved.positions.end()) {
         mismatch_ = Outcome::foreign_records;
     } else {
         const Position position = *at;
+        if (at == saved.positions.begin()) candidates_.clear(); // Its run knew which batch was written.
         saved.positions.assign(1, position);
         saved.syncs.truncate(log_end);
-        result_ = std::move(saved);
+        result_ = candidates_[position.batch_crc] = std::move(saved);
         found_ = true;
     }
+}
+
+bool ResumeSearch::is_ambiguous() const {
+    return std::ranges::any_of(candidates_, [this](const auto& candidate) {
+        return candidate.second.acknowledged().source != result_.acknowledged().source;
+    });
+}
+
+bool ResumeSearch::resolve(std::optional<std::uint32_t> last_batch_crc) {
+    const bool is_known = last_batch_crc && candidates_.contains(*last_batch_crc);
+    const auto source_of = [](const auto& candidate) { return candidate.second.acknowledged().source; };
+    result_ = is_known ? candidates_.at(*last_batch_crc)
+                       : std::ranges::min_element(candidates_, {}, source_of)->second;
+    result_.run = -1; // The choice is not saved yet.
+    return is_known;
 }
 
 ResumeSearch::Outcome ResumeSearch::outcome() const {

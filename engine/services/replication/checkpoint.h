@@ -7,6 +7,8 @@
 #include "base/uuid.h"
 #include "services/replication/offset_syncs.h"
 
+#include <map>
+
 namespace replication {
 
 /// Larger offsets are rejected, so that sums of untrusted offsets cannot overflow.
@@ -16,6 +18,7 @@ inline constexpr std::int64_t max_offset = std::int64_t{1} << 61;
 struct Position {
     std::int64_t source = 0, target = 0;
     std::int32_t leader_epoch = -1; ///< The epoch of the source record before `source`; -1 if unknown.
+    std::uint32_t batch_crc = 0;    ///< Of the batch that ends here; 0 if unknown.
     bool operator==(const Position&) const = default;
 };
 
@@ -62,9 +65,19 @@ public:
     /// writer.
     Checkpoint& result() { return result_; }
 
+    /// Whether runs have announced different source offsets for the end of the target's log.
+    bool is_ambiguous() const;
+    /// Chooses the announcement of the target's last batch. If none has this checksum, it chooses the lowest
+    /// source offset, which loses nothing, and returns false. REQUIRES: is_ambiguous().
+    bool resolve(std::optional<std::uint32_t> last_batch_crc);
+    /// The target offset up to which batches were announced. They may still arrive.
+    std::int64_t announced_end() const { return announced_end_; }
+
 private:
     Checkpoint result_;
     std::int64_t target_log_start_, own_run_ = result_.run;
+    std::int64_t announced_end_ = 0;
+    std::map<std::uint32_t, Checkpoint> candidates_; ///< For the end of the log, by Position::batch_crc.
     bool found_ = false, superseded_ = false;
     std::optional<Outcome> mismatch_; ///< Why the latest checkpoint of this target topic does not apply.
 };

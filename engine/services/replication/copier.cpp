@@ -51,6 +51,8 @@ private:
     /// The partition count of each source topic that matches the patterns.
     std::map<std::string, std::size_t> matching_topics() const;
     void select_topics();
+    /// Fails if a topic was recreated, because this run's offsets and configs are those of the old one.
+    void refresh_metadata();
     /// Refreshes the metadata and runs `step`, until it ends without a retriable error.
     void with_retries(const std::function<void()>& step);
     /// Returns when the records are copied, or with `follow` when the source's topics have changed.
@@ -191,6 +193,22 @@ void Copier::select_topics() {
     for (const auto& [name, partitions] : matching) state_.topics[name].partitions.resize(partitions);
 }
 
+void Copier::refresh_metadata() {
+    for (Cluster* cluster : {&source_, &target_}) {
+        cluster->refresh();
+        for (const auto& [name, topic] : state_.topics) {
+            const Checkpoint& checkpoint = topic.partitions.front().checkpoint;
+            const base::TopicId id = cluster == &source_ ? checkpoint.source_id : checkpoint.target_id;
+            const client::Topic* now = cluster->find(name);
+            if (now && !id.is_zero() && !now->id.is_zero() && now->id != id)
+                throw CopyError{fmt::format("Topic {} was deleted and recreated on the {} during the copy. "
+                                            "Delete the topic on the target, and run the copy again.",
+                                            name, cluster->role()),
+                                false};
+        }
+    }
+}
+
 void Copier::with_retries(const std::function<void()>& step) {
     base::Duration pause{};
     failing_since_.reset();
@@ -198,8 +216,7 @@ void Copier::with_retries(const std::function<void()>& step) {
         const std::int64_t bytes_before = state_.progress.bytes;
         const base::Instant started = loop_.now();
         try {
-            source_.refresh();
-            target_.refresh();
+            refresh_metadata();
             step();
             state_.progress.retrying.clear();
             return;
@@ -274,13 +291,10 @@ void Copier::follow() {
     for (base::Duration pause = 500ms;;) {
         loop_.sleep(pause);
         const base::Instant started = loop_.now();
-        std::map<std::string, std::pair<std::size_t, base::TopicId>> copied, current;
-        for (const auto& [name, topic] : state_.topics)
-            copied[name] = {topic.partitions.size(), topic.partitions[0].checkpoint.source_id};
-        source_.refresh();
-        for (const auto& [name, partitions] : matching_topics())
-            current[name] = {partitions, source_.find(name)->id};
-        if (current != copied) return;
+        std::map<std::string, std::size_t> copied;
+        for (const auto& [name, topic] : state_.topics) copied[name] = topic.partitions.size();
+        refresh_metadata();
+        if (matching_topics() != copied) return;
         if (state_.options.groups) groups_.sync_offsets();
         if (state_.options.acls) groups_.sync_acls();
         // Large clusters are polled less often.

@@ -14,6 +14,8 @@ struct PartitionCopy {
     Checkpoint checkpoint;
     std::int64_t end = -1;    ///< The source offset to reach; -1 until it is known. It grows with `follow`.
     std::int64_t reached = 0; ///< All committed records before this source offset are on the target.
+    /// Below this target offset, another run may have sent other records with the same sequence numbers.
+    std::int64_t contested_end = 0;
 };
 
 struct TopicCopy {
@@ -23,7 +25,6 @@ struct TopicCopy {
     bool compacted = false;                  ///< On either cluster.
     bool timestamps_rejected = false;        ///< The target's timestamp limits must be lifted.
     std::size_t max_batch_bytes = 1'000'000; ///< Lowered to what the target accepts.
-    std::size_t fenced_partitions = 0;       ///< No earlier run writes to the partitions below this index.
     std::int64_t records = 0;                ///< Written in this run.
     api::Verification verification = api::Verification::pending;
     std::string detail;

@@ -98,7 +98,6 @@ void Fetcher::fetch(Broker& broker) {
         entry.fetch_offset = range.position;
         entry.partition_max_bytes = request.max_bytes;
     }
-    broker.sent_ms = cluster_.loop().clock().wall_ms();
     cluster_.send<wire::FetchResponse>(broker.link, std::move(request), newest, weak_from_this(),
                                        [this, &broker, slots](const wire::FetchResponse& response) {
                                            on_response(broker, slots, response);
@@ -116,8 +115,6 @@ void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
             const auto slot = index.take(topic.topic, topic.topic_id, data.partition_index);
             if (!slot) continue;
             if (consume(broker.ranges[*slot], data)) last_served = std::max(last_served.value_or(0), *slot);
-            ReadRange& range = ranges_[broker.ranges[*slot]];
-            if (range.position >= range.last_stable) range.caught_up_ms = broker.sent_ms;
         }
     // A broker that enforces a quota responds without partitions (KIP-219).
     const bool over_quota = response.throttle_time_ms > 0;

@@ -13,7 +13,6 @@ struct ReadRange {
     std::int64_t end = max_offset; ///< With max_offset, new records are read as they arrive.
     std::int64_t last_stable = 0;  ///< As of the last response.
     base::Instant idle_until{};
-    base::TimestampMs caught_up_ms = 0; ///< All records that were committed before this time have been read.
 };
 
 class Fetcher final : public Pollable, public std::enable_shared_from_this<Fetcher> {
@@ -38,6 +37,8 @@ public:
 
     Fetcher(Cluster& cluster, std::vector<ReadRange> ranges, Callbacks callbacks, Throttle throttle);
     void poll() override;
+    /// Makes the next poll() fetch a range that had no new records.
+    void wake(std::size_t index) { ranges_[index].idle_until = {}; }
     bool done() const { return unfinished_ == 0; }
     const ReadRange& range(std::size_t index) const { return ranges_[index]; }
 
@@ -47,7 +48,6 @@ private:
         std::vector<std::size_t> ranges;
         std::size_t cursor = 0; ///< Where the next request starts in `ranges`, so that all get their turn.
         std::optional<base::Instant> stalled_since;
-        base::TimestampMs sent_ms = 0; ///< When the last request was sent.
     };
     /// Returns indexes into `broker.ranges`.
     std::vector<std::size_t> due_ranges(const Broker& broker, std::size_t from) const;

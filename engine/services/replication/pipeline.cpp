@@ -31,7 +31,7 @@ Pipeline::Pipeline(CopyState& state, CheckpointStore& store)
         [&](const std::string& name, TopicCopy& topic, std::size_t index, PartitionCopy& copy) {
             Lane& lane = lanes_.emplace_back();
             lane.topic = &topic;
-            needs_lease_ = needs_lease_ || topic.compacted;
+            lane.contested_end = topic.compacted ? max_offset : copy.contested_end;
             lane.copy = &copy;
             lane.target = state.target.locate(name, index);
             Writer& writer = writers_[lane.target.leader];
@@ -65,7 +65,30 @@ void Pipeline::start() {
     };
     callbacks.on_response = [this] { save_checkpoints(); };
     fetcher_ = Fetcher::start(state_.source, std::move(ranges), std::move(callbacks));
+    start_confirming();
     state_.loop().add(weak_from_this());
+}
+
+void Pipeline::start_confirming() {
+    std::vector<ReadRange> ranges;
+    for (const Lane& lane : lanes_)
+        ranges.push_back({lane.target, lane.copy->checkpoint.acknowledged().target, lane.contested_end});
+    Fetcher::Callbacks callbacks;
+    callbacks.wants = [this](std::size_t index) { return lanes_[index].unconfirmed; };
+    callbacks.consume = [this](std::size_t index, const std::vector<FetchedBatch>& batches) {
+        Lane& lane = lanes_[index];
+        if (batches.size() != 1 || !has_same_records(batches.front(), lane.queue.front()))
+            throw CopyError{fmt::format("Partition {} on the target has other records than this run sent.",
+                                        lane.target.name()),
+                            true};
+        complete_batch(index);
+        return batches.size();
+    };
+    callbacks.on_response = [this] {
+        poll();
+        fetcher_->poll();
+    };
+    confirmer_ = Fetcher::start(state_.target, std::move(ranges), std::move(callbacks));
 }
 
 bool Pipeline::done() const {
@@ -78,6 +101,7 @@ void Pipeline::halt() {
     halted_ = true;
     fetcher_.reset();
     watcher_.reset();
+    confirmer_.reset();
 }
 
 bool Pipeline::has_writes_in_flight() const {
@@ -95,7 +119,7 @@ void Pipeline::poll() {
     save_checkpoints();
     for (auto& [id, writer] : writers_)
         for (const auto& link : writer.links)
-            if (!link->busy && !writer.ready.empty() && throttle_.allows(state_.loop().now()) && may_write())
+            if (!link->busy && !writer.ready.empty() && throttle_.allows(state_.loop().now()))
                 produce(writer, link);
     update_progress();
 }
@@ -129,18 +153,12 @@ std::size_t Pipeline::enqueue(std::size_t index, const std::vector<FetchedBatch>
     return used;
 }
 
-bool Pipeline::may_write() const {
-    if (halted_) return false;
-    return !needs_lease_ ||
-           state_.loop().clock().wall_ms() - watcher_->range(0).caught_up_ms < write_lease.count();
-}
-
 void Pipeline::mark_unsaved(std::size_t index) {
     if (!std::exchange(lanes_[index].unsaved, true)) unsaved_.push_back(index);
 }
 
 void Pipeline::save_checkpoints() {
-    if (store_link_->busy || unsaved_.empty() || !may_write()) return;
+    if (store_link_->busy || unsaved_.empty() || halted_) return;
     std::vector<records::KeyValue> records;
     std::vector<std::pair<std::size_t, std::int64_t>> announced;
     for (std::size_t bytes = 0; !unsaved_.empty() && bytes < max_checkpoint_bytes; unsaved_.pop_front()) {
@@ -214,11 +232,12 @@ void Pipeline::on_produced(const std::vector<std::size_t>& sent, const wire::Pro
     index.require_complete(state_.target);
     poll();
     if (fetcher_) fetcher_->poll();
+    if (confirmer_) confirmer_->poll();
 }
 
 void Pipeline::acknowledge(std::size_t index, std::int64_t base_offset) {
     Lane& lane = lanes_[index];
-    std::vector<Position>& positions = lane.copy->checkpoint.positions;
+    const std::vector<Position>& positions = lane.copy->checkpoint.positions;
     if (base_offset != positions.front().target)
         throw CopyError{
             fmt::format(
@@ -227,13 +246,22 @@ void Pipeline::acknowledge(std::size_t index, std::int64_t base_offset) {
                 lane.target.name(), base_offset, positions.front().target),
             false};
     const OutgoingBatch& batch = lane.queue.front();
-    positions.erase(positions.begin());
     lane.topic->records += batch.count;
     state_.progress.bytes += static_cast<std::int64_t>(batch.bytes.size());
+    lane.unconfirmed = base_offset < lane.contested_end;
+    if (!lane.unconfirmed) return complete_batch(index);
+    if (confirmer_) confirmer_->wake(index);
+}
+
+void Pipeline::complete_batch(std::size_t index) {
+    Lane& lane = lanes_[index];
+    const OutgoingBatch& batch = lane.queue.front();
+    std::vector<Position>& positions = lane.copy->checkpoint.positions;
+    positions.erase(positions.begin());
     lane.queued_bytes -= batch.bytes.size();
     queued_bytes_ -= batch.bytes.size();
     lane.queue.pop_front();
-    lane.scheduled = false;
+    lane.scheduled = lane.unconfirmed = false;
     schedule(index);
 }
 

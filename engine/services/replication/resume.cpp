@@ -50,6 +50,26 @@ std::vector<std::int64_t> replicated_ends(Cluster& target, const std::vector<Par
     }
 }
 
+/// Finds out which run has written the last batch of the target's log.
+void resolve_last_batch(CopyState& state, ResumeSearch& search, const PartitionRef& target,
+                        std::int64_t log_start) {
+    const std::int64_t end = search.result().acknowledged().target;
+    std::optional<std::uint32_t> crc;
+    Fetcher::Callbacks callbacks;
+    callbacks.consume = [&](std::size_t, const std::vector<FetchedBatch>& batches) {
+        if (!batches.empty()) crc = batches.front().header.crc;
+        return batches.size();
+    };
+    const auto reader =
+        Fetcher::start(state.target, {{target, std::max(log_start, end - 1), end}}, callbacks);
+    state.loop().run_until([&] { return reader->done(); });
+    if (!search.resolve(crc))
+        state.warn(
+            fmt::format("Two runs of this copy sent different batches to {}, and the target has rewritten or "
+                        "deleted the one that it stored. Some records may be repeated from offset {}.",
+                        target.name(), end));
+}
+
 /// Loads the checkpoints into `state`, and returns the topics whose start is fixed. `store` is null if the
 /// target has no checkpoint topic.
 std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store, std::int64_t run,
@@ -77,13 +97,16 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store,
     std::size_t i = 0;
     state.for_each_partition(
         [&](const std::string& name, TopicCopy&, std::size_t index, PartitionCopy& copy) {
-            const PartitionRef& target = targets[i++];
+            const PartitionRef& target = targets[i];
             ResumeSearch& search = searches.at(target.name());
             const bool found = accept_outcome(search.outcome(), target);
+            if (found && search.is_ambiguous()) resolve_last_batch(state, search, target, starts[i]);
+            ++i;
+            copy.contested_end = std::max(copy.contested_end, search.announced_end());
             copy.checkpoint = std::move(search.result());
             if (!found) copy.checkpoint.run = -1; // It is not saved yet.
             const bool has_records = copy.checkpoint.acknowledged().target > copy.checkpoint.start.target;
-            if (found && (index == 0 || has_records)) resumed.insert(name); // See save_claims().
+            if (found && (index == 0 || has_records)) resumed.insert(name); // See claim_partitions().
             if (found && copy.checkpoint.run != run && has_records) state.progress.resumed = true;
         });
     return resumed;
@@ -129,7 +152,8 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
             state.warn(
                 fmt::format("Offsets {} to {} of {} were deleted on the source before they were copied.",
                             position.source, starts[i] - 1, sources[i].name()));
-            position = {starts[i], position.target, -1};
+            position = {starts[i], position.target, -1, position.batch_crc};
+            copy.contested_end = max_offset; // An earlier run may have read those records.
         }
         // Only a run's first attempt checks this, because a new leader may have an earlier log start.
         if (copy.end < 0 && !state.options.newest_records && copy.checkpoint.start.source > starts[i])
@@ -152,24 +176,6 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
             start_at_newest(topic, *state.options.newest_records);
 }
 
-/// This can take several requests. Partition 0 comes last, so its checkpoint proves that the start of the
-/// whole topic is saved.
-void save_claims(CopyState& state, CheckpointStore& store) {
-    std::vector<records::KeyValue> records;
-    std::size_t bytes = 0;
-    for (auto& [name, topic] : state.topics)
-        for (std::size_t i = topic.partitions.size(); i-- > 0;) {
-            Checkpoint& checkpoint = topic.partitions[i].checkpoint;
-            if (std::exchange(checkpoint.run, store.run()) == store.run()) continue;
-            records.push_back(key_value(state.target.locate(name, i).name(), encode(checkpoint)));
-            bytes += records.back().key.size() + records.back().value->size();
-            if (bytes < max_checkpoint_bytes) continue;
-            store.append(std::exchange(records, {}));
-            bytes = 0;
-        }
-    if (!records.empty()) store.append(records);
-}
-
 } // namespace
 
 void check_target_partitions(const CopyState& state) {
@@ -190,33 +196,22 @@ void resume_partitions(CopyState& state, CheckpointStore& store) {
     find_positions(state, &store, store.run());
 }
 
+/// This can take several requests. Partition 0 comes last, so its checkpoint proves that the start of the
+/// whole topic is saved.
 void claim_partitions(CopyState& state, CheckpointStore& store) {
-    save_claims(state, store);
-    // After compaction, two runs can put different records in batches with the same sequence numbers. The
-    // target would acknowledge the second as a duplicate. So such a topic is written only after the other
-    // run's lease.
-    std::map<std::string, base::TopicId> unfenced;
-    state.for_each_partition(
-        [&](const std::string& name, const TopicCopy& topic, std::size_t index, const PartitionCopy& copy) {
-            if (topic.compacted && index >= topic.fenced_partitions)
-                unfenced[state.target.locate(name, index).name()] = copy.checkpoint.target_id;
-        });
-    if (unfenced.empty()) return;
-    // Each run saves before it loads, so at least one of two concurrent runs sees the other.
-    bool has_other_run = false;
-    store.load([&](const std::string& partition, const Checkpoint& saved) {
-        const auto own = unfenced.find(partition);
-        if (own != unfenced.end() && own->second == saved.target_id && saved.run != store.run())
-            has_other_run = true;
-    });
-    if (has_other_run) {
-        constexpr auto time_in_flight = std::chrono::seconds(2);
-        state.loop().sleep(write_lease + time_in_flight);
-        resume_partitions(state, store);
-        save_claims(state, store);
-    }
+    std::vector<records::KeyValue> records;
+    std::size_t bytes = 0;
     for (auto& [name, topic] : state.topics)
-        if (topic.compacted) topic.fenced_partitions = topic.partitions.size();
+        for (std::size_t i = topic.partitions.size(); i-- > 0;) {
+            Checkpoint& checkpoint = topic.partitions[i].checkpoint;
+            if (std::exchange(checkpoint.run, store.run()) == store.run()) continue;
+            records.push_back(key_value(state.target.locate(name, i).name(), encode(checkpoint)));
+            bytes += records.back().key.size() + records.back().value->size();
+            if (bytes < max_checkpoint_bytes) continue;
+            store.append(std::exchange(records, {}));
+            bytes = 0;
+        }
+    if (!records.empty()) store.append(records);
 }
 
 } // namespace replication

@@ -27,7 +27,7 @@ void check_target_partitions(const CopyState& state);
 /// Sets each partition's checkpoint and end. Fails if the target's log cannot be continued.
 void resume_partitions(CopyState& state, CheckpointStore& store);
 /// Saves each checkpoint under this run's number. That fixes the start of the copy, and tells an earlier run
-/// to stop. For a compacted topic, it also waits until that run has stopped writing.
+/// to stop.
 /// REQUIRES: resume_partitions() and configure_topics() have run.
 void claim_partitions(CopyState& state, CheckpointStore& store);
 

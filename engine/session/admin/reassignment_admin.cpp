@@ -1,13 +1,11 @@
 #include "session/admin/reassignment_admin.h"
 
 #include "base/log.h"
-#include "io/net/completion_token.h"
 #include "kafka/client/admin/reassignments.h"
+#include "session/admin/awaitables.h"
 #include "session/admin/reassignment_throttle.h"
 
 #include <algorithm>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <fmt/format.h>
 
 namespace admin {
@@ -18,17 +16,14 @@ namespace {
 
 using Reassignments = std::vector<client::Reassignment>;
 
-Awaitable<void> pause_between_checks(ConnectionPtr connection) {
-    boost::asio::steady_timer timer(connection->loop.context(), std::chrono::milliseconds(500));
-    co_await timer.async_wait(net::awaiting);
-}
+constexpr std::chrono::milliseconds reassignment_check_interval{500};
 
 Awaitable<base::Result<>> await_reassignments_end(ConnectionPtr connection, const Reassignments& moves) {
     while (!connection->closed) {
         const auto ongoing = co_await client::is_reassigning(connection->client, moves);
         if (ongoing && !*ongoing) co_return base::Result<>();
         if (!ongoing && !kafka::retriable(ongoing.error().code)) co_return ongoing.error();
-        co_await pause_between_checks(connection);
+        co_await pause_for(reassignment_check_interval);
     }
     co_return connection_closed();
 }
@@ -50,16 +45,17 @@ base::Result<> check_assignments(const client::Metadata& metadata, const Reassig
 }
 
 /// A broker's metadata may lag behind the controller's, so a difference counts only if it lasts.
-Awaitable<base::Result<>> verify_assignments(ConnectionPtr connection, const Reassignments& moves,
-                                             const std::set<std::string>& topics) {
+Awaitable<base::Result<>> verify_assignments(ConnectionPtr connection, const Reassignments& moves) {
     constexpr int max_checks = 10;
+    std::set<std::string> topics;
+    for (const client::Reassignment& move : moves) topics.insert(move.topic);
     const std::vector<std::string> names(topics.begin(), topics.end());
     for (int check = 1;; ++check) {
         const auto metadata = co_await connection->client.metadata(names);
         if (!metadata) co_return metadata.error();
         const base::Result<> matches = check_assignments(*metadata, moves);
         if (matches || check == max_checks) co_return matches;
-        co_await pause_between_checks(connection);
+        co_await pause_for(reassignment_check_interval);
     }
 }
 
@@ -67,7 +63,7 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
                                  std::int64_t bytes_per_second, bool waits) {
     client::ClusterClient& client = connection->client;
     ReassignmentThrottle throttle;
-    for (const client::Reassignment& move : moves) throttle.topics.insert(move.topic);
+    throttle.moves = moves;
     const bool throttles = bytes_per_second > 0;
     base::Result<> result;
     if (throttles) {
@@ -88,8 +84,7 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
     const auto ended = co_await await_reassignments_end(connection, moves);
     if (result) result = ended;
     if (throttles && !connection->closed) {
-        throttle.bytes_per_second = 0;
-        const auto removed = co_await set_throttle(client, throttle);
+        const auto removed = co_await remove_throttles_when_idle(client, throttle);
         if (!removed) {
             const std::string message =
                 fmt::format("The replication throttle could not be removed: {}. Delete the "
@@ -100,7 +95,7 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
         }
     }
     if (!connection->unfinished.contains(request_id)) co_return;
-    if (result) result = co_await verify_assignments(connection, moves, throttle.topics);
+    if (result) result = co_await verify_assignments(connection, moves);
     if (!result) co_return connection->fail(request_id, result.error());
     connection->finish(request_id, api::Done());
 }

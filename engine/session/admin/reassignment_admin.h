@@ -7,8 +7,8 @@
 
 namespace admin {
 
-/// The throttle is removed when the reassignment has ended. It stays if the connection is closed before.
-/// A throttled reassignment is refused if the cluster already has a throttle.
+/// The throttle is removed when the reassignment has ended. If the connection is closed before, a later
+/// remove_throttles_when_idle() removes it. A throttle is refused if another tool has set one.
 void reassign_partitions(const ConnectionPtr& connection, api::RequestId request_id,
                          api::ReassignPartitions command);
 

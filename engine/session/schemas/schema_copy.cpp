@@ -58,6 +58,7 @@ public:
             return copy_from_glue();
         check_conflicts();
         check_modes();
+        reset_import_modes();
         copy_versions();
         copy_levels();
     }
@@ -73,6 +74,7 @@ private:
     void read(RegistrySnapshot& registry) const;
     void check_conflicts() const;
     void check_modes();
+    void reset_import_modes();
     void copy_versions();
     void import_version(std::size_t index);
     void copy_levels();
@@ -142,10 +144,6 @@ void SchemaCopier::check_modes() {
         if (!global.mode)
             refuse_copy("The target's registry has no IMPORT mode, so it cannot keep the schema IDs. To "
                         "register the schemas with new IDs, use dump and apply.");
-        if (subject.mode == RegistryMode::import)
-            warn(fmt::format("Subject {} was already in IMPORT mode on the target. Reset its mode before "
-                             "producers use it.",
-                             it.subject));
         const RegistryMode mode = global.mode == RegistryMode::read_only_override
                                       ? *global.mode
                                       : subject.mode.value_or(*global.mode);
@@ -153,6 +151,19 @@ void SchemaCopier::check_modes() {
             refuse_copy(fmt::format(
                 "Subject {} is {} on the target. No schema was copied. Set the mode to READWRITE.",
                 it.subject, serde::name_of(mode)));
+    }
+}
+
+/// A copy that lost its process or its connection may have left a subject in IMPORT mode.
+void SchemaCopier::reset_import_modes() {
+    for (auto& [subject, settings] : target_settings_) {
+        if (settings.subject.mode != RegistryMode::import) continue;
+        check_continue();
+        settings.subject.mode.reset();
+        target_.request(api::SetSchemaMode{subject, std::nullopt, true});
+        warn(fmt::format(
+            "Subject {} was left in IMPORT mode on the target. It now follows the registry's mode.",
+            subject));
     }
 }
 

@@ -129,7 +129,8 @@ private slots:
         QCOMPARE(timestamps_of(output), (Offsets{1, 4, 7, 10}));
         QCOMPARE(records::parse_header(output[0].bytes.bytes())->last_offset_delta, 3);
         QCOMPARE(checkpoint.syncs.translate(5), 2);
-        QVERIFY(checkpoint.positions.back() == (Position{11, 4, -1}));
+        const Position& end = checkpoint.positions.back();
+        QVERIFY(end.batch_crc != 0 && end == (Position{11, 4, -1, end.batch_crc}));
     }
     void log_append_time_becomes_the_records_timestamp() {
         records::BatchOptions options;
@@ -201,6 +202,21 @@ private slots:
         QVERIFY(search.result().positions == (std::vector<Position>{{15, 10, 3}}));
         QCOMPARE(search.result().syncs.runs().size(), std::size_t{1});
         QCOMPARE(search.result().floor(25).target, 10);
+    }
+    void a_checkpoint_of_version_1_is_read() {
+        auto bytes = encode(checkpoint_at({{3, 2, 1, 77}}));
+        bytes[7] = 1;
+        bytes.resize(bytes.size() - 8);
+        QVERIFY(decode_checkpoint(bytes).value().acknowledged() == (Position{3, 2, 1}));
+    }
+    void the_last_batch_decides_between_two_announcements() {
+        ResumeSearch search(checkpoint_at({{0, 10, -1}}, 5), 0);
+        search.observe(checkpoint_at({{0, 0, -1}, {15, 10, 3, 111}}));
+        search.observe(checkpoint_at({{0, 0, -1}, {40, 10, 3, 222}}, 2));
+        QVERIFY(search.is_ambiguous());
+        QVERIFY(search.resolve(111) && search.result().acknowledged().source == 15);
+        QVERIFY(search.resolve(222) && search.result().acknowledged().source == 40);
+        QVERIFY(!search.resolve(333) && search.result().acknowledged().source == 15);
     }
     void a_target_that_cannot_be_continued_is_refused() {
         const Checkpoint saved = checkpoint_at({{10, 10, 0}});

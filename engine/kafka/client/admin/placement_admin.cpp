@@ -78,7 +78,10 @@ Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::
     if (!done) co_return done.error();
     std::set<ClusterClient::TopicPartition> ongoing;
     for (const auto& topic : done->topics)
-        for (const auto& partition : topic.partitions) ongoing.emplace(topic.name, partition.partition_index);
+        for (const auto& partition : topic.partitions) {
+            ongoing.emplace(topic.name, partition.partition_index);
+            ongoing.emplace(topic.name, -1);
+        }
     for (const Reassignment& move : moves)
         if (ongoing.contains(std::pair(move.topic, move.partition))) co_return true;
     co_return false;

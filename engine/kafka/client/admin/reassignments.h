@@ -5,7 +5,7 @@
 
 namespace client {
 
-/// Returns whether one of these partitions is still being reassigned.
+/// Returns whether one of these partitions is still being reassigned. Partition -1 means any of the topic.
 Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::vector<Reassignment> moves);
 
 } // namespace client

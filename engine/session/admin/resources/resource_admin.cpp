@@ -1,17 +1,15 @@
 #include "session/admin/resources/resource_admin.h"
 
 #include "api/analysis/resource_diff.h"
-#include "io/net/completion_token.h"
 #include "kafka/client/admin/topics.h"
 #include "kafka/client/admin/users.h"
+#include "session/admin/awaitables.h"
 #include "session/admin/resources/resource_reader.h"
 #include "session/admin/resources/resource_requests.h"
 #include "session/admin/resources/seed_file.h"
 #include "session/admin/resources/seeding.h"
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 #include <fmt/format.h>
 
 namespace admin {
@@ -49,6 +47,8 @@ public:
     base::Result<> check_applicable() const;
     Awaitable<base::Result<>> apply();
     std::vector<api::ResourceChange>& changes() { return changes_; }
+    /// Whether a step failed because another apply was faster, so that a new plan can succeed.
+    bool lost_race() const { return lost_race_; }
 
 private:
     base::Result<> check_readable() const;
@@ -68,6 +68,7 @@ private:
     api::ClusterResources& desired_;
     const std::function<bool()> is_cancelled_;
     ResourceSnapshot current_;
+    bool lost_race_ = false;
     std::vector<api::ResourceChange> changes_;
     std::map<std::pair<api::ResourceType, std::string>, api::ResourceChange*> steps_;
 };
@@ -115,7 +116,7 @@ Awaitable<base::Result<>> ResourceReconciler::inspect_existing_topics() {
             co_return base::Error(missing.error().code,
                                   api::located_message(desired_, api::ResourceType::topic, topic.name, "seed",
                                                        missing.error().detail));
-        if (missing->empty()) found->seed = topic.seed;
+        if (missing->records.empty()) found->seed = topic.seed;
     }
     co_return base::Result<>();
 }
@@ -149,6 +150,7 @@ void ResourceReconciler::reject(api::ResourceType type, const std::string& name,
 base::Result<> ResourceReconciler::reject_topics(const base::Result<client::Rejections>& rejections) {
     if (!rejections) return rejections.error();
     for (const auto& [name, error] : *rejections) {
+        lost_race_ |= error.code == kafka::ErrorCode::topic_already_exists;
         const char* field = error.code == kafka::ErrorCode::invalid_replication_factor ? "replication_factor"
                             : error.code == kafka::ErrorCode::invalid_partitions       ? "partitions"
                                                                                        : "";
@@ -229,8 +231,6 @@ Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
     const std::vector<std::string> no_topics;
     const auto brokers = co_await client_.metadata(no_topics);
     if (!brokers) co_return brokers.error();
-    const auto executor = co_await boost::asio::this_coro::executor;
-    boost::asio::steady_timer timer(executor);
     base::Duration pause = std::chrono::milliseconds(10);
     for (const client::Node& node : brokers->nodes)
         while (std::chrono::steady_clock::now() < deadline) {
@@ -238,9 +238,8 @@ Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
             if (!seen || std::ranges::none_of(api::plan_changes(seen->resources, desired_, command_.prune),
                                               is_pending))
                 break;
-            timer.expires_after(pause);
+            co_await pause_for(pause);
             pause += pause / 2;
-            co_await timer.async_wait(net::awaiting);
         }
     co_return base::Result<>();
 }
@@ -281,6 +280,7 @@ Awaitable<base::Result<>> ResourceReconciler::apply() {
         if (is_cancelled_()) co_return apply_cancelled();
         if (done) done = co_await write_seed(client_, *topic);
         if (done) continue;
+        lost_race_ |= done.error().code == kafka::ErrorCode::out_of_order_sequence_number;
         reject(api::ResourceType::topic, topic->name, "seed",
                fmt::format("Cannot seed topic {}: {}", topic->name, with_error_name(done.error())));
         co_return first_impossible();
@@ -294,37 +294,48 @@ Awaitable<base::Result<>> ResourceReconciler::apply() {
     co_return done;
 }
 
+/// Only plans, unless `applies`.
+Awaitable<base::Result<api::PlanResponse>> reconcile_resources(client::ClusterClient& client,
+                                                               api::ApplyResources command,
+                                                               std::function<bool()> is_cancelled,
+                                                               bool applies) {
+    constexpr auto longest_pause = std::chrono::seconds(4);
+    for (base::Duration pause = std::chrono::milliseconds(50);; pause *= 2) {
+        ResourceReconciler reconciler(client, command, is_cancelled);
+        base::Result<> done = co_await reconciler.plan();
+        if (done && applies) done = reconciler.check_applicable();
+        if (done && applies) {
+            done = co_await reconciler.apply();
+            if (!done)
+                done = base::Error(done.error().code,
+                                   done.error().detail +
+                                       " Other steps may have been carried out. Apply again to do the rest.");
+        }
+        if (reconciler.lost_race() && pause < longest_pause) {
+            co_await pause_for(pause);
+            continue;
+        }
+        if (!done) co_return done.error();
+        api::PlanResponse response;
+        response.changes = std::move(reconciler.changes());
+        if (applies) std::erase_if(response.changes, is_kept);
+        co_return response;
+    }
+}
+
 } // namespace
 
 Awaitable<base::Result<api::PlanResponse>> plan_resources(client::ClusterClient& client,
                                                           api::PlanResources command) {
-    api::ApplyResources request;
-    request.resources = std::move(command.resources);
-    request.prune = command.prune;
-    ResourceReconciler reconciler(client, request, [] { return false; });
-    const auto planned = co_await reconciler.plan();
-    if (!planned) co_return planned.error();
-    api::PlanResponse response;
-    response.changes = std::move(reconciler.changes());
-    co_return response;
+    const auto never = [] { return false; };
+    return reconcile_resources(client, {std::move(command.resources), command.prune, std::nullopt}, never,
+                               false);
 }
 
 Awaitable<base::Result<api::PlanResponse>> apply_resources(client::ClusterClient& client,
                                                            api::ApplyResources command,
                                                            std::function<bool()> is_cancelled) {
-    ResourceReconciler reconciler(client, command, std::move(is_cancelled));
-    base::Result<> done = co_await reconciler.plan();
-    if (done) done = reconciler.check_applicable();
-    if (!done) co_return done.error();
-    done = co_await reconciler.apply();
-    if (!done)
-        co_return base::Error(done.error().code,
-                              done.error().detail +
-                                  " Other steps may have been carried out. Apply again to do the rest.");
-    api::PlanResponse response;
-    response.changes = std::move(reconciler.changes());
-    std::erase_if(response.changes, is_kept);
-    co_return response;
+    return reconcile_resources(client, std::move(command), std::move(is_cancelled), true);
 }
 
 } // namespace admin

@@ -5,6 +5,7 @@
 #include "kafka/client/admin/users.h"
 #include "kafka/metadata/configs/configs.h"
 #include "session/admin/config_admin.h"
+#include "session/admin/reassignment_throttle.h"
 #include "session/admin/security_admin.h"
 
 #include <algorithm>
@@ -186,6 +187,7 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
     if (!snapshot) co_return snapshot.error();
     api::ResourcesResponse dump;
     dump.resources = std::move(snapshot->resources);
+    for (api::TopicSpec& topic : *dump.resources.topics) hide_own_throttle(topic.config);
     dump.azs = brokers_by_rack(brokers->nodes);
     dump.warnings = std::move(snapshot->warnings);
     for (const auto& [type, error] : snapshot->unavailable)

@@ -1,12 +1,9 @@
 #include "session/admin/resources/seeding.h"
 
-#include "io/net/completion_token.h"
-#include "kafka/client/scan/scan.h"
+#include "session/admin/awaitables.h"
 #include "session/admin/resources/seed_file.h"
 
 #include <algorithm>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/this_coro.hpp>
 
 namespace admin {
 
@@ -14,16 +11,13 @@ using client::Awaitable;
 
 namespace {
 
+/// Every apply seeds as this producer, and a record's sequence number is its offset. The leader therefore
+/// stores it once, whoever sends it. Brokers allocate IDs upwards from 0, and never reach this one.
+constexpr std::int64_t seed_producer_id = 0x5EED'0000'0000;
+
 bool same_payload(const std::optional<base::Buffer>& stored, const serde::Payload& seeded) {
     return stored && seeded ? std::ranges::equal(stored->bytes(), *seeded) : !stored && !seeded;
 }
-
-struct RecordLookup {
-    explicit RecordLookup(const boost::asio::any_io_executor& executor) : timer(executor) {}
-    boost::asio::steady_timer timer; ///< Cancelled when the scan has finished.
-    std::vector<client::ScanRecord> records;
-    std::optional<base::Error> failure = base::Error(kafka::ErrorCode::request_timed_out);
-};
 
 /// Whether the record at `offset` of the expected record's partition has its key and value.
 Awaitable<base::Result<bool>> holds_record(client::ClusterClient& client, const std::string& topic,
@@ -34,21 +28,10 @@ Awaitable<base::Result<bool>> holds_record(client::ClusterClient& client, const 
     query.start = client::ScanQuery::Start::offset;
     query.start_value = offset;
     query.limit = 1;
-    const auto executor = co_await boost::asio::this_coro::executor;
-    const auto lookup = std::make_shared<RecordLookup>(executor);
-    lookup->timer.expires_after(client.options().operation_timeout);
-    const auto scan = client::Scan::start(client, std::move(query), [lookup](client::ScanPage page) {
-        for (client::ScanRecord& record : page.records) lookup->records.push_back(std::move(record));
-        if (!page.finished) return;
-        lookup->failure = page.failure;
-        lookup->timer.cancel();
-    });
-    co_await lookup->timer.async_wait(net::awaiting);
-    scan->cancel();
-    if (lookup->failure) co_return *lookup->failure;
-    co_return !lookup->records.empty() && lookup->records[0].offset == offset &&
-        same_payload(lookup->records[0].key, expected.key) &&
-        same_payload(lookup->records[0].value, expected.value);
+    const auto found = co_await collect_records(client, std::move(query));
+    if (!found) co_return found.error();
+    co_return !found->empty() && found->front().offset == offset &&
+        same_payload(found->front().key, expected.key) && same_payload(found->front().value, expected.value);
 }
 
 client::ProducerRecord seed_record(const std::string& topic, serde::RecordDraft& draft) {
@@ -68,9 +51,10 @@ client::ProducerRecord seed_record(const std::string& topic, serde::RecordDraft&
 
 } // namespace
 
-Awaitable<base::Result<std::vector<client::ProducerRecord>>>
-missing_seed_records(client::ClusterClient& client, const api::TopicSpec& topic) {
-    std::vector<client::ProducerRecord> missing;
+Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient& client,
+                                                          const api::TopicSpec& topic) {
+    MissingSeed missing;
+    missing.sequences.producer_id = seed_producer_id;
     auto records = read_seed_file(topic.seed);
     if (!records) co_return records.error();
     const std::vector<std::int32_t> all_partitions;
@@ -84,6 +68,7 @@ missing_seed_records(client::ClusterClient& client, const api::TopicSpec& topic)
         const auto index = static_cast<std::size_t>(end.partition);
         if (index >= seed.size() || end.offset < 0 || end.offset > std::ssize(seed[index])) co_return missing;
         written[index] = static_cast<std::size_t>(end.offset);
+        missing.sequences.next[end.partition] = static_cast<std::int32_t>(end.offset);
         complete = complete && written[index] == seed[index].size();
     }
     if (complete) co_return missing;
@@ -96,14 +81,15 @@ missing_seed_records(client::ClusterClient& client, const api::TopicSpec& topic)
     }
     for (std::size_t index = 0; index < seed.size(); ++index)
         for (std::size_t i = written[index]; i < seed[index].size(); ++i)
-            missing.push_back(seed_record(topic.name, seed[index][i]));
+            missing.records.push_back(seed_record(topic.name, seed[index][i]));
     co_return missing;
 }
 
 Awaitable<base::Result<>> write_seed(client::ClusterClient& client, const api::TopicSpec& topic) {
     auto missing = co_await missing_seed_records(client, topic);
     if (!missing) co_return missing.error();
-    const auto done = co_await client.produce_all(std::move(*missing));
+    const auto done =
+        co_await client::produce_sequenced(client, std::move(missing->records), missing->sequences);
     if (done.failure) co_return *done.failure;
     co_return base::Result<>();
 }

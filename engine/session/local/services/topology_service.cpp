@@ -50,6 +50,7 @@ void TopologyService::start() {
         cluster_.layout, cluster_.plan, cluster_.addresses.plan.range,
         [this] { return cluster_.save_topology(); }, [this] { cluster_.brokers_changed(); },
         [this](node::Config& node) { return security_.configure_node(node); }});
+    membership_->clear_throttle();
 }
 
 void TopologyService::export_to_kafka(api::RequestId request_id) {

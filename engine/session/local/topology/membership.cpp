@@ -70,16 +70,19 @@ void Membership::move(std::vector<client::Reassignment> moves, std::int64_t thro
     admin::ReassignmentThrottle throttled;
     throttled.bytes_per_second = throttle;
     for (const NodeHost* node : cluster_.fleet.brokers()) throttled.brokers.push_back(node->ref().id);
-    for (const client::Reassignment& entry : moves) throttled.topics.insert(entry.topic);
+    throttled.moves = moves;
     const auto begin = [this, moves, throttled, accepted,
                         ended = completion_check(moves)](const Result<>& ready) {
-        if (!ready) return accepted(ready);
+        if (!ready) {
+            clear_throttle(throttled);
+            return accepted(ready);
+        }
         const auto operation = [moves](client::ClusterClient& client) { return client.reassign(moves); };
         cluster_.admin.execute(operation, [this, throttled, accepted, ended](const Result<>& result) {
             if (throttled.bytes_per_second > 0) {
-                // A rejected reassignment never completes, so remove the throttle after a day at most.
-                constexpr auto long_enough = std::chrono::hours(24);
-                cluster_.waits.until(ended, long_enough,
+                // A rejected reassignment never completes.
+                const auto is_over = [ended, rejected = !result] { return rejected || ended(); };
+                cluster_.waits.until(is_over, std::chrono::hours(24),
                                      [this, throttled](bool) { clear_throttle(throttled); });
             }
             accepted(result);
@@ -131,10 +134,11 @@ void Membership::await_reassignment(api::RequestId request_id, const std::vector
 
 void Membership::clear_throttle(admin::ReassignmentThrottle throttled) {
     if (cluster_.waits.closed()) return;
-    throttled.bytes_per_second = 0;
-    const auto free = [throttled](client::ClusterClient& client) { return set_throttle(client, throttled); };
+    const auto free = [throttled](client::ClusterClient& client) {
+        return remove_throttles_when_idle(client, throttled);
+    };
     cluster_.admin.execute(free, [](const Result<>& result) {
-        if (!result)
+        if (!result && result.error().code != ErrorCode::operation_not_attempted)
             base::log::warn("cluster", "a replication throttle could not be removed: {}",
                             result.error().detail);
     });

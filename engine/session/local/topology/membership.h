@@ -41,6 +41,9 @@ public:
     void grow_storage(api::RequestId request_id, const api::GrowStorage& command);
     void reassign(api::RequestId request_id, const api::ReassignPartitions& command);
 
+    /// Removes this throttle and those of earlier processes, once their reassignments have ended.
+    void clear_throttle(admin::ReassignmentThrottle throttled = {});
+
 private:
     std::int32_t next_free_broker_id() const;
     base::Result<node::Config> new_broker_config(const std::string& az,
@@ -51,7 +54,6 @@ private:
     std::function<bool()> completion_check(std::vector<client::Reassignment> moves) const;
     void await_reassignment(api::RequestId request_id, const std::vector<client::Reassignment>& moves,
                             std::function<bool()> ended);
-    void clear_throttle(admin::ReassignmentThrottle throttled);
     void await_drained(api::RequestId request_id, std::int32_t broker);
     void decommission(api::RequestId request_id, std::int32_t broker);
     void remove_broker_state(api::RequestId request_id, std::int32_t broker);
