@@ -21,7 +21,8 @@ class PipelineTest(unittest.TestCase):
         self.source, self.sink, self.document = (self.folder / name for name in ('in.txt', 'out.txt', 'pipe.riparium'))
         self.environment = {**os.environ, 'XDG_CACHE_HOME': kafka_connect.install(), 'PIPE_PASSWORD': PASSWORD}
         self.connector = {'name': 'in', 'config_env': {'database.password': 'PIPE_PASSWORD', 'harmless.name': 'PIPE_PASSWORD'},
-                          'config': {'connector.class': 'FileStreamSource', 'file': str(self.source), 'topic': 'lines', 'value.converter': STRING}}
+                          'config': {'connector.class': 'FileStreamSource', 'file': str(self.source), 'topic': 'lines', 'value.converter': STRING,
+                                     'history.servers': '${cluster:bootstrap.servers}'}}
         self.write_document()
 
     def write_document(self):
@@ -69,6 +70,8 @@ class PipelineTest(unittest.TestCase):
             self.ctl('connector', 'resume', 'out')
             self.await_ids(1, 2, 2)
             self.assertIn('CONNECTOR_IN_DATABASE_PASSWORD', self.ctl('dump'))
+            self.assertIn('${cluster:bootstrap.servers}', self.ctl('dump'))
+            self.assertRegex(self.connectors()['in']['config']['history.servers'], r'^127\.')
             self.assertIn('No changes', self.ctl('apply', '-f', self.document))
             self.ctl('apply', '-f', self.document, '--prune')
             self.until(lambda: list(self.connectors()) == ['in'])

@@ -136,15 +136,14 @@ class WithCluster(ContextTest):
         self.ctl('produce seen --context remote', stdin='allowed\n')
         self.assertIn('allowed', self.ctl('consume seen --context remote').stdout)
 
-    def test_a_reassignment_keeps_another_throttle_and_tells_how_to_remove_its_own(self):
+    def test_a_reassignment_keeps_another_throttle_and_tells_how_to_remove_it(self):
         self.add('--read-write')
         self.ctl('topic create throttled:1:1')
         self.ctl('config set broker 2 leader.replication.throttled.rate=12345678')
         error = self.ctl('reassign throttled 0 1 --throttle 10MB/s --context remote', code=1).stderr
         self.assertIn('broker 2 already has a replication throttle', error)
         self.assertIn('12345678', self.ctl('config describe broker 2').stdout)
-        removal = [line.replace('ripariumctl', str(CTL)) for line in error.splitlines() if line.startswith('  ') and 'config unset' in line]
-        subprocess.run(['sh', '-ec', '\n'.join(removal)], capture_output=True, check=True, timeout=60)
+        self.ctl(error.split('ripariumctl ')[-1].splitlines()[0])
         self.assertNotIn('12345678', self.ctl('config describe broker 2').stdout)
 
     def test_production_requires_the_name_for_every_deletion(self):

@@ -13,6 +13,7 @@ import clients
 import confluent_kafka
 import copying
 from copying import Consumer, Copy, commit, committed, total_end_offset
+from kafka.record.util import calc_crc32c
 from raw_client import RawConnection, ctl_output, encode_string, until
 from server import CTL, Folder, Server
 
@@ -292,16 +293,52 @@ class CopyTest(unittest.TestCase):
         self.assertEqual([record[1] for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')], [saved[0][1]])
         self.assertEqual(self.copy(topic, '--newest', 0)['records'], 0)
 
-    def test_a_second_copy_of_a_compacted_topic_writes_only_after_the_first_has_stopped(self):
+    def test_a_second_copy_of_a_compacted_topic_replaces_the_first(self):
         topic = clients.create_topic(self.source, 'contended', cleanup_policy='compact')
         self.write(self.source, topic, [os.urandom(1000) for _ in range(500)], key='key')
         first = self.start_copy(topic, '--throttle', '10KB/s')
         self.await_records(topic, 1)
         second = self.start_copy(topic)
         self.assertIn('Another copy', first.finish(1)['error'])
-        self.assertLess(len(self.contents(self.target, topic)), 500)
-        self.assertGreaterEqual(second.finish()['duration_ms'], 5000)
+        second.finish()
         self.assert_copied(topic, 500)
+
+    def test_a_delayed_batch_of_a_killed_copy_does_not_replace_that_of_the_next(self):
+        topic, values = clients.create_topic(self.source, 'delayed'), [os.urandom(5000) for _ in range(3)]
+        name = encode_string(topic.encode())
+
+        def batch_at(server, offset):
+            with RawConnection(server.bootstrap) as connection:  # Fetch
+                response = connection.call(1, 4, struct.pack('>iiiibi', -1, 0, 0, 1, 0, 1) + name + struct.pack('>iiqi', 1, 0, offset, 1))
+            return bytearray(response[response.index(values[offset]) - 69:])
+
+        for value in values[:2]:
+            self.write(self.source, topic, [value])
+        killed = self.start_copy(topic, '--throttle', '0.1KB/s', '--follow')
+        self.await_records(topic, 1)
+        checkpoints = lambda: [record for record in self.contents(self.target, '__riparium_copy') if record[1] == b'delayed-0']
+        until(lambda: struct.pack('>qq', 2, 2) in checkpoints()[-1][2], 'the second batch is announced')
+        killed.kill()
+        delayed = batch_at(self.source, 1)
+        delayed[:8], delayed[43:57] = bytes(8), batch_at(self.target, 0)[43:53] + struct.pack('>i', 1)  # The copy's producer and sequence.
+        delayed[17:21] = struct.pack('>I', calc_crc32c(bytes(delayed[21:])))
+        with RawConnection(self.source.bootstrap) as connection:  # DeleteRecords
+            connection.call(21, 0, struct.pack('>i', 1) + name + struct.pack('>iiqi', 1, 0, 2, 30_000))
+
+        before = checkpoints()
+        copy = self.start_copy(topic, '--follow')
+        until(lambda: checkpoints() != before, 'the next copy has resumed')
+        with RawConnection(self.target.bootstrap) as connection:  # Produce
+            connection.call(0, 3, struct.pack('>hhii', -1, -1, 30_000, 1) + name + struct.pack('>iii', 1, 0, len(delayed)) + delayed)
+        self.write(self.source, topic, values[2:])
+        self.await_records(topic, 3)
+        self.assertTrue([record[2] for record in self.contents(self.target, topic)] == values)
+
+        ctl_output(self.folders[1], 'topic', 'delete', topic)
+        clients.create_topic(self.target, topic)
+        summary = copy.finish(1)
+        self.assertIn('recreated on the target', summary['error'])
+        self.assertNotIn('repeated', ' '.join(summary['warnings']))
 
     def test_the_checkpoint_topic_cannot_make_the_copy_alter_other_configs(self):
         topic = clients.create_topic(self.source, 'injected', retention_ms=-1)

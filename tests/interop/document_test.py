@@ -233,6 +233,28 @@ class Applying(DocumentTest):
         self.ctl('compare', 'a.json', 'c.data')
         self.ctl('compare', 'a.json', 'nothing', code=2)
 
+    def test_concurrent_applies_seed_once(self):
+        self.write('s.jsonl', ''.join(f'{{"n": {i}, "padding": "{"x" * 500}"}}\n' for i in range(5000)))
+        self.apply({'topics': [{'name': 'old', 'partitions': 2}]})
+        for name in 'old', 'new':
+            command = [CTL, 'apply', '-f', self.write('a.json', {'topics': [{'name': name, 'seed': 's.jsonl'}]}), *self.cluster]
+            jobs = [subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL) for _ in range(3)]
+            self.assertEqual([job.wait(120) for job in jobs], [0] * 3)
+            self.assertEqual(len(self.values(name, *self.cluster)), 5000)
+
+    def test_reading_commands_start_no_sql_server_and_create_no_topic(self):
+        self.ctl('context', 'add', 'reads', *self.cluster, '--read-write', '--sql-servers', 1, '-X', 'sql.service.id=s')
+        self.addCleanup(self.ctl, 'context', 'rm', 'reads')
+        self.write('a.json', {'topics': [], 'sql': [{'text': 'CREATE STREAM s (n INT); INSERT INTO s VALUES (1);'}]})
+        dry_run = 'apply', '-f', 'a.json', '--prune', '--dry-run', '--context', 'reads'
+        before = self.ctl('topic', 'list', '--internal', '--names', *self.cluster).stdout
+        self.assertIn('2 to create', self.ctl(*dry_run).stdout)
+        self.assertIn('sql: []', self.ctl('dump', '--context', 'reads').stdout)
+        self.ctl('compare', 'reads', 'a.json', code=1)
+        self.assertEqual(self.ctl('topic', 'list', '--internal', '--names', *self.cluster).stdout, before)
+        self.server.ctl('topic', 'create', '_confluent-ksql-s_command_topic')
+        self.assertIn('--start-sql', self.ctl(*dry_run, code=1).stderr)
+
     def test_a_seed_is_resumed_but_never_mixed_with_other_records_and_a_clone_has_the_newest(self):
         lines = [json.dumps({'key': f'k{i}', 'value': f'v{i:02}'}) + '\n' for i in range(30)]
         document = {'topics': [{'name': name, 'partitions': count, 'seed': 's.jsonl'} for name, count in (('half', 3), ('used', 1))]}

@@ -73,6 +73,8 @@ class Confluent(Case):
         self.ctl(f'schema delete orders --version 1 {a}')
         self.ctl(f'schema config orders --compatibility FULL {a}')
         self.assertEqual([self.ctl(f'{copy} -o json')['schemas'] for _ in range(2)], [3, 0])
+        self.ctl(f'schema config orders --mode IMPORT --force {b}')  # As after a power failure.
+        self.assertIn('left in IMPORT mode', self.ctl(copy))
         for command in 'list', 'list orders --deleted', 'config orders', 'config':
             self.assertEqual(self.ctl(f'schema {command} {a}'), self.ctl(f'schema {command} {b}'))
         self.ctl(f'topic create __riparium_connect_configs _confluent-ksql-default__command_topic {a}')

@@ -2,8 +2,8 @@
 
 #include "app/cluster_copy.h"
 #include "app/crash_handler.h"
-#include "app/ctl/cleanup_process.h"
 #include "app/ctl/cluster_reference.h"
+#include "app/ctl/external/cleanup_process.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"

@@ -3,6 +3,7 @@
 #include "session/local/topology/document.h"
 #include "api/analysis/destructive_configs.h"
 #include "api/analysis/resource_diff.h"
+#include "api/commands/sql_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/document_schema.h"
@@ -126,12 +127,23 @@ bool confirm_plan(const Invocation& call, const ChangeList& changes) {
     if (count == 0 && std::ranges::any_of(changes, starts_connector))
         return confirm(call, "Apply this plan? Its connectors can read and write the workers' files.",
                        topics);
+    const auto starts_pipeline = [](const api::ResourceChange& change) {
+        return change.type >= api::ResourceType::function && !change.fields.empty();
+    };
+    if (count == 0 && std::ranges::any_of(changes, starts_pipeline))
+        return confirm(call, "Apply this plan? Its pipelines invoke functions and write to buckets.", topics);
     if (count == 0)
         return topics.empty() ||
                confirm_in_production(call, "Apply this plan? Its retention changes can delete records.",
                                      topics);
     return confirm(call, fmt::format("Apply this plan, which prunes {}?", pluralize(count, "resource")),
                    topics);
+}
+
+/// A plan or a dump never starts a context's SQL server, but this command does. They report its failure.
+void start_context_sql(const Invocation& call, BlockingSession& session) {
+    if (const auto selection = select_cluster(call); selection && selection->context)
+        (void)session.request<api::SqlCatalogResponse>(api::DescribeSqlCatalog{});
 }
 
 int apply_document(const Invocation& call) {
@@ -141,6 +153,8 @@ int apply_document(const Invocation& call) {
     if (!document) return report_failure(printable(document.error().detail));
     BlockingSession session(call);
     const bool prune = call.has("--prune");
+    if ((prune || document->resources.sql) && (!call.has("--dry-run") || call.has("--start-sql")))
+        start_context_sql(call, session);
     auto plan = session.send_request<api::PlanResponse>(api::PlanResources{document->resources, prune});
     if (!plan) return session.exit_code();
     if (!call.wants_json() && !write_stdout(plan_text(plan->changes))) return exit_failed;
@@ -168,6 +182,7 @@ void print_dump_warnings(const std::vector<std::string>& warnings, std::string_v
 
 int dump_document(const Invocation& call) {
     BlockingSession session(call);
+    if (call.has("--start-sql")) start_context_sql(call, session);
     const auto dump = session.send_request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump) return session.exit_code();
     const auto selection = select_cluster(call);
@@ -230,6 +245,8 @@ int compare_clusters(const Invocation& call) {
     warn_if_one_sided("schemas", a->schemas, b->schemas);
     warn_if_one_sided("connectors", a->connectors, b->connectors);
     warn_if_one_sided("SQL statements", a->sql, b->sql);
+    warn_if_one_sided("mappings", a->mappings, b->mappings);
+    warn_if_one_sided("Firehose streams", a->firehose, b->firehose);
     const ChangeList changes = api::compare_resources(*a, *b);
     std::vector<api::FieldChange> brokers;
     if (a->brokers && b->brokers) brokers = api::compare_brokers(*a->brokers, *b->brokers);
@@ -271,15 +288,16 @@ int print_document_schema(const Invocation&) {
 
 // clang-format off
 Commands document_commands() {
+    const Option start_sql_option{"--start-sql", "", "Start the context's SQL server to read its statements, which also runs its queries"};
     return {
         {section::documents, "apply", "", "Make a cluster's topics, users, ACLs, quotas and schemas match a file", Target::brokers, apply_document,
          {{"--file", "FILE", "The cluster file, in JSON or YAML"},
           {"--dry-run", "", "Show the plan, and change nothing"},
           {"--prune", "", "Also delete what the file's sections do not declare, including config overrides"},
-          output_option, yes_option},
+          start_sql_option, output_option, yes_option},
          "The plan is checked against the cluster first, and nothing is changed unless every step is possible. A second apply changes nothing. The file's layout is ignored. A section that the file omits is never pruned, nor are internal topics.\n  ripariumctl apply -f shop.yaml --dry-run\n  ripariumctl apply -f shop.yaml --context staging --prune"},
         {section::documents, "dump", "", "Print a cluster's layout, topics, users, ACLs, quotas and schemas as a cluster file", Target::brokers, dump_document,
-         {{"--output", "yaml|json", "Output format (default: yaml)"}},
+         {{"--output", "yaml|json", "Output format (default: yaml)"}, start_sql_option},
          "The file contains no records, passwords or internal topics. What the cluster does not support or permit is left out with a warning.\n  ripariumctl dump > shop.yaml"},
         {section::documents, "compare", "CLUSTER CLUSTER", "Show the differences between two clusters or cluster files", Target::no_cluster, compare_clusters,
          {output_option},

@@ -4,7 +4,7 @@
 #include "api/commands/security_commands.h"
 #include "api/commands/storage_commands.h"
 #include "app/ctl/blocking_session.h"
-#include "app/ctl/cleanup_process.h"
+#include "app/ctl/external/cleanup_process.h"
 #include "app/ctl/listeners.h"
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"

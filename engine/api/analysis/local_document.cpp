@@ -1,6 +1,7 @@
 // The functions of resource_diff.h that fit any cluster into the limits of a local one.
 
 #include "api/analysis/resource_diff.h"
+#include "api/documents/pipeline_specs.h"
 #include "api/rows/remote_store.h"
 
 #include <algorithm>
@@ -237,6 +238,10 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
         clone.notes.push_back("The SQL statements were left out, because their queries would repeat the rows "
                               "of copied topics.");
     resources.sql.reset();
+    if (has_pipelines(resources))
+        clone.notes.push_back("The Lambda mappings and Firehose streams were left out, because they would "
+                              "use the original's functions and buckets.");
+    for (const PipelineSection& section : pipeline_sections) (resources.*section.list).reset();
     if (!dump.layout && resources.acls && !resources.acls->empty()) {
         layout.broker_config["super.users"] = "User:ANONYMOUS";
         clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "

@@ -2,6 +2,8 @@
 
 #include "api/acl_text.h"
 #include "api/analysis/schema_graph.h"
+#include "api/analysis/sql_settings.h"
+#include "api/documents/pipeline_specs.h"
 #include "api/sql_declarations.h"
 #include "base/text.h"
 #include "base/topics/service_topics.h"
@@ -110,8 +112,19 @@ ResourceTable resource_table(const std::vector<SqlScriptSpec>& scripts) {
     if (const auto declared = sql_declarations({.sql = scripts}))
         for (const SqlDeclaration& it : *declared)
             if (it.outline.kind == SqlOutline::Kind::source ||
-                it.outline.kind == SqlOutline::Kind::insert_query)
-                table[it.outline.label()]["statement"] += it.outline.canonical + ';';
+                it.outline.kind == SqlOutline::Kind::insert_query) {
+                ResourceFields& fields = table[it.outline.label()];
+                fields["statement"] += it.outline.canonical + ';';
+                if (!it.outline.inputs.empty())
+                    fields.insert(it.command.properties.begin(), it.command.properties.end());
+                fields.erase(sql_offset_reset); // It only matters when a query starts.
+            }
+    return table;
+}
+
+ResourceTable resource_table(const std::vector<PipelineSpec>& pipelines) {
+    ResourceTable table;
+    for (const PipelineSpec& spec : pipelines) table[spec.name] = pipeline_fields(pipeline_request(spec));
     return table;
 }
 
@@ -190,6 +203,7 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
     append(ResourceType::schema, before.schemas, after.schemas);
     append(ResourceType::connector, before.connectors, after.connectors);
     append(ResourceType::sql, before.sql, after.sql);
+    for (const PipelineSection& it : pipeline_sections) append(it.type, before.*it.list, after.*it.list);
     return changes;
 }
 
@@ -226,7 +240,8 @@ bool is_system_topic(std::string_view name) {
 }
 
 std::string_view resource_type_name(ResourceType type) {
-    constexpr std::string_view names[] = {"topic", "user", "acl", "quota", "schema", "connector", "sql"};
+    constexpr std::string_view names[] = {"topic",     "user", "acl",      "quota",   "schema",
+                                          "connector", "sql",  "function", "mapping", "firehose"};
     return names[static_cast<std::size_t>(type)];
 }
 

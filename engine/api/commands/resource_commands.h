@@ -51,6 +51,12 @@ struct SqlScriptSpec {
     std::string file; ///< The absolute path of the SQL file, or empty if the text is inline.
 };
 
+/// A local function, an event source mapping or a Firehose stream of the cluster's AWS account.
+struct PipelineSpec {
+    std::string name;    ///< For a mapping, "FUNCTION from TOPIC".
+    std::string request; ///< The JSON of the request that creates it, without the cluster's ARN.
+};
+
 /// An unset list is not declared, or could not be read. It is neither compared nor pruned.
 struct ClusterResources {
     std::optional<std::vector<TopicSpec>> topics;
@@ -65,6 +71,7 @@ struct ClusterResources {
     std::optional<std::vector<SqlScriptSpec>> sql{};
     /// Sorted topics that SQL streams and tables use. Neither they nor their subjects are pruned.
     std::vector<std::string> retained_topics{};
+    std::optional<std::vector<PipelineSpec>> functions{}, mappings{}, firehose{};
 };
 
 /// The contents of a `.riparium` document.
@@ -73,7 +80,7 @@ struct ClusterDocument {
     ClusterResources resources;
 };
 
-enum class ResourceType { topic, user, acl, quota, schema, connector, sql };
+enum class ResourceType { topic, user, acl, quota, schema, connector, sql, function, mapping, firehose };
 
 /// One setting that differs. An unset value is not set on that side.
 struct FieldChange {

@@ -46,6 +46,7 @@ struct CloseSqlCursor {
 /// Response: SqlCatalogResponse.
 struct DescribeSqlCatalog {
     bool with_functions = false;
+    bool with_properties = false; ///< Also read the properties that each query was started with.
 };
 /// Needs a server of Riparium. Response: SqlDiagnosticsResponse.
 struct DiagnoseSqlQuery {

@@ -3,6 +3,7 @@
 // only; any thread.
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,6 +35,7 @@ struct SqlQuery {
     std::string group;      ///< Its consumer group, which is also the prefix of its client IDs.
     std::vector<std::string> source_topics, sinks, sink_topics;
     std::string error;
+    std::map<std::string, std::string> properties{}; ///< See DescribeSqlCatalog::with_properties.
     bool operator==(const SqlQuery&) const = default;
 };
 

@@ -1,6 +1,7 @@
 #include "aws/gateway/account.h"
 
 #include "aws/gateway/aws_gateway.h"
+#include "aws/gateway/pipelines/declared_pipelines.h"
 
 namespace gateway {
 
@@ -10,8 +11,16 @@ base::Result<std::unique_ptr<Account>> Account::open(AccountOptions options) {
     return std::unique_ptr<Account>(new Account(std::move(gateway)));
 }
 
-Account::Account(std::unique_ptr<AwsGateway> gateway) : gateway_(std::move(gateway)) {}
-Account::~Account() = default;
+Account::Account(std::unique_ptr<AwsGateway> gateway) : gateway_(std::move(gateway)) {
+    local::link_account(gateway_->options().folder,
+                        [it = gateway_.get()](const local::AccountRequest& request) {
+                            it->loop().post([it, request] { serve_declared_pipelines(*it, request); });
+                        });
+}
+
+Account::~Account() {
+    local::link_account(gateway_->options().folder, {});
+}
 
 std::string Account::endpoint() const {
     return gateway_->endpoint();

@@ -12,6 +12,7 @@
 #include "session/admin/quota_admin.h"
 #include "session/admin/reassignment_admin.h"
 #include "session/admin/record_admin.h"
+#include "session/admin/resources/apply_log.h"
 #include "session/admin/resources/resource_admin.h"
 #include "session/admin/resources/resource_reader.h"
 #include "session/admin/security_admin.h"
@@ -175,6 +176,8 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_query<api::DescribeConfig>(router, describe_config);
     add_action<api::AlterConfig>(router, alter_config);
     add_query<api::DumpResources>(router, dump_resources);
+    add_query<api::ReadApplyLog>(router, read_apply_log);
+    add_action<api::WriteApplyLog>(router, write_apply_log);
     add_query<api::PlanResources>(router, plan_resources);
     add_handler<api::ApplyResources>(router, [](const ConnectionPtr& connection, api::RequestId request_id,
                                                 api::ApplyResources command) {

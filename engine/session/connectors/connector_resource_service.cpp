@@ -32,6 +32,23 @@ base::Result<> check_connector_step(const std::string& place, const api::Respons
     return {};
 }
 
+base::Result<> resolve_connector_addresses(api::ClusterResources& resources, const api::ClusterRow& cluster,
+                                           const std::vector<api::ConnectorStatus>& connectors) {
+    std::map<std::string, api::ConnectProperties> current;
+    for (const api::ConnectorSpec& spec : api::connector_specs_of(connectors))
+        current[spec.name] = spec.config;
+    for (api::ConnectorSpec& spec : *resources.connectors)
+        for (auto& [key, value] : spec.config) {
+            const auto address = api::resolve_address_placeholder(cluster, value, current[spec.name][key]);
+            if (!address)
+                return base::Error(address.error().code,
+                                   api::located_message(resources, api::ResourceType::connector, spec.name,
+                                                        {}, address.error().detail));
+            value = *address;
+        }
+    return {};
+}
+
 } // namespace
 
 void ConnectorResourceService::list(router::Responder::Callback callback) {
@@ -42,18 +59,20 @@ void ConnectorResourceService::list(router::Responder::Callback callback) {
     });
 }
 
-void ConnectorResourceService::plan(const api::ClusterResources& resources, bool prune,
+void ConnectorResourceService::plan(const api::ClusterResources& declared, bool prune,
                                     const PlanCallback& callback) {
-    if (!resources.connectors) return callback(Plan());
-    list([=](const api::ResponseBody& body) {
+    if (!declared.connectors) return callback(Plan());
+    list([=, this, resources = declared](const api::ResponseBody& body) mutable {
         if (const auto* failed = body.get_if<api::Failed>()) {
             if (resources.connectors->empty() && failed->code == kafka::ErrorCode::unsupported_version)
                 return callback(Plan());
             return callback(base::Error(failed->code, failed->detail));
         }
+        const auto& current = body.get<api::ConnectorsResponse>().connectors;
+        if (const auto resolved = resolve_connector_addresses(resources, cluster_, current); !resolved)
+            return callback(resolved.error());
         Plan result;
-        for (const api::ResourceChange& change :
-             api::plan_connectors(body.get<api::ConnectorsResponse>().connectors, resources, prune)) {
+        for (const api::ResourceChange& change : api::plan_connectors(current, resources, prune)) {
             const std::string place = api::located_message(resources, change.type, change.name, {}, "");
             result.steps.push_back(
                 {change, command_of_change(change, resources), std::bind_front(check_connector_step, place)});
@@ -64,12 +83,15 @@ void ConnectorResourceService::plan(const api::ClusterResources& resources, bool
 
 void ConnectorResourceService::add_to_dump(api::ResourcesResponse dump,
                                            const router::Responder::Callback& callback) {
-    list([callback, extended = std::move(dump)](const api::ResponseBody& listing) mutable {
+    list([this, callback, extended = std::move(dump)](const api::ResponseBody& listing) mutable {
         if (const auto* listed = listing.get_if<api::ConnectorsResponse>())
             extended.resources.connectors = api::connector_specs_of(listed->connectors);
         else if (const auto& failed = listing.get<api::Failed>();
                  failed.code != kafka::ErrorCode::unsupported_version)
             extended.warnings.push_back("The connectors were left out. " + failed.detail);
+        if (extended.resources.connectors)
+            for (api::ConnectorSpec& spec : *extended.resources.connectors)
+                for (auto& [key, value] : spec.config) value = api::with_address_placeholder(cluster_, value);
         callback(std::move(extended));
     });
 }

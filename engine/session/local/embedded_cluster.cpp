@@ -1,5 +1,6 @@
 #include "session/local/embedded_cluster.h"
 
+#include "session/local/document/pipeline_resource_service.h"
 #include "session/local/lifecycle.h"
 #include "session/local/services/connect_worker_service.h"
 #include "session/local/services/default_port_service.h"
@@ -38,6 +39,7 @@ struct EmbeddedCluster::Services {
                             &workers,       &local_sql,        &history,        &ipc};
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
+        pipeline_resources.register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
         lifecycle.publish_initial_state();
     }
@@ -60,6 +62,7 @@ struct EmbeddedCluster::Services {
     DeclaredConnectorService declared_connectors{cluster};
     DeclaredSqlService declared_sql{cluster};
     DocumentService document{cluster, declared_connectors, declared_sql};
+    PipelineResourceService pipeline_resources{cluster, account};
     HistoryService history{cluster};
     IpcService ipc{cluster, history};
     MonitoringService monitoring{cluster, approvals, [this] { history.save_new_events(); }};

@@ -58,6 +58,9 @@ void ResourceExtension::run(api::RequestId request_id, api::ApplyResources comma
         if (!planned) return responder_.fail(stage, planned.error().code, planned.error().detail);
         std::ranges::copy(planned->retained_topics, std::back_inserter(shared->resources.retained_topics));
         std::ranges::sort(shared->resources.retained_topics);
+        if (planned->takes_pipelines)
+            shared->resources.functions = shared->resources.mappings = shared->resources.firehose =
+                std::nullopt;
         api::PlanResponse own;
         for (const Step& step : planned->steps) {
             own.changes.push_back(step.change);
@@ -80,10 +83,11 @@ void ResourceExtension::run(api::RequestId request_id, api::ApplyResources comma
 }
 
 void ResourceExtension::carry_out(const Step& step, api::RequestId stage) {
-    send(step.command, [this, step, stage](const api::ResponseBody& body) {
+    const auto finish = [this, step, stage](const api::ResponseBody& body) {
         if (const auto done = step.check(body); !done) return responder_.respond(stage, done);
         responder_.respond(stage, api::PlanResponse{{step.change}});
-    });
+    };
+    step.run ? step.run(finish) : send(step.command, finish);
 }
 
 } // namespace router

@@ -19,10 +19,13 @@ protected:
         api::Command command;
         /// Returns the error in the command's response, with the step's place in the document.
         std::function<base::Result<>(const api::ResponseBody&)> check;
+        /// If set, it runs instead of `command`, and calls back once with the response.
+        std::function<void(const Responder::Callback&)> run{};
     };
     struct Plan {
         std::vector<Step> steps;
         std::vector<std::string> retained_topics{}; ///< See ClusterResources.
+        bool takes_pipelines = false; ///< The admin service refuses pipelines that no extension has taken.
     };
     using PlanCallback = std::function<void(base::Result<Plan>)>;
 

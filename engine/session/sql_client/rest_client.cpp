@@ -129,7 +129,9 @@ void RestClient::list(const std::string& statements, const ServerInfo& server, c
 
 void RestClient::describe_catalog(const api::DescribeSqlCatalog& command, const Callback& callback) {
     read({"/info"}, callback, [=, this](const base::Json& info) {
-        const std::string statements = "SHOW STREAMS EXTENDED; SHOW TABLES EXTENDED; SHOW QUERIES;";
+        const std::string statements =
+            std::string("SHOW STREAMS EXTENDED; SHOW TABLES EXTENDED; SHOW QUERIES") +
+            (command.with_properties ? " EXTENDED;" : ";");
         list(statements + (command.with_functions ? " SHOW FUNCTIONS;" : ""), parse_info(info), callback);
     });
 }

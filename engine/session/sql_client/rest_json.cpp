@@ -114,6 +114,10 @@ api::SqlSource parse_source(const base::JsonObject& description) {
 }
 
 api::SqlQuery parse_query(const base::JsonObject& json) {
+    api::SqlProperties properties;
+    for (const auto& it : object_at(json, "overriddenProperties"))
+        properties[it.key()] =
+            it.value().is_string() ? std::string(it.value().get_string()) : base::json_text(it.value());
     return {.id = text_at(json, "id"),
             .statement = text_at(json, "queryString", text_at(json, "statementText")),
             .persistent = text_at(json, "queryType") != "PUSH",
@@ -122,7 +126,8 @@ api::SqlQuery parse_query(const base::JsonObject& json) {
             .source_topics = base::texts_at(json, "sourceTopics"),
             .sinks = base::texts_at(json, "sinks"),
             .sink_topics = base::texts_at(json, "sinkKafkaTopics"),
-            .error = text_at(json, "error")};
+            .error = text_at(json, "error"),
+            .properties = std::move(properties)};
 }
 
 api::SqlCatalogResponse parse_catalog(const base::Json& entities, const ServerInfo& server) {
@@ -132,7 +137,8 @@ api::SqlCatalogResponse parse_catalog(const base::Json& entities, const ServerIn
         const base::JsonObject& entity = members_of(element);
         for (const base::Json& source : array_at(entity, "sourceDescriptions"))
             catalog.sources.push_back(parse_source(members_of(source)));
-        for (const base::Json& query : array_at(entity, "queries"))
+        for (const base::Json& query :
+             array_at(entity, entity.contains("queries") ? "queries" : "queryDescriptions"))
             catalog.queries.push_back(parse_query(members_of(query)));
         for (const base::Json& function : array_at(entity, "functions")) {
             const base::JsonObject& it = members_of(function);

@@ -156,13 +156,24 @@ private slots:
         QCOMPARE(planned(state, replace + insert), "");
     }
 
-    void rows_continue_after_those_that_were_written() {
+    void a_row_runs_once_and_is_never_skipped_silently() {
+        using State = api::ApplyLogEntry::State;
         auto state = shop_state();
-        const std::string script = shop_script + "INSERT INTO web VALUES (1); INSERT INTO web VALUES (2);";
-        state.record_counts["web"] = 1;
-        QCOMPARE(planned(state, script), "+INSERT INTO web VALUES (2);");
-        state.record_counts["web"] = 2;
-        QCOMPARE(planned(state, script), "");
+        const std::string one = "INSERT INTO web VALUES (1);", two = "INSERT INTO web VALUES (2);";
+        state.log.record_counts["web"] = 9;
+        const auto skip =
+            sql_client::plan_scripts(state, declarations_of(shop_script + one).value(), false).at(0);
+        QVERIFY(skip.command.statement.empty() &&
+                skip.change.fields.at(1).after == "INSERT INTO WEB VALUES (1)");
+        api::ApplyLogEntry& entry = state.log.entries["web"][skip.log_entries.at(0).key] =
+            skip.log_entries[0];
+        QCOMPARE(planned(state, shop_script + two + one + one).toStdString(), '+' + two + '+' + one);
+        entry.state = State::started;
+        QVERIFY(planned(state, shop_script + one).contains("Another apply"));
+        entry.state = State::abandoned;
+        QCOMPARE(planned(state, shop_script + one), "~");
+        entry.records = 9;
+        QCOMPARE(planned(state, shop_script + one).toStdString(), '+' + one);
     }
 
     void pruning_drops_readers_first_and_spares_inputs_and_topics() {

@@ -152,7 +152,9 @@ bool ClusterPicker::isProduction() const {
 SessionBridge* ClusterPicker::bridge() {
     if (cluster_) return &cluster_->bridge();
     if (const api::Context* context = savedContext(); context && !contextBridge_) {
-        contextBridge_ = std::make_unique<SessionBridge>(host_.contexts.open(*context));
+        api::Context reading = *context;
+        reading.read_only = true; // A writable context would start its SQL servers.
+        contextBridge_ = std::make_unique<SessionBridge>(host_.contexts.open(reading));
         contextBridge_->drainNow();
         connect(contextBridge_.get(), &SessionBridge::clusterChanged, this, &ClusterPicker::stateChanged);
     }

@@ -79,6 +79,12 @@ QString resourceTypeName(api::ResourceType type) {
         return ResourceText::tr("Connector");
     case api::ResourceType::sql:
         return u"SQL"_s;
+    case api::ResourceType::function:
+        return u"Lambda"_s;
+    case api::ResourceType::mapping:
+        return u"Event source mapping"_s;
+    case api::ResourceType::firehose:
+        return u"Firehose"_s;
     case api::ResourceType::quota:
         break;
     }

@@ -1,6 +1,7 @@
 #include "session/admin/resources/resource_admin.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/documents/pipeline_specs.h"
 #include "kafka/client/admin/topics.h"
 #include "kafka/client/admin/users.h"
 #include "session/admin/awaitables.h"
@@ -74,6 +75,11 @@ private:
 };
 
 base::Result<> ResourceReconciler::check_readable() const {
+    if (api::has_pipelines(desired_))
+        return base::Error(kafka::ErrorCode::invalid_request,
+                           "The sections functions, mappings and firehose need a cluster of a local AWS "
+                           "account. Name the data folder of a cluster of the window or of 'ripariumctl aws "
+                           "serve', or remove these sections.");
     for (const auto& [type, error] : current_.unavailable) {
         // An empty list matches a cluster that lacks the feature, but what is hidden cannot be pruned.
         const bool prunes_hidden =

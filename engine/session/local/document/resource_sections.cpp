@@ -3,6 +3,7 @@
 #include "api/acl_text.h"
 #include "api/analysis/connector_secrets.h"
 #include "api/analysis/resource_diff.h"
+#include "api/documents/pipeline_specs.h"
 #include "base/text.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/metadata/topic_names.h"
@@ -374,6 +375,50 @@ void write_sql(const ClusterResources& resources, DocumentNode& root) {
         if (!script.text.empty()) list.add({}, ValueKind::map).add("text", ValueKind::string, script.text);
 }
 
+// ---- functions, mappings and Firehose streams. The account checks their members when it plans.
+
+base::Json read_json_field(const DocumentField& field) {
+    if (field.is(ValueKind::boolean)) return field.boolean();
+    if (field.is(ValueKind::number)) return field.integer(-1, INT64_MAX);
+    if (field.is(ValueKind::list)) {
+        base::JsonArray items;
+        for (const DocumentField& item : field.items()) items.push_back(read_json_field(item));
+        return items;
+    }
+    if (!field.is(ValueKind::map)) return base::Json(field.text(true));
+    base::JsonObject object;
+    for (const DocumentField& member : field.members()) object[member.key()] = read_json_field(member);
+    return object;
+}
+
+void write_json_field(DocumentNode& parent, std::string key, const base::Json& value) {
+    if (value.is_object()) {
+        DocumentNode& map = parent.add(std::move(key), ValueKind::map);
+        for (const auto& member : value.get_object()) write_json_field(map, member.key(), member.value());
+    } else if (value.is_array()) {
+        DocumentNode& list = parent.add(std::move(key), ValueKind::list);
+        for (const base::Json& item : value.get_array()) write_json_field(list, {}, item);
+    } else if (value.is_string()) {
+        parent.add(std::move(key), ValueKind::string, std::string(value.get_string()));
+    } else if (!value.is_null()) {
+        parent.add(std::move(key), value.is_bool() ? ValueKind::boolean : ValueKind::number,
+                   base::json_text(value));
+    }
+}
+
+void read_pipelines(const DocumentField& field, const api::PipelineSection& section,
+                    ClusterResources& resources) {
+    auto& specs = (resources.*section.list).emplace();
+    for (const DocumentField& item : field.items()) {
+        if (!item.is(ValueKind::map)) return item.expect_keys({});
+        if (item[section.name_member].text().starts_with("arn:"))
+            item[section.name_member].fail("a name is expected here, not an ARN.");
+        specs.push_back(api::pipeline_spec(section.type, read_json_field(item).as_object()));
+        if (!record_locations(resources, section.type, specs.back().name, item, {}))
+            item.fail("this is declared twice. Remove one of them.");
+    }
+}
+
 struct ResourceSection {
     std::string_view key;
     ResourceType type;
@@ -394,6 +439,7 @@ constexpr ResourceSection resource_sections[] = {
 DocumentField::Words resource_section_keys() {
     DocumentField::Words keys;
     for (const ResourceSection& section : resource_sections) keys.push_back(section.key);
+    for (const api::PipelineSection& section : api::pipeline_sections) keys.push_back(section.key);
     return keys;
 }
 
@@ -404,11 +450,19 @@ ClusterResources read_resource_sections(const DocumentField& root) {
             section.read(field, resources);
             resources.locations[api::location_key(section.type, {})] = field.location();
         }
+    for (const api::PipelineSection& section : api::pipeline_sections)
+        if (const DocumentField field = root[section.key]) read_pipelines(field, section, resources);
     return resources;
 }
 
 void write_resource_sections(const ClusterResources& resources, DocumentNode& root) {
     for (const ResourceSection& section : resource_sections) section.write(resources, root);
+    for (const api::PipelineSection& section : api::pipeline_sections) {
+        if (!(resources.*section.list)) continue;
+        DocumentNode& list = root.add(section.key, ValueKind::list);
+        for (const api::PipelineSpec& spec : *(resources.*section.list))
+            write_json_field(list, {}, api::pipeline_request(spec));
+    }
 }
 
 } // namespace local

@@ -33,7 +33,7 @@ private:
     static void report(PendingConnector& connector, std::string_view cause);
 
     ClusterContext& cluster_;
-    connectors::ConnectorResourceService resources_{cluster_.responder};
+    connectors::ConnectorResourceService resources_{cluster_.responder, cluster_.row};
     std::map<std::string, PendingConnector> pending_;
     bool applying_ = false;
 };

@@ -1,6 +1,7 @@
 #include "session/local/services/document_service.h"
 
 #include "api/analysis/resource_diff.h"
+#include "api/documents/pipeline_specs.h"
 #include "base/log.h"
 #include "kafka/metadata/configs/config_definition.h"
 #include "session/local/topology/document.h"
@@ -33,6 +34,12 @@ base::Result<> DocumentService::prepare() {
     resources_ = std::move(document->resources);
     if (const std::string ignored = api::drop_foreign_configs(resources_); !ignored.empty())
         base::log::warn("cluster", "{}", ignored);
+    // Opening a stranger's file must not invoke the user's functions or write to their buckets.
+    if (api::has_pipelines(resources_))
+        base::log::warn("cluster",
+                        "A start does not create the functions, mappings and Firehose streams of the cluster "
+                        "file. Apply the file to a cluster of the window or of 'ripariumctl aws serve'.");
+    for (const api::PipelineSection& section : api::pipeline_sections) (resources_.*section.list).reset();
     if (resources_.users)
         for (const api::UserSpec& user : *resources_.users)
             base::log::info("cluster", "the cluster file reads a password from ${}", user.password_env);

@@ -1,0 +1,49 @@
+#!/usr/bin/env python3
+"""An interrupted reassignment leaves no throttle behind."""
+import json
+import signal
+import subprocess
+import unittest
+
+from server import CTL, Folder, Server, die_with_parent
+from waiting import until
+
+
+class InterruptedReassignments(unittest.TestCase):
+    def setUp(self):
+        self.server = self.enterContext(Server('--preset', 'ha', '--data-dir', self.enterContext(Folder())))
+        self.server.ctl('topic', 'create', 'moved:1:1')
+        self.server.ctl('reassign', 'moved', '0', '1')
+        self.server.ctl('produce', 'moved', stdin=('x' * 100_000 + '\n') * 100)
+
+    def replicas(self):
+        return json.loads(self.server.ctl('topic', 'describe', 'moved', '-o', 'json'))['partitions'][0]['replicas']
+
+    def is_throttled(self):
+        configs = self.server.ctl('config', 'describe', 'broker', '1') + self.server.ctl('config', 'describe', 'topic', 'moved')
+        return any('throttled' in line and ('12345' in line or '0:2' in line) for line in configs.splitlines())
+
+    def start_move(self, *cluster):
+        process = subprocess.Popen([CTL, 'reassign', 'moved', '0', '2', '--throttle', '12345B/s', *cluster], preexec_fn=die_with_parent)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        until(lambda: len(self.replicas()) == 2 and self.is_throttled(), 'the reassignment runs')
+        return process
+
+    def test_an_interrupted_command_cancels_its_reassignment_on_an_external_cluster(self):
+        for number in signal.SIGKILL, signal.SIGINT:
+            self.start_move('-b', self.server.bootstrap).send_signal(number)
+            until(lambda: self.replicas() == [1] and not self.is_throttled(), 'the reassignment and its throttle are gone')
+
+    def test_a_restarted_cluster_removes_the_throttle_when_the_reassignment_ends(self):
+        self.start_move('--data-dir', self.server.ready['data_dir'])
+        self.server.kill()
+        self.server.start()
+        self.assertNotIn('throttled', self.server.ctl('dump'))
+        self.assertTrue(self.is_throttled())
+        self.server.ctl('reassign', 'moved', '0', '1')
+        until(lambda: not self.is_throttled(), 'the throttle is removed')
+
+
+if __name__ == '__main__':
+    unittest.main()
