@@ -3,6 +3,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "io/net/acceptors.h"
 #include "io/net/descriptor.h"
 #include "io/net/tls/tls_session.h"
 
@@ -79,13 +80,12 @@ std::optional<Response> header_error(const Headers& headers, bool local_hosts_on
 
 struct Server::Listener : std::enable_shared_from_this<Listener> {
     Listener(net::Loop& loop, Router routes, ServerOptions server_options)
-        : acceptor(loop.context()), retry_timer(loop.context()), router(std::move(routes)),
-          options(std::move(server_options)) {}
-    void accept();
+        : retry_timer(loop.context()), router(std::move(routes)), options(std::move(server_options)) {}
+    void accept(tcp::acceptor& acceptor);
     /// Returns false if every connection is waiting for a handler.
     bool make_room();
 
-    tcp::acceptor acceptor;
+    std::vector<tcp::acceptor> acceptors;
     boost::asio::steady_timer retry_timer;
     const Router router;
     const ServerOptions options;
@@ -479,21 +479,23 @@ bool Server::Listener::make_room() {
     return true;
 }
 
-void Server::Listener::accept() {
-    acceptor.async_accept([self = shared_from_this()](error_code error, tcp::socket socket) {
-        if (!self->acceptor.is_open()) return;
+void Server::Listener::accept(tcp::acceptor& acceptor) {
+    acceptor.async_accept([self = shared_from_this(), &acceptor](error_code error, tcp::socket socket) {
+        if (!acceptor.is_open()) return;
         if (error) { // Usually the process is out of file descriptors.
-            self->retry_timer.expires_after(std::chrono::seconds(1));
-            self->retry_timer.async_wait([self](error_code) {
-                if (self->acceptor.is_open()) self->accept();
+            // Setting a running timer would wake the other acceptor, and the two would spin.
+            if (self->retry_timer.expiry() <= std::chrono::steady_clock::now())
+                self->retry_timer.expires_after(std::chrono::seconds(1));
+            self->retry_timer.async_wait([self, &acceptor](error_code) {
+                if (acceptor.is_open()) self->accept(acceptor);
             });
             return;
         }
         net::close_on_exec(socket.native_handle());
         socket.set_option(tcp::no_delay(true), error);
-        if (self->make_room() && self->acceptor.is_open())
+        if (self->make_room() && acceptor.is_open())
             std::make_shared<Connection>(std::move(socket), self)->start();
-        self->accept();
+        self->accept(acceptor);
     });
 }
 
@@ -502,29 +504,23 @@ base::Result<std::unique_ptr<Server>> Server::open(net::Loop& loop, const net::E
     RIPARIUM_ASSERT(options.max_header_bytes <= 32 << 10, "Beast throws on a header field of 64 KiB");
     std::unique_ptr<Server> server(new Server);
     server->listener_ = std::make_shared<Listener>(loop, std::move(router), std::move(options));
-    tcp::acceptor& acceptor = server->listener_->acceptor;
     error_code error;
-    const tcp::endpoint endpoint(boost::asio::ip::make_address(at.host, error), at.port);
-    if (!error) acceptor.open(endpoint.protocol(), error);
-    if (!error) net::close_on_exec(acceptor.native_handle());
-    if (!error) acceptor.set_option(tcp::acceptor::reuse_address(true), error);
-    if (!error) acceptor.bind(endpoint, error);
-    if (!error) acceptor.listen(tcp::acceptor::max_listen_connections, error);
+    server->listener_->acceptors = net::open_acceptors(loop.context(), at, error);
     if (error)
         return base::Error(kafka::ErrorCode::network_exception,
                            fmt::format("{} cannot be opened: {}.", at.text(), error.message()));
-    server->listener_->accept();
+    for (tcp::acceptor& acceptor : server->listener_->acceptors) server->listener_->accept(acceptor);
     return server;
 }
 
 std::uint16_t Server::port() const {
     error_code ignored;
-    return listener_->acceptor.local_endpoint(ignored).port();
+    return listener_->acceptors.front().local_endpoint(ignored).port();
 }
 
 Server::~Server() {
     error_code ignored;
-    listener_->acceptor.close(ignored);
+    for (tcp::acceptor& acceptor : listener_->acceptors) acceptor.close(ignored);
     listener_->retry_timer.cancel();
     while (!listener_->connections.empty()) listener_->connections.front()->close();
 }
