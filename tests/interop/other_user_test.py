@@ -106,6 +106,9 @@ class OtherUser(unittest.TestCase):
                 return self.account.client('kafka', keys).list_clusters()
         list_clusters(0, MADE_UP_KEYS)
         list_clusters(OTHER_UID, self.account.root)
+        with mock.patch.dict(os.environ, RIPARIUM_HELPER='function'):
+            list_clusters(0, self.account.root)
+            self.assertEqual(aws.expect_error(list_clusters, 0, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
         self.assertEqual(aws.expect_error(list_clusters, OTHER_UID, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
 
     def test_the_iam_listener_accepts_unknown_keys_only_from_the_owner(self):
@@ -120,6 +123,8 @@ class OtherUser(unittest.TestCase):
         self.assertTrue(logs_in(0, MADE_UP_KEYS))
         self.assertTrue(logs_in(OTHER_UID, self.account.root))
         self.assertFalse(logs_in(OTHER_UID, MADE_UP_KEYS))
+        with mock.patch.dict(os.environ, RIPARIUM_HELPER='connect'):
+            self.assertFalse(logs_in(0, MADE_UP_KEYS))
 
     def test_nothing_is_sent_to_the_control_socket_of_another_user(self):
         folder = self.enterContext(tempfile.TemporaryDirectory(dir='/tmp'))  # The other user may not reach the build folder.

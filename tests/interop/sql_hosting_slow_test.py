@@ -8,6 +8,7 @@ import signal
 import subprocess
 import unittest
 
+from aws import Account, provisioned
 from msk_connect import eventually
 from server import CTL, Folder, Server
 from streaming_sql import TIMEOUT_SECONDS, SqlClient, SqlCluster, install
@@ -103,23 +104,32 @@ class SqlHosting(unittest.TestCase):
         self.assert_refused('exited with code 1', *run, KSQL_OPTS='-Xnonsense')
 
     def test_a_context_runs_a_server_with_its_own_credentials(self):
-        cluster = self.enterContext(Server('--preset', 'single', '--listeners', 'scram,mtls,iam', '--schema-registry'))
+        cluster = self.enterContext(Server('--preset', 'single', '--listeners', 'scram,mtls', '--schema-registry'))
         password = 'a "quoted" \\ password'
         cluster.ctl('user', 'add', 'ann', '--password-stdin', stdin=password)
         cluster.ctl('certificate', 'issue', '--name', 'CN=app', '--out', str(self.folder))
-        logins = {'scram': ['--user', 'ann', '--password-stdin'], 'mtls': ['--certificate', str(self.folder / 'app.pem')], 'iam': ['--iam']}
-        aws = {'AWS_ACCESS_KEY_ID': 'test', 'AWS_SECRET_ACCESS_KEY': 'test', 'AWS_REGION': 'us-east-1'}
+        logins = {'scram': ['--user', 'ann', '--password-stdin'], 'mtls': ['--certificate', str(self.folder / 'app.pem')]}
         for name, login in logins.items():
             with self.subTest(name):
                 file = self.folder / f'{name}.properties'
                 file.write_text(cluster.ctl('client-config', *login, stdin=password))
-                self.ctl('context', 'add', name, '--command-config', str(file), '--sql-servers', '1', '--sql-service-id', name, **aws)
-                self.assert_refused('read-only', 'sql', '--context', name, '-e', 'SHOW STREAMS;', **aws)
-                self.ctl('context', 'set', name, '--read-write', '--schema-registry-username', 'ann', stdin=password, **aws)
+                self.ctl('context', 'add', name, '--command-config', str(file), '--sql-servers', '1', '--sql-service-id', name)
+                self.assert_refused('read-only', 'sql', '--context', name, '-e', 'SHOW STREAMS;')
+                self.ctl('context', 'set', name, '--read-write', '--schema-registry-username', 'ann', stdin=password)
                 script = f"""CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='{name}', VALUE_FORMAT='AVRO', PARTITIONS=1);
                              INSERT INTO s VALUES (4710 + 1); SELECT * FROM s;"""
-                self.assertIn('4711', self.ctl('sql', '--context', name, '-e', script, **aws))
+                self.assertIn('4711', self.ctl('sql', '--context', name, '-e', script))
                 cluster.ctl('topic', 'describe', f'_confluent-ksql-{name}_command_topic')
+
+    def test_a_context_runs_a_server_with_its_iam_key(self):
+        account = self.enterContext(Account(str(self.folder / 'account')))
+        account.create('iam', Provisioned=provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
+        file = self.folder / 'iam.properties'
+        file.write_text(self.ctl('client-config', '--iam', '--data-dir', account.data_dir('iam')))
+        self.ctl('context', 'add', 'iam', '--command-config', str(file), '--sql-servers', '1', '--read-write', **account.root)
+        script = """CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=1);
+                    INSERT INTO s VALUES (4710 + 1); SELECT * FROM s;"""
+        self.assertIn('4711', self.ctl('sql', '--context', 'iam', '-e', script, **account.root))
 
     def test_a_read_only_context_reads_through_a_named_server(self):
         cluster = self.enterContext(SqlCluster('--preset', 'single'))

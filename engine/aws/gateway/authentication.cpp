@@ -171,7 +171,7 @@ Signature identify_caller(const HttpRequest& request, Call& call) {
                "Presigned URLs are accepted only for S3. Sign the request in its Authorization header.");
     call.service = find_service(signature.scope.service);
     call.region = signature.scope.region;
-    call.from = request.remote.host;
+    call.from = net::source_address(request.remote);
     const auto principal = call.gateway.identity_store().find_principal(signature.scope.access_key,
                                                                         signature.session_token, call.now);
     if (!principal && principal.error() == iam::IdentityStore::AuthError::expired_token)
@@ -180,10 +180,11 @@ Signature identify_caller(const HttpRequest& request, Call& call) {
     if (!principal)
         forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
                "The security token included in the request is invalid.");
-    if (!principal->secret && !net::is_same_user(request.local, request.remote))
+    if (!principal->secret && net::identify_peer(request.local, request.remote) != net::PeerKind::owner)
         forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
                "The security token included in the request is invalid. Unknown access keys are accepted only "
-               "from the operating-system user who owns the account. Use the key of an IAM user.");
+               "from the operating-system user who owns the account, and not from connectors or functions. "
+               "Use the key of an IAM user.");
     signature.secret = principal->secret;
     reject_web_pages(request, signature);
     check_signing_time(request, signature, call.now);

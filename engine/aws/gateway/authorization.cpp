@@ -136,9 +136,10 @@ std::string denial_message(std::string_view caller, std::string_view action, std
 }
 
 std::string code_execution_denial(std::string_view action) {
-    return fmt::format("{} can run code on the machine that serves this endpoint. Call it on that machine, "
-                       "as the operating-system user who owns the account.",
-                       action);
+    return fmt::format(
+        "{} can run code on the machine that serves this endpoint. Call it on that machine, "
+        "as the operating-system user who owns the account, and not from a connector or a function.",
+        action);
 }
 
 void authorize(const Call& call) {

@@ -127,7 +127,7 @@ void parse_call(const HttpRequest& request, Call& call) {
     call.in = validate_input(given, call.operation->model->input, call.service->invalid);
     authorize(call);
     if (const Permission& needed = call.operation->permission;
-        needed.runs_code && !net::is_same_user(request.local, request.remote))
+        needed.runs_code && net::identify_peer(request.local, request.remote) != net::PeerKind::owner)
         throw ApiError{403, "AccessDeniedException", code_execution_denial(needed.action), {}};
     int room = 8; // Limit the notes: a request can have thousands of parameters.
     for (const auto& member : given) {

@@ -99,7 +99,7 @@ private:
                                scope->access_key);
         if (!holder->secret && !context_.client_is_owner)
             return fmt::format("the access key {} is unknown, and unknown keys are accepted only from the "
-                               "operating-system user who runs the cluster",
+                               "operating-system user who runs the cluster, not from connectors or functions",
                                scope->access_key);
         login.principal.name = holder->arn;
         const base::TimestampMs expires = *signed_at + seconds * 1000;

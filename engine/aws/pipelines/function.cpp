@@ -59,6 +59,7 @@ AwsResult<Invocation> invoke_command(const FunctionTarget& target, const std::st
     std::erase_if(command.environment,
                   [](const auto& variable) { return variable.first.starts_with("AWS_"); });
     command.environment.insert(target.environment.begin(), target.environment.end());
+    command.environment["RIPARIUM_HELPER"] = "function"; // See net::identify_peer().
     command.environment["AWS_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_DEFAULT_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_LAMBDA_FUNCTION_NAME"] = function_name(target.arn);

@@ -1,10 +1,23 @@
 #include "aws/pipelines/kafka_handle.h"
 
+#include "io/net/peer_user.h"
+
 #include <array>
 #include <future>
 #include <thread>
+#include <unistd.h>
 
 namespace pipelines {
+namespace {
+
+int open_proxy_socket(int domain, int type, int protocol, void*) {
+    const int socket = ::socket(domain, type | SOCK_CLOEXEC, protocol);
+    if (socket < 0 || net::mark_as_proxy(socket)) return socket;
+    ::close(socket);
+    return -1;
+}
+
+} // namespace
 
 KafkaPtr<rd_kafka_topic_partition_list_t> partition_list(const Offsets& offsets) {
     KafkaPtr<rd_kafka_topic_partition_list_t> list(
@@ -57,6 +70,8 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
             return base::Error(kafka::ErrorCode::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
     install_callbacks(conf.get(), type);
+    // The creator of a mapping chooses its failure topic, which must not be written with the owner's rights.
+    if (type == RD_KAFKA_PRODUCER) rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
     if (!get())
         return base::Error(kafka::ErrorCode::invalid_config,

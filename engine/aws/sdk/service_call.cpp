@@ -87,6 +87,7 @@ base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std:
 http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
                                       const Credentials* credentials, std::int64_t now_ms) {
     http::ClientRequest out;
+    out.authority = http::Authority::owner;
     out.url = endpoint.url + request.path + (request.query.empty() ? "" : '?' + query_string(request.query));
     out.body = request.json.empty() ? query_string(request.form) : request.json;
     out.method = first_value({request.method, out.body.empty() ? "GET" : "POST"});

@@ -3,6 +3,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "io/net/peer_user.h"
 
 #include <algorithm>
 #include <charconv>
@@ -12,6 +13,7 @@
 #include <pthread.h>
 #include <sys/socket.h>
 #include <thread>
+#include <unistd.h>
 #include <utility>
 
 namespace http {
@@ -99,7 +101,7 @@ public:
         set(CURLOPT_TIMEOUT_MS, std::max(1L, timeout_ms)); // 0 would mean no timeout.
         set(CURLOPT_NOSIGNAL, 1L);
         set(CURLOPT_QUICK_EXIT, 1L); // A timeout or cancellation does not wait for a hanging name lookup.
-        set(CURLOPT_OPENSOCKETFUNCTION, &open_socket);
+        set_authority();
         set(CURLOPT_HEADERFUNCTION, &on_header);
         set(CURLOPT_HEADERDATA, this);
         set(CURLOPT_WRITEFUNCTION, &on_body);
@@ -122,6 +124,8 @@ public:
         if (code == CURLE_OPERATION_TIMEDOUT)
             return base::Error(kafka::ErrorCode::request_timed_out,
                                failure("did not respond in time").detail);
+        if (code == CURLE_ABORTED_BY_CALLBACK)
+            return failure("was not called: it closed the connection, or is another user's program");
         if (code == CURLE_PEER_FAILED_VERIFICATION)
             return failure("has a TLS certificate that is not trusted, or is for another host");
         if (code == CURLE_UNSUPPORTED_PROTOCOL || code == CURLE_WEIRD_SERVER_REPLY)
@@ -137,6 +141,19 @@ private:
     template <class Value>
     void set(CURLoption option, Value value) {
         if (option_error_ == CURLE_OK) option_error_ = curl_easy_setopt(handle(), option, value);
+    }
+
+    void set_authority() {
+        set(CURLOPT_OPENSOCKETFUNCTION, &open_socket);
+        set(CURLOPT_OPENSOCKETDATA, this);
+        // A proxied request must not reuse a connection of the owner's. libcurl reuses one only for the same
+        // CONNECT_TO port, so the owner's requests name the port of their URL.
+        if (request_.authority == Authority::proxy) return;
+        const std::string server = host_and_port(request_.url);
+        connect_to_.reset(
+            curl_slist_append(nullptr, (server + ':' + server.substr(server.rfind(':'))).c_str()));
+        if (request_.proxy.empty()) set(CURLOPT_CONNECT_TO, connect_to_.get());
+        if (request_.authority == Authority::owner_to_helper) set(CURLOPT_PREREQFUNCTION, &check_server);
     }
 
     void set_pem(CURLoption option, std::string pem) {
@@ -192,8 +209,20 @@ private:
     }
 
     /// Child processes must not inherit the socket.
-    static curl_socket_t open_socket(void*, curlsocktype, curl_sockaddr* address) {
-        return ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+    static curl_socket_t open_socket(void* transfer, curlsocktype, curl_sockaddr* address) {
+        const int socket = ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+        const bool is_proxy = static_cast<Transfer*>(transfer)->request_.authority == Authority::proxy;
+        if (socket < 0 || !is_proxy || net::mark_as_proxy(socket)) return socket;
+        ::close(socket);
+        return CURL_SOCKET_BAD;
+    }
+
+    /// Runs before each request is sent, also on a reused connection.
+    static int check_server(void*, char* remote_host, char* local_host, int remote_port, int local_port) {
+        return net::is_own_server({local_host, static_cast<std::uint16_t>(local_port)},
+                                  {remote_host, static_cast<std::uint16_t>(remote_port)})
+                   ? CURL_PREREQFUNC_OK
+                   : CURL_PREREQFUNC_ABORT;
     }
 
     static std::size_t on_upload(char* data, std::size_t, std::size_t room, void* shared) {
@@ -257,6 +286,7 @@ private:
     bool too_large_ = false;
     CURLcode option_error_ = CURLE_OK;
     std::unique_ptr<curl_slist, void (*)(curl_slist*)> headers_{nullptr, curl_slist_free_all};
+    std::unique_ptr<curl_slist, void (*)(curl_slist*)> connect_to_{nullptr, curl_slist_free_all};
     std::unique_ptr<CURL, void (*)(CURL*)> handle_{curl_easy_init(), curl_easy_cleanup};
 };
 

@@ -12,6 +12,13 @@
 
 namespace http {
 
+/// For whom a request is made (docs/threat-model.md).
+enum class Authority {
+    proxy, ///< Somebody else may have chosen the URL or the body, so no server takes it for the owner's.
+    owner, ///< The user's own request, to a server that the user has configured.
+    owner_to_helper, ///< Likewise, and nothing is sent unless the server is a local process of this user.
+};
+
 struct ClientRequest {
     std::string method = "GET";
     std::string url; ///< A user and password in it are sent as Basic authentication.
@@ -31,6 +38,7 @@ struct ClientRequest {
     std::string ca_pem{}; ///< The only trusted CAs, instead of `ca_file`.
     /// For mutual TLS: the client's certificate chain, its key, and the key's password if it is encrypted.
     std::string certificate_pem{}, key_pem{}, key_password{};
+    Authority authority = Authority::proxy;
 };
 
 /// A request body that is sent while it is produced.

@@ -124,7 +124,7 @@ std::optional<PeerKind> kind_of_socket_in(int pid, std::uint32_t inode) {
         if (proc_link_target(link) != target) continue;
         const PeerKind kind = kind_of_process(pid);
         // The process must still run and have the socket, because the environment of one that exits is empty.
-        struct stat socket {};
+        struct stat socket{};
         if (proc_link_target(proc_path(pid, "exe")).empty() || ::stat(link.c_str(), &socket) != 0 ||
             socket.st_ino != inode)
             return std::nullopt;
@@ -159,7 +159,8 @@ PeerKind identify_peer(const Endpoint& local, const Endpoint& remote) {
 }
 
 bool mark_as_proxy(int socket) {
-    return ::fchmod(socket, 0) == 0; // The mode of a TCP socket has no other effect, and /proc shows it.
+    // The mode of a TCP socket has no other effect, and /proc shows it.
+    return ::fchmod(socket, 0) == 0 || !can_identify_peers();
 }
 
 bool is_own_server(const Endpoint& local, const Endpoint& remote) {
@@ -172,14 +173,20 @@ bool is_own_server(const Endpoint& local, const Endpoint& remote) {
     return is_open_by_this_user(is_queued ? listener : socket);
 }
 
-std::optional<uid_t> peer_user(const Endpoint& local, const Endpoint& remote) {
-    const auto found = look_up_socket(local, remote);
-    if (!found || found->idiag_inode == 0) return std::nullopt;
-    return found->idiag_uid;
-}
-
-bool is_same_user(const Endpoint& local, const Endpoint& remote) {
-    return peer_user(local, remote) == ::geteuid();
+bool can_identify_peers() {
+    static const bool supported = [] {
+        const int probe = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+        socklen_t size = sizeof address;
+        auto* const generic = reinterpret_cast<sockaddr*>(&address);
+        const bool listens = ::bind(probe, generic, size) == 0 && ::listen(probe, 1) == 0 &&
+                             ::getsockname(probe, generic, &size) == 0;
+        const bool found =
+            is_open_by_this_user(look_up_socket({"127.0.0.1", 0}, {"127.0.0.1", ntohs(address.sin_port)}));
+        ::close(probe);
+        return found || !listens; // A lack of ports must not turn the checks off.
+    }();
+    return supported;
 }
 
 } // namespace net

@@ -4,9 +4,6 @@
 
 #include "io/net/address.h"
 
-#include <optional>
-#include <sys/types.h>
-
 namespace net {
 
 /// The principal behind a connection. All but `stranger` run as the same user as this process.
@@ -33,11 +30,13 @@ PeerKind identify_peer(const Endpoint& local, const Endpoint& remote);
 /// The server need not have accepted the connection yet. It does not block.
 bool is_own_server(const Endpoint& local, const Endpoint& remote);
 
-/// Returns the user who owns the socket at `remote` that is connected to `local`. Returns nothing if the peer
-/// is on another machine or in another network namespace (a container), or has closed its socket.
-std::optional<uid_t> peer_user(const Endpoint& local, const Endpoint& remote);
+/// The client's address for network rules and IAM policies. They must not depend on how it resolves
+/// localhost.
+inline std::string source_address(const Endpoint& remote) {
+    return remote.host == "::1" ? "127.0.0.1" : remote.host;
+}
 
-/// Whether the peer runs as the same user as this process. An unidentified peer does not.
-bool is_same_user(const Endpoint& local, const Endpoint& remote);
+/// False in sandboxes without sock_diag. There, every client is a stranger and no server is this user's.
+bool can_identify_peers();
 
 } // namespace net

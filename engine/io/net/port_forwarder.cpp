@@ -1,5 +1,6 @@
 #include "io/net/port_forwarder.h"
 
+#include "io/net/acceptors.h"
 #include "io/net/descriptor.h"
 #include "io/net/peer_user.h"
 
@@ -10,8 +11,6 @@
 #include <boost/asio/write.hpp>
 #include <fmt/format.h>
 #include <list>
-#include <mutex>
-#include <set>
 
 namespace net {
 namespace {
@@ -23,17 +22,12 @@ constexpr std::size_t max_relays = 1000;
 constexpr auto relay_connect_timeout = std::chrono::seconds(1);
 constexpr auto forwarder_accept_retry_delay = std::chrono::milliseconds(200);
 
-bool is_client_of_same_user(const tcp::socket& client) {
+bool is_owners_connection(const tcp::socket& client) {
     error_code error;
     const tcp::endpoint local = client.local_endpoint(error), remote = client.remote_endpoint(error);
-    return !error && is_same_user({local.address().to_string(), local.port()},
-                                  {remote.address().to_string(), remote.port()});
+    return !error && identify_peer({local.address().to_string(), local.port()},
+                                   {remote.address().to_string(), remote.port()}) == PeerKind::owner;
 }
-
-/// The target and the source of each relay's outgoing connection, for all forwarders of the process.
-using RelayedConnection = std::pair<Endpoint, Endpoint>;
-std::mutex relayed_mutex;
-std::multiset<RelayedConnection> relayed_connections;
 
 /// One client connection and its connection to a target. Its pending operations keep it alive.
 class Relay : public std::enable_shared_from_this<Relay> {
@@ -41,11 +35,6 @@ public:
     Relay(tcp::socket client, std::vector<Endpoint> targets, bool for_owner)
         : client_(std::move(client)), target_(client_.get_executor()), timeout_(client_.get_executor()),
           targets_(std::move(targets)), for_owner_(for_owner) {}
-    ~Relay() {
-        close(); // The connection must not outlive its entry.
-        const std::lock_guard lock(relayed_mutex);
-        if (connection_) relayed_connections.erase(relayed_connections.find(*connection_));
-    }
 
     void connect(std::size_t index) {
         if (index == targets_.size() || !client_.is_open()) return close();
@@ -55,12 +44,13 @@ public:
         if (error || !open_target_socket()) return close();
         timeout_.expires_after(relay_connect_timeout);
         timeout_.async_wait([self = shared_from_this()](error_code cancelled) {
-            if (!cancelled && !self->connection_) self->target_.cancel(cancelled);
+            if (!cancelled && !self->connected_) self->target_.cancel(cancelled);
         });
         target_.async_connect(to, [self = shared_from_this(), index](const error_code& failed) {
             self->timeout_.cancel();
             if (failed) return self->connect(index + 1);
-            if (!self->record_connection(self->targets_[index])) return self->close();
+            if (!self->is_target_authentic(self->targets_[index])) return self->connect(index + 1);
+            self->connected_ = true;
             self->pump(self->client_, self->target_, self->requests_);
             self->pump(self->target_, self->client_, self->responses_);
         });
@@ -75,14 +65,11 @@ public:
 private:
     using Chunk = std::array<char, 16384>;
 
-    bool record_connection(const Endpoint& target) {
+    /// Another user can listen on the address of a target that has just died.
+    bool is_target_authentic(const Endpoint& target) const {
         error_code error;
         const tcp::endpoint source = target_.local_endpoint(error);
-        if (error) return false;
-        connection_.emplace(target, Endpoint{source.address().to_string(), source.port()});
-        const std::lock_guard lock(relayed_mutex);
-        relayed_connections.insert(*connection_);
-        return true;
+        return !can_identify_peers() || is_own_server({source.address().to_string(), source.port()}, target);
     }
 
     bool open_target_socket() {
@@ -117,35 +104,18 @@ private:
     boost::asio::steady_timer timeout_;
     const std::vector<Endpoint> targets_;
     const bool for_owner_;
-    std::optional<RelayedConnection> connection_;
+    bool connected_ = false;
     Chunk requests_{}, responses_{};
 };
 
 } // namespace
 
-bool is_relayed(const Endpoint& local, const Endpoint& remote) {
-    const std::lock_guard lock(relayed_mutex);
-    return relayed_connections.contains({local, remote});
-}
-
 struct PortForwarder::State : std::enable_shared_from_this<State> {
     struct Port {
-        explicit Port(boost::asio::io_context& context) : acceptor(context), retry(context) {}
+        explicit Port(tcp::acceptor opened) : acceptor(std::move(opened)), retry(acceptor.get_executor()) {}
         tcp::acceptor acceptor;
         boost::asio::steady_timer retry;
     };
-
-    error_code listen(boost::asio::io_context& context, const tcp::endpoint& endpoint) {
-        tcp::acceptor& acceptor = ports.emplace_back(context).acceptor;
-        error_code error;
-        acceptor.open(endpoint.protocol(), error);
-        if (!error) close_on_exec(acceptor.native_handle());
-        if (!error) acceptor.set_option(boost::asio::socket_base::reuse_address(true), error);
-        if (!error) acceptor.bind(endpoint, error);
-        if (!error) acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
-        if (error) ports.pop_back();
-        return error;
-    }
 
     void accept(Port& port) {
         if (!port.acceptor.is_open()) return;
@@ -165,14 +135,14 @@ struct PortForwarder::State : std::enable_shared_from_this<State> {
     void relay(tcp::socket client) {
         close_on_exec(client.native_handle());
         std::erase_if(relays, [](const std::weak_ptr<Relay>& relay) { return relay.expired(); });
-        if (relays.size() >= max_relays || (same_user_only && !is_client_of_same_user(client))) return;
-        const auto started = std::make_shared<Relay>(std::move(client), targets(), same_user_only);
+        if (relays.size() >= max_relays || (owner_only && !is_owners_connection(client))) return;
+        const auto started = std::make_shared<Relay>(std::move(client), targets(), owner_only);
         relays.push_back(started);
         started->connect(0);
     }
 
     Targets targets;
-    bool same_user_only = false;
+    bool owner_only = false;
     std::list<Port> ports;
     std::vector<std::weak_ptr<Relay>> relays;
 };
@@ -181,15 +151,12 @@ base::Result<std::unique_ptr<PortForwarder>>
 PortForwarder::open(Loop& loop, std::uint16_t port, Targets targets, const ForwarderOptions& options) {
     auto state = std::make_shared<State>();
     state->targets = std::move(targets);
-    state->same_user_only = options.same_user_only;
+    state->owner_only = options.owner_only;
     const bool on_localhost = options.host.empty();
     error_code error;
-    const auto address = boost::asio::ip::make_address(on_localhost ? "127.0.0.1" : options.host, error);
-    if (!error) error = state->listen(loop.context(), {address, port});
-    if (!error && on_localhost) {
-        error = state->listen(loop.context(), {boost::asio::ip::address_v6::loopback(), port});
-        if (error != boost::asio::error::address_in_use) error = {}; // The machine may have no IPv6.
-    }
+    for (auto& acceptor :
+         open_acceptors(loop.context(), {on_localhost ? "127.0.0.1" : options.host, port}, error))
+        state->ports.emplace_back(std::move(acceptor));
     if (error)
         return base::Error(error == boost::asio::error::address_in_use
                                ? kafka::ErrorCode::network_exception

@@ -8,13 +8,10 @@
 
 namespace net {
 
-/// Whether an accepted connection that has delivered data comes from a forwarder of this process. If so,
-/// peer_user() does not identify the real client. Any thread.
-bool is_relayed(const Endpoint& local, const Endpoint& remote);
-
 struct ForwarderOptions {
-    std::string host;            ///< A numeric address to listen on instead of localhost.
-    bool same_user_only = false; ///< Closes the connections of other operating-system users.
+    std::string host; ///< A numeric address to listen on instead of localhost.
+    /// Closes all connections but the owner's. Without it, the target sees every client as PeerKind::proxy.
+    bool owner_only = false;
 };
 
 class PortForwarder {

@@ -119,12 +119,12 @@ std::unique_ptr<Logins::Session> Logins::session_for(const net::Connection& conn
     session->dialog.use(
         [this, here = connection.local(), there = connection.remote()](const std::string& mechanism) {
             const auto access = broker_.config().account->access();
-            return iam::sasl_server(mechanism,
-                                    {access,
-                                     {here.host, "localhost"},
-                                     there.host,
-                                     base::Uuid::random(broker_.rng()).canonical_text(),
-                                     access->directory.any_credentials && net::is_same_user(here, there)});
+            return iam::sasl_server(mechanism, {access,
+                                                {here.host, "localhost"},
+                                                there.host,
+                                                base::Uuid::random(broker_.rng()).canonical_text(),
+                                                access->directory.any_credentials &&
+                                                    net::identify_peer(here, there) == net::PeerKind::owner});
         });
     return session;
 }

@@ -1,5 +1,6 @@
 // Connection setup, and the effect of link faults and node freezes on a node's connections (decision 0012).
 #include "io/net/completion_token.h"
+#include "io/net/peer_user.h"
 #include "kafka/client/connection_state.h"
 
 #include <boost/asio/io_context.hpp>
@@ -12,6 +13,14 @@ using boost::asio::ip::tcp;
 using std::chrono::steady_clock;
 
 constexpr std::size_t handshake_packet_bytes = 64;
+
+bool reaches_own_server(const tcp::socket& socket) {
+    boost::system::error_code error;
+    const tcp::endpoint local = socket.local_endpoint(error), remote = socket.remote_endpoint(error);
+    return !net::can_identify_peers() ||
+           (!error && net::is_own_server({local.address().to_string(), local.port()},
+                                         {remote.address().to_string(), remote.port()}));
+}
 
 /// Keeps a closed connection's socket open until the link heals, so that the peer sees the close only then.
 class DeferredClose : public std::enable_shared_from_this<DeferredClose> {
@@ -135,6 +144,9 @@ Awaitable<base::Result<>> Connection::State::run_connect_stages(base::Instant de
     abort_connect_at(deadline);
     boost::system::error_code ignored;
     socket.set_option(tcp::no_delay(true), ignored);
+    // Another user can listen on the address of a dead node, and would supply records or metadata.
+    if ((links || options.observed_links) && !wants_tls() && !reaches_own_server(socket))
+        co_return setup_error(SetupProblem::closed, "it closed the connection, or is another user's program");
     if (options.socks_proxy) {
         enter_stage(SetupStage::proxy);
         done = co_await open_tunnel();

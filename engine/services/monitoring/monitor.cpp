@@ -1,6 +1,7 @@
 #include "services/monitoring/monitor.h"
 
 #include "api/commands/wire_commands.h"
+#include "io/net/peer_user.h"
 #include "services/metrics/exposition.h"
 #include "services/monitoring/log_files.h"
 #include "services/monitoring/machine.h"
@@ -120,7 +121,7 @@ base::Result<std::unique_ptr<http::Server>> Monitor::open_exporter(const net::En
             respond(metrics_page(at));
         });
     const auto admit = [rules = cluster_.network_rules, port = at.port](const http::Request& request) {
-        return !rules || rules->admit(request.remote.host, port);
+        return !rules || rules->admit(net::source_address(request.remote), port);
     };
     return http::Server::open(loop_, at, std::move(router), {.admit = admit, .local_hosts_only = true});
 }

@@ -1,5 +1,7 @@
 #include "services/schema_registry/server.h"
 
+#include "io/net/peer_user.h"
+
 #include <condition_variable>
 #include <fmt/format.h>
 
@@ -47,7 +49,7 @@ base::Result<std::uint16_t> Server::listen(const net::Endpoint& endpoint, const 
     options.handle_too_large = true;
     options.tls = access.tls;
     options.admit = [rules = access.network_rules](const http::Request& request) {
-        return !rules || rules->admit(request.remote.host, request.local.port);
+        return !rules || rules->admit(net::source_address(request.remote), request.local.port);
     };
     base::Result<std::uint16_t> port;
     loop_.run([&] {
@@ -67,9 +69,9 @@ void Server::close(const net::Endpoint& endpoint) {
 void Server::handle(const AccessConfig& access, Operation operation, http::Request request,
                     http::Responder respond) {
     if (may_be_from_web_page(request, access.tls != nullptr))
-        return respond(
-            error_response(ErrorCode::forbidden, "Requests from web pages are refused. Use the IP address or "
-                                                 "localhost, and send no Origin header."));
+        return respond(error_response(ErrorCode::forbidden,
+                                      "Requests from web pages are refused. Use the IP address or "
+                                      "localhost, and send no Origin header."));
     if (request.too_large)
         return respond(error_response(ErrorCode::invalid_schema,
                                       fmt::format("Invalid schema: it is larger than the limit of {} bytes.",

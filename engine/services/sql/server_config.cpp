@@ -56,7 +56,7 @@ components::CommandLine server_command(const ServerConfig& config,
     command.arguments.insert(command.arguments.end(), {"-cp", installation.class_path_text(),
                                                        "io.riparium.sql.SqlServer", "/dev/stdin"});
     command.environment["RIPARIUM_HELPER"] = "sql"; // See net::identify_peer().
-    command.folder = folder; // A crashing JVM writes its report there.
+    command.folder = folder;                        // A crashing JVM writes its report there.
     return command;
 }
 

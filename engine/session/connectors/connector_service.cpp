@@ -166,6 +166,7 @@ void ConnectorService::set_groups(const std::vector<api::WorkerGroupStatus>& gro
         std::shared_ptr<Group>& group = groups_[status.name];
         if (!group) {
             RestOptions options;
+            options.prototype.authority = http::Authority::owner_to_helper;
             options.deployment = status.connector_arn.empty() ? Deployment::local : Deployment::msk_connect;
             group = std::make_shared<Group>(*this, std::make_shared<RestClient>(std::move(options)));
         }

@@ -32,6 +32,7 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
     for (const auto& [key, value] : context.properties)
         if (key.starts_with(prefix)) own[key.substr(prefix.size())] = value;
     http::ClientRequest request;
+    request.authority = http::Authority::owner;
     request.url = sdk::setting(own, "url");
     for (const std::string& url : base::split(request.url, ','))
         if (!is_http_url(base::trimmed(url)))

@@ -75,7 +75,8 @@ bool is_security_file(std::string_view name) {
     for (const std::string_view known :
          {"ca.pem", "ca.key", "ca.crl", "ca.cross", "trusted.pem", "account-ca.pem", "client-cas.pem",
           "keyring.json", "master-key-place", "oldest-remote-key", ".turn", "owner.pem", "owner.key",
-          "schema-registry.pem", "schema-registry.key"})
+          "schema-registry.pem", "schema-registry.key", "connect-worker.pem", "connect-worker.key",
+          "sql-server.pem", "sql-server.key"})
         if (name == known) return true;
     for (const std::string_view prefix : {"broker-", "controller-", "former-ca-"})
         for (const std::string_view suffix : {".pem", ".key", ".own.pem", ".own.key", ".signers"})

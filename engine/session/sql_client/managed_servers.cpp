@@ -48,6 +48,7 @@ api::SqlRow ManagedServers::connect_client(SqlService& client, const base::Error
     }
     if (row.state == State::starting || row.state == State::running) {
         Servers servers;
+        servers.prototype.authority = http::Authority::owner_to_helper;
         for (const net::Endpoint& endpoint : current.running())
             servers.urls.push_back("http://" + endpoint.text());
         if (!servers.urls.empty()) row.url = servers.urls.front();

@@ -1,6 +1,7 @@
 #include "io/http/client.h"
 
 #include "engine/http/test_server.h"
+#include "io/net/peer_user.h"
 #include "support/test_authority.h"
 #include "support/test_program.h"
 
@@ -57,6 +58,21 @@ QString fetch_over_tls(const net::TlsFiles& server, const std::string& ca_file) 
 class HttpClientTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_request_is_the_owners_only_if_it_says_so_even_with_kept_connections() {
+        TestServer server(http::Router().add(
+            "GET", "/who", [](const http::Request& request, const http::Responder& respond) {
+                const bool is_owner =
+                    net::identify_peer(request.local, request.remote) == net::PeerKind::owner;
+                respond(http::Response{.body = is_owner ? "owner" : "other"});
+            }));
+        QCOMPARE(outcome_of(http::fetch({.url = server.url("/who")})), "200 other");
+        using enum http::Authority;
+        for (const auto authority : {owner, proxy, owner_to_helper, owner_to_helper, proxy, owner})
+            QCOMPARE(outcome_of(http::fetch(
+                         {.url = server.url("/who"), .keep_connection = true, .authority = authority})),
+                     authority == proxy ? "200 other" : "200 owner");
+    }
+
     void method_headers_credentials_and_body_are_sent() {
         const auto describe = [](http::Request request, const http::Responder& respond) {
             std::string text = request.target;

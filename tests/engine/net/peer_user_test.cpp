@@ -4,7 +4,6 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <unistd.h>
 
 namespace {
 
@@ -17,6 +16,8 @@ struct LoopbackConnection {
         local = {"127.0.0.1", server.local_endpoint().port()};
         remote = {"127.0.0.1", server.remote_endpoint().port()};
     }
+
+    net::PeerKind peer() const { return net::identify_peer(local, remote); }
 
     boost::asio::io_context context;
     tcp::acceptor acceptor{context, {boost::asio::ip::address_v4::loopback(), 0}};
@@ -31,20 +32,31 @@ class PeerUserTest : public QObject {
 private slots:
     void a_connected_peer_is_identified_even_after_a_half_close() {
         LoopbackConnection connection;
-        QVERIFY(net::peer_user(connection.local, connection.remote) == ::geteuid());
+        QVERIFY(connection.peer() == net::PeerKind::owner);
         connection.client.shutdown(boost::asio::socket_base::shutdown_send);
-        QVERIFY(net::is_same_user(connection.local, connection.remote));
+        QVERIFY(connection.peer() == net::PeerKind::owner);
     }
 
     void a_closed_peer_is_not_mistaken_for_root() {
         LoopbackConnection connection;
         connection.client.close();
-        QVERIFY(!net::peer_user(connection.local, connection.remote));
+        QVERIFY(connection.peer() == net::PeerKind::stranger);
     }
 
     void a_listening_socket_is_not_mistaken_for_the_peer() {
         const LoopbackConnection connection;
-        QVERIFY(!net::peer_user({"127.0.0.1", 1}, connection.local));
+        QVERIFY(net::identify_peer({"127.0.0.1", 1}, connection.local) == net::PeerKind::stranger);
+    }
+
+    void a_server_is_recognised_before_it_accepts_but_not_after_it_closes() {
+        QVERIFY(net::can_identify_peers());
+        LoopbackConnection connection;
+        LoopbackConnection::tcp::socket queued(connection.context);
+        queued.connect(connection.acceptor.local_endpoint());
+        QVERIFY(net::is_own_server({"127.0.0.1", queued.local_endpoint().port()}, connection.local));
+        QVERIFY(net::is_own_server(connection.remote, connection.local));
+        connection.server.close();
+        QVERIFY(!net::is_own_server(connection.remote, connection.local));
     }
 };
 

@@ -4,16 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.riparium.access.BrowserPolicy;
-import io.riparium.access.SocketOwner;
+import io.riparium.access.PeerKind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AccessTest {
@@ -23,19 +22,25 @@ class AccessTest {
             InetSocketAddress to = (InetSocketAddress) server.getLocalSocketAddress(), from;
             try (Socket client = new Socket(to.getAddress(), to.getPort())) {
                 from = (InetSocketAddress) client.getLocalSocketAddress();
-                assertEquals(OptionalInt.of(SocketOwner.ownUid()), SocketOwner.of(from, to));
+                assertEquals(PeerKind.OWNER, PeerKind.of(from, to));
             }
-            assertEquals(OptionalInt.empty(), SocketOwner.of(from, to));
+            assertEquals(PeerKind.OTHER, PeerKind.of(from, to));
         }
     }
 
     @Test
-    void theClientsEndOfTheConnectionCounts() {
-        String row = "   0: %s %s 01 00000000:00000000 00:00000000 00000000  %d        0 77 1";
-        Stream<String> rows = Stream.of(row.formatted("7F00007F:1F93", "7F00007F:C000", 1000),
-                row.formatted("7F01017F:C000", "7F00007F:1F93", 1000), row.formatted("7F00007F:C000", "7F00007F:1F93", 1001));
-        assertEquals(OptionalInt.of(1001),
-                SocketOwner.find(rows, new InetSocketAddress("127.0.0.127", 0xC000), new InetSocketAddress("127.0.0.127", 8083)));
+    void aHelpersChildIsThatHelperEvenWithANewEnvironment() throws IOException {
+        for (var helper : Map.of("connect", PeerKind.CONNECT_WORKER, "sql", PeerKind.SQL_SERVER, "function", PeerKind.OTHER).entrySet()) {
+            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+                server.setSoTimeout(60_000);
+                new ProcessBuilder("env", "RIPARIUM_HELPER=" + helper.getKey(), "sh", "-c",
+                        "env -i bash -c 'exec 3</dev/tcp/127.0.0.1/" + server.getLocalPort() + "; read -u 3'; true").start();
+                try (Socket accepted = server.accept()) {
+                    assertEquals(helper.getValue(), PeerKind.of((InetSocketAddress) accepted.getRemoteSocketAddress(),
+                            (InetSocketAddress) accepted.getLocalSocketAddress()));
+                }
+            }
+        }
     }
 
     @Test

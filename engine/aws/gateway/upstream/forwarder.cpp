@@ -190,7 +190,8 @@ private:
 
     bool is_owners_user() {
         if (!is_owners_user_)
-            is_owners_user_ = !signature_.secret || net::is_same_user(request_.local, request_.remote);
+            is_owners_user_ = !signature_.secret ||
+                              net::identify_peer(request_.local, request_.remote) == net::PeerKind::owner;
         return *is_owners_user_;
     }
 

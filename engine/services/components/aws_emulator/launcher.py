@@ -7,6 +7,7 @@ root's key, functions get their credentials from the gateway and send their logs
 import asyncio
 import collections
 import configparser
+import contextlib
 import contextvars
 import errno
 import fcntl
@@ -45,8 +46,24 @@ def lock(path, mode):
         fcntl.flock(descriptor, mode)
 
 
+def is_open_in_descendant(target):
+    """Whether a process that this one has started, directly or not, has a descriptor that links to `target`."""
+    children = collections.defaultdict(list)
+    for pid in filter(str.isdigit, os.listdir('/proc')):
+        with contextlib.suppress(OSError, IndexError), open(f'/proc/{pid}/stat', 'rb') as stat:
+            children[int(stat.read().rpartition(b')')[2].split()[1])].append(int(pid))
+    descendants = children.pop(os.getpid(), [])
+    for pid in descendants:
+        descendants += children.pop(pid, [])
+        for link in glob.glob(f'/proc/{pid}/fd/*'):
+            with contextlib.suppress(OSError):
+                if os.readlink(link) == target:
+                    return True
+    return False
+
+
 def restrict_ports():
-    """Refuses TCP ports, except the Runtime API that a `provided` function polls, which then serves only this user."""
+    """Refuses TCP ports, except the Runtime API that a `provided` function polls, which then serves only functions."""
     bind = socket.socket.bind
 
     def guarded_bind(self, address):
@@ -54,13 +71,13 @@ def restrict_ports():
             raise OSError(errno.EACCES, 'Riparium does not let the AWS emulator open network ports')
         bind(self, address)
 
-    def is_own_user(server, _request, client):
+    def is_function(server, _request, client):
         ends = [f'0100007F:{port:04X}' for port in (client[1], server.server_address[1])]
         with open('/proc/net/tcp') as table:
-            return any(row[1:3] == ends and row[7] == str(os.geteuid()) for row in map(str.split, table))
+            return any(row[1:3] == ends and is_open_in_descendant(f'socket:[{row[9]}]') for row in map(str.split, table))
 
     socket.socket.bind = guarded_bind
-    socketserver.TCPServer.verify_request = is_own_user
+    socketserver.TCPServer.verify_request = is_function
 
 
 def change_made_by(service, method, path, headers, body, query):

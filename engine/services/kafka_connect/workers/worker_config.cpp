@@ -165,7 +165,8 @@ components::CommandLine worker_command(const WorkerConfig& config, const std::fi
     command.arguments.insert(command.arguments.end(),
                              {"-cp", config.class_path, "io.riparium.connect.extension.RipariumWorker",
                               folder / "worker.properties"});
-    command.environment["RIPARIUM_HELPER"] = "connect"; // See net::identify_peer().
+    command.environment["RIPARIUM_HELPER"] = "connect";                       // See net::identify_peer().
+    command.environment["RIPARIUM_HELPER_CLUSTER"] = config.access.bootstrap; // See ServerCheck.java.
     // These are for connectors that create their own Kafka clients, such as Debezium's schema history.
     if (config.group.empty())
         command.environment.insert({{"KAFKA_BOOTSTRAP_SERVERS", config.access.bootstrap},

@@ -68,6 +68,7 @@ bool WorkerProcess::is_ready() {
     if (clock.now() < next_health_check_) return false;
     http::ClientRequest request;
     request.url = "http://" + endpoint_.text() + "/health";
+    request.authority = http::Authority::owner_to_helper;
     request.timeout = std::chrono::seconds(2);
     const auto response = http::fetch(request);
     next_health_check_ = clock.now() + std::chrono::milliseconds(150);

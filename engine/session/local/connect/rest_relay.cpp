@@ -32,7 +32,7 @@ void RestRelay::close() {
 std::unique_ptr<net::PortForwarder> RestRelay::try_open(const std::string& host, std::uint16_t port) {
     // A server cannot make this check for a relayed connection, whose peer is this process.
     auto opened =
-        net::PortForwarder::open(cluster_.control, port, targets_, {.host = host, .same_user_only = true});
+        net::PortForwarder::open(cluster_.control, port, targets_, {.host = host, .owner_only = true});
     return opened ? std::move(*opened) : nullptr;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The stable addresses of a REST API that several JVMs serve. They relay this user's connections to any
+// The stable addresses of a REST API that several JVMs serve. They relay the owner's connections to any
 // running one, so they outlive each JVM and each AZ. Thread: control.
 
 #include "io/net/port_forwarder.h"

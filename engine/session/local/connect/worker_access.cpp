@@ -18,14 +18,16 @@ std::string_view broker_listener_for(WorkerAccess::Listener listener, const api:
                                                      : api::ListenerKind::plaintext);
 }
 
-base::Result<> read_worker_certificates(Secrets& secrets, bool as_owner, kafka_connect::KafkaAccess& access) {
+/// Without a `principal`, it reads only the trusted CAs.
+base::Result<> read_worker_certificates(Secrets& secrets, const std::string& principal,
+                                        kafka_connect::KafkaAccess& access) {
     const auto trusted = storage::read_private_file(secrets.trusted());
     if (!trusted) return trusted.error();
     access.trusted_pem = *trusted;
-    if (!as_owner) return {};
-    const auto owner = secrets.node("owner", {});
-    if (!owner) return owner.error();
-    for (const auto& file : {owner->key, owner->certificates}) {
+    if (principal.empty()) return {};
+    const auto own = secrets.node(principal, {});
+    if (!own) return own.error();
+    for (const auto& file : {own->key, own->certificates}) {
         const auto pem = storage::read_private_file(file);
         if (!pem) return pem.error();
         access.identity_pem += *pem;
@@ -90,7 +92,8 @@ base::Result<kafka_connect::KafkaAccess> WorkerAccess::access_for(Listener liste
         access.bootstrap = cached->second.access.bootstrap;
     }
     if (name != node::plaintext_listener)
-        if (const auto read = read_worker_certificates(secrets, listener == Listener::automatic, access);
+        if (const auto read =
+                read_worker_certificates(secrets, listener == Listener::automatic ? principal_ : "", access);
             !read)
             return read.error();
     cached_[listener] = {access, secrets_time};

@@ -19,7 +19,9 @@ class WorkerAccess {
 public:
     using Listener = api::WorkerGroupSpec::Listener;
 
-    explicit WorkerAccess(const ClusterContext& cluster) : cluster_(cluster) {}
+    /// `principal` names the certificate for the inter-broker listener.
+    WorkerAccess(const ClusterContext& cluster, std::string principal)
+        : cluster_(cluster), principal_(std::move(principal)) {}
 
     /// Returns the same value for as long as it works, because a change restarts the workers. It reads
     /// certificates only after they have changed. An error has the next step.
@@ -33,6 +35,7 @@ private:
     };
 
     const ClusterContext& cluster_;
+    const std::string principal_;
     std::map<Listener, Cached> cached_;
 };
 

@@ -53,7 +53,7 @@ private:
     bool approved_ = false;
     bool pin_checked_ = false; ///< Only then may a stop pin the approval to the stored connectors.
     std::map<std::string, api::WorkerGroupSpec> named_groups_;
-    WorkerAccess access_{cluster_};
+    WorkerAccess access_{cluster_, "connect-worker"};
     RestRelay rest_;
     kafka_connect::PoolStatus status_;
     kafka_connect::WorkerLog log_;

@@ -36,7 +36,7 @@ private:
     const sql::ServerConfig user_config_ = sql::user_config(components::current_environment());
     std::optional<std::int32_t> choice_for_next_start_;
     bool active_ = false; ///< From start() until drain().
-    WorkerAccess access_{cluster_};
+    WorkerAccess access_{cluster_, "sql-server"};
     sql_client::SqlService client_;
     sql_client::ManagedServers servers_;
     RestRelay relay_;

@@ -1,2 +1,2 @@
-/** Limits a REST API that holds the user's credentials to that OS user. Kafka Connect workers and SQL servers use it. */
+/** Authenticates the clients and servers of Kafka Connect workers and SQL servers. See engine/docs/threat-model.md. */
 package io.riparium.access;

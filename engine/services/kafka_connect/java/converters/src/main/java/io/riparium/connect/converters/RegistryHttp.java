@@ -3,9 +3,11 @@ package io.riparium.connect.converters;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.riparium.access.ServerCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
@@ -65,6 +67,11 @@ final class RegistryHttp {
                 connection.setDoOutput(true);
                 connection.setRequestProperty("Content-Type", "application/vnd.schemaregistry.v1+json");
                 JSON.writeValue(connection.getOutputStream(), body);
+            }
+            // Only Riparium's own JVMs have ServerCheck. The request is buffered until its response is read.
+            if (System.getenv(ServerCheck.CLUSTER_VARIABLE) != null && url.getPort() > 0) {
+                connection.connect();
+                ServerCheck.requireOwnIfInCluster(new InetSocketAddress(url.getHost(), url.getPort()));
             }
             int status = connection.getResponseCode();
             if (status == HttpURLConnection.HTTP_OK) {

@@ -1,7 +1,7 @@
 package io.riparium.connect.extension;
 
 import io.riparium.access.BrowserPolicy;
-import io.riparium.access.SocketOwner;
+import io.riparium.access.PeerKind;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -10,10 +10,9 @@ import jakarta.ws.rs.core.Context;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.apache.kafka.connect.runtime.rest.errors.ConnectRestException;
 
-/** Responds with 403 to other OS users, other hosts and web pages, because connectors can read files and run code. */
+/** Responds with 403 to all but the owner and other workers, and to web pages, because connectors can read files and run code. */
 @PreMatching
 public final class AccessFilter implements ContainerRequestFilter {
     private static final int FORBIDDEN = 403;
@@ -28,11 +27,11 @@ public final class AccessFilter implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) throws IOException {
-        OptionalInt peer = SocketOwner.of(new InetSocketAddress(connection.getRemoteAddr(), connection.getRemotePort()),
+        PeerKind peer = PeerKind.of(new InetSocketAddress(connection.getRemoteAddr(), connection.getRemotePort()),
                 new InetSocketAddress(connection.getLocalAddr(), connection.getLocalPort()));
-        if (peer.isEmpty() || peer.getAsInt() != SocketOwner.ownUid()) {
+        if (peer != PeerKind.OWNER && peer != PeerKind.CONNECT_WORKER) {
             throw new ConnectRestException(FORBIDDEN, "Connectors can read files and run code, so only the OS user who runs "
-                    + "this worker may call it. Send the request as that user, from the same host.");
+                    + "this worker may call it. Send the request as that user, from the same host, not from a function.");
         }
         Optional<String> denial = browsers.denial(request.getHeaderString("Host"), request.getHeaderString("Origin"),
                 request.getHeaderString("Sec-Fetch-Site"));

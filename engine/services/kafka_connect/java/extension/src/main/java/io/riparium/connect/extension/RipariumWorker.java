@@ -13,6 +13,7 @@ import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.distributed.DistributedHerder;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
+import org.apache.kafka.connect.runtime.rest.CheckedRestClient;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.RestServer;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,9 @@ public final class RipariumWorker extends ConnectDistributed {
     @Override
     protected DistributedHerder createHerder(DistributedConfig config, String workerId, Plugins plugins,
             ConnectorClientConfigOverridePolicy policy, RestServer restServer, RestClient restClient) {
-        DistributedHerder herder = super.createHerder(config, workerId, plugins, policy, restServer, restClient);
+        RestClient checked = new CheckedRestClient(config);
+        WorkerInternals.setRestClient(restServer, checked);
+        DistributedHerder herder = super.createHerder(config, workerId, plugins, policy, restServer, checked);
         Worker worker = WorkerInternals.worker(herder);
         services = new Services(worker, TaskMonitor.attach(worker));
         return herder;

@@ -14,6 +14,8 @@ import org.apache.kafka.connect.runtime.AbstractHerder;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.errors.ErrorReporter;
 import org.apache.kafka.connect.runtime.errors.RetryWithToleranceOperator;
+import org.apache.kafka.connect.runtime.rest.RestClient;
+import org.apache.kafka.connect.runtime.rest.RestServer;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 
 /** All access to private fields of Connect 4.3, for what its API does not offer. Check this class when upgrading Connect. */
@@ -22,6 +24,11 @@ final class WorkerInternals {
 
     static Worker worker(AbstractHerder herder) {
         return get(herder, "worker");
+    }
+
+    /** Replaces the client that forwards requests to other workers. Call this before the worker starts. */
+    static void setRestClient(RestServer server, RestClient client) {
+        set(server, "restClient", client);
     }
 
     /** Returns a live, thread-safe view. The values are of the package-private class WorkerTask. */

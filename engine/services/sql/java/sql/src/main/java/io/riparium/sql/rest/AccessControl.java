@@ -1,7 +1,7 @@
 package io.riparium.sql.rest;
 
 import io.riparium.access.BrowserPolicy;
-import io.riparium.access.SocketOwner;
+import io.riparium.access.PeerKind;
 import io.riparium.sql.runtime.common.ServerException;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
@@ -11,11 +11,10 @@ import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.WeakHashMap;
 
-/** Refuses other OS users, other hosts and web pages, because the server holds the cluster's credentials. Thread-safe. */
+/** Refuses all but the owner and other SQL servers, and web pages, because the server holds the cluster's credentials. Thread-safe. */
 final class AccessControl {
     private final BrowserPolicy browsers;
     /** Finding a socket's owner takes milliseconds, so it is done once for each connection. */
@@ -28,10 +27,10 @@ final class AccessControl {
     /** Blocks, and throws ServerException if the request is refused. */
     void check(HttpServerRequest request) throws IOException {
         if (!trusted.contains(request.connection())) {
-            OptionalInt peer = SocketOwner.of(address(request.remoteAddress()), address(request.localAddress()));
-            if (peer.isEmpty() || peer.getAsInt() != SocketOwner.ownUid()) {
+            PeerKind peer = PeerKind.of(address(request.remoteAddress()), address(request.localAddress()));
+            if (peer != PeerKind.OWNER && peer != PeerKind.SQL_SERVER) {
                 throw new ServerException(ServerException.FORBIDDEN, "The SQL server holds the cluster's credentials, so only "
-                        + "the OS user who runs it may call it. Send the request as that user, from the same host.");
+                        + "the OS user who runs it may call it. Send the request as that user, from the same host, not from a function.");
             }
             trusted.add(request.connection());
         }

@@ -2,6 +2,7 @@ package io.riparium.sql.runtime.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.riparium.access.ServerCheck;
 import io.riparium.sql.runtime.common.Json;
 import io.riparium.sql.runtime.common.ServerException;
 import java.io.BufferedReader;
@@ -11,6 +12,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Proxy;
 import java.net.URI;
@@ -74,6 +76,13 @@ public final class Peers {
             connection.setDoOutput(true);
             connection.setRequestProperty("Content-Type", "application/json");
             connection.getOutputStream().write(body.toString().getBytes(StandardCharsets.UTF_8));
+        }
+        connection.connect(); // The request is buffered until its response is read.
+        try {
+            ServerCheck.requireOwn(new InetSocketAddress(address, peer.port()));
+        } catch (IOException e) {
+            connection.disconnect();
+            throw e;
         }
         return connection.getInputStream();
     }

@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+"""A helper is not the owner, and an address is not an identity (engine/docs/threat-model.md). It runs a real worker and SQL server."""
+import contextlib
+import os
+import signal
+import socket
+import subprocess
+import sys
+import unittest
+import urllib.parse
+
+import streaming_sql
+from kafka_connect import ConnectServer
+from server import Folder, temporary_state_dir
+
+OTHER_UID = 65534
+STATUS = """
+import socket, sys
+connection = socket.create_connection((sys.argv[1], int(sys.argv[2])), 60)
+try:
+    connection.sendall(f'GET {sys.argv[3]} HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n'.encode())
+    print(connection.recv(12)[9:].decode() or 'closed')
+except ConnectionError:
+    print('closed')
+"""
+# Listens as another user as soon as the address is free, and prints what a number of connections send.
+IMPOSTOR = """
+import contextlib, os, socket, sys, waiting
+for _ in waiting.attempts('the address is free'):
+    os.setuid(int(sys.argv[4]))
+    with contextlib.suppress(OSError):
+        listener = socket.create_server((sys.argv[1], int(sys.argv[2])))
+        break
+listener.settimeout(60)
+for _ in range(int(sys.argv[3])):
+    with listener.accept()[0] as connection, contextlib.suppress(ConnectionError):
+        sys.stdout.buffer.write(connection.recv(100))
+"""
+
+
+def address_of(url):
+    parts = urllib.parse.urlsplit(url)
+    return parts.hostname, parts.port
+
+
+def run_python(code, *arguments, prefix=()):
+    return subprocess.check_output([*prefix, sys.executable, '-B', '-c', code, *map(str, arguments)],
+                                   cwd=os.path.dirname(os.path.abspath(__file__)), timeout=120)
+
+
+def status(url, path, helper=None):
+    """Sends a GET as the owner, or from a helper's child that has a new environment."""
+    prefix = ('env', f'RIPARIUM_HELPER={helper}', 'sh', '-c', 'env -u RIPARIUM_HELPER "$@"; exit', 'sh') if helper else ()
+    return run_python(STATUS, *address_of(url), path, prefix=prefix).decode().strip()
+
+
+class HelperIdentity(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        streaming_sql.install()
+        cls.cluster = cls.enterClassContext(ConnectServer(
+            '--sql', '--schema-registry', '--preset', 'single', '--data-dir', cls.enterClassContext(Folder()),
+            variables={'XDG_STATE_HOME': temporary_state_dir()}))
+
+    def test_a_rest_api_serves_only_the_owner_and_helpers_of_its_own_kind(self):
+        for kind, server, path in (('connect', self.cluster.workers()[0], '/'),
+                                   ('sql', streaming_sql.SqlCluster.servers(self.cluster)[0], '/info')):
+            with open(f'/proc/{server["pid"]}/environ', 'rb') as environment:
+                self.assertIn(f'RIPARIUM_HELPER={kind}'.encode(), environment.read().split(b'\0'))
+            for helper in None, 'connect', 'sql', 'function':
+                with self.subTest(server=kind, client=helper):
+                    self.assertEqual(status(server['url'], path, helper), '200' if helper in (None, kind) else '403')
+                    self.assertEqual(status(self.cluster.ready[kind], path, helper), 'closed' if helper else '200')
+
+    def test_a_service_on_localhost_holds_both_addresses(self):
+        hosts = ['127.0.0.1']
+        with contextlib.suppress(OSError), socket.create_server(('::1', 0), family=socket.AF_INET6):
+            hosts.append('[::1]')
+        for host in hosts:
+            for port, path in (8081, '/subjects'), (8083, '/'), (8088, '/info'):
+                self.assertEqual(status(f'http://{host}:{port}', path), '200')
+
+    @unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
+    def test_nothing_is_sent_to_another_user_at_the_address_of_a_dead_broker_or_worker(self):
+        self.cluster.ctl('broker', 'kill', '1')
+        try:
+            self.assertEqual(run_python(IMPOSTOR, *self.cluster.address(), 30, OTHER_UID), b'')
+        finally:
+            self.cluster.ctl('broker', 'start', '1')
+        worker = self.cluster.workers()[0]
+        os.kill(worker['pid'], signal.SIGKILL)
+        self.assertEqual(run_python(IMPOSTOR, *address_of(worker['url']), 1, OTHER_UID), b'')
+
+
+if __name__ == '__main__':
+    unittest.main()
