@@ -2,14 +2,15 @@
 #include "io/http/server.h"
 
 #include "base/assert.h"
+#include "base/log.h"
 #include "base/text.h"
+#include "io/http/buffer_budget.h"
 #include "io/net/acceptors.h"
 #include "io/net/descriptor.h"
 #include "io/net/tls/tls_session.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
-#include <boost/asio/write.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <fmt/format.h>
 #include <list>
@@ -80,7 +81,8 @@ std::optional<Response> header_error(const Headers& headers, bool local_hosts_on
 
 struct Server::Listener : std::enable_shared_from_this<Listener> {
     Listener(net::Loop& loop, Router routes, ServerOptions server_options)
-        : retry_timer(loop.context()), router(std::move(routes)), options(std::move(server_options)) {}
+        : retry_timer(loop.context()), router(std::move(routes)), options(std::move(server_options)),
+          owner_loop(loop) {}
     void accept(tcp::acceptor& acceptor);
     /// Returns false if every connection is waiting for a handler.
     bool make_room();
@@ -89,6 +91,7 @@ struct Server::Listener : std::enable_shared_from_this<Listener> {
     boost::asio::steady_timer retry_timer;
     const Router router;
     const ServerOptions options;
+    net::Loop& owner_loop;
     std::list<std::shared_ptr<Connection>> connections; ///< Ordered by the start of their current wait.
 };
 
@@ -102,6 +105,10 @@ public:
     void start() {
         position_ = listener_->connections.insert(listener_->connections.end(), shared_from_this());
         if (options_.tls) tls_.emplace(options_.tls);
+        reservation_.emplace(listener_->owner_loop, [weak = weak_from_this()] {
+            base::log::warn("http", "Disconnected the slowest client, because the HTTP buffers are full.");
+            if (const auto self = weak.lock()) self->close();
+        });
         next_request();
         advance();
     }
@@ -118,6 +125,10 @@ public:
         error_code ignored;
         socket_.close(ignored);
         timer_.cancel();
+        // Closing has cancelled the pending write, so its buffer is no longer read.
+        for (std::string* buffer : {&output_, &sending_, &exchange_->parser.get().body()})
+            std::string().swap(*buffer);
+        reservation_->resize(0);
         listener_->connections.erase(position_);
         exchange_->response_stream = nullptr;
         if (const ChunkCallback reader = std::exchange(exchange_->reader, {});
@@ -172,6 +183,7 @@ private:
         send();
         receive();
         update_timer();
+        reservation_->resize(exchange_->parser.get().body().size() + output_.size() + sending_.size());
     }
 
     void step() {
@@ -308,8 +320,20 @@ private:
     }
 
     void call_handler() {
+        Request request = std::move(exchange_->request);
+        // The responder owns the reservation, because a handler keeps the body even if the client has left.
+        const auto reserved =
+            std::make_shared<std::shared_ptr<void>>(reserve_for_handler(request.body.size()));
+        if (!*reserved)
+            return start_response(
+                plain_response(503, "Too many large requests are waiting. Try again later."));
         exchange_->phase = Phase::handler;
-        (*exchange_->handler)(std::move(exchange_->request), during_exchange(&Connection::respond));
+        const auto responder =
+            [reserved, deliver = during_exchange(&Connection::respond)](std::optional<Response> response) {
+                reserved->reset();
+                deliver(std::move(response));
+            };
+        (*exchange_->handler)(std::move(request), responder);
     }
 
     // ---- The response
@@ -407,13 +431,19 @@ private:
         if (!sending_.empty() || !has_output()) return;
         sending_ = std::exchange(output_, {});
         if (tls_) sending_ = encrypt(sending_);
-        boost::asio::async_write(socket_, boost::asio::buffer(sending_),
-                                 [self = shared_from_this()](error_code error, std::size_t) {
-                                     if (error) return self->close();
-                                     std::string().swap(self->sending_);
-                                     self->restart_timer_ = true;
-                                     self->advance();
-                                 });
+        send_from(0);
+    }
+
+    void send_from(std::size_t offset) {
+        const auto on_sent = [self = shared_from_this(), offset](error_code error, std::size_t size) {
+            if (error || !self->socket_.is_open()) return self->close();
+            self->reservation_->record_progress();
+            if (offset + size < self->sending_.size()) return self->send_from(offset + size);
+            std::string().swap(self->sending_);
+            self->restart_timer_ = true;
+            self->advance();
+        };
+        socket_.async_write_some(boost::asio::buffer(sending_) + offset, on_sent);
     }
 
     /// Also reads while a handler runs, to notice a client that disconnects.
@@ -466,6 +496,7 @@ private:
     std::optional<net::TlsSession> tls_;
     std::array<char, 16 << 10> receive_buffer_;
     std::string input_, output_, sending_;
+    std::optional<BufferReservation> reservation_; ///< Set by start().
     Wait wait_ = Wait::idle;
     bool receiving_ = false, input_ended_ = false;
     bool advancing_ = false, must_step_ = false, restart_timer_ = false;

@@ -1,4 +1,5 @@
 #include "engine/http/test_server.h"
+#include "io/http/buffer_budget.h"
 #include "support/test_program.h"
 
 #include <atomic>
@@ -267,6 +268,34 @@ private slots:
         TestServer server(http::Router().add("GET", "/", paused));
         QVERIFY(Socket(server, "GET / HTTP/1.1\r\n\r\n").read_until("\r\n\r\n").startsWith("HTTP/1.1 200"));
         QVERIFY(dropped.get());
+    }
+    void unread_responses_of_all_servers_share_a_budget_and_the_oldest_is_dropped() {
+        constexpr std::size_t size = http::buffer_budget_bytes / 4;
+        const auto large = [](const http::Request&, const http::Responder& respond) {
+            respond(http::Response{.body = std::string(size, 'a')});
+        };
+        TestServer first(http::Router().add("GET", "/", large)),
+            second(http::Router().add("GET", "/", large));
+        std::list<Socket> clients;
+        for (const TestServer* server : {&first, &second, &second, &second, &second})
+            clients.emplace_back(*server, "GET / HTTP/1.0\r\n\r\n").read_until("\r\n\r\n");
+        QVERIFY(Socket(first, get_hello).read_until("hello").endsWith("hello"));
+        std::string body(size, ' ');
+        QVERIFY(::recv(clients.front().fd(), body.data(), size, MSG_WAITALL) < std::ssize(body));
+        QCOMPARE(::recv(clients.back().fd(), body.data(), size, MSG_WAITALL), std::ssize(body));
+    }
+    void only_large_requests_are_refused_while_handlers_hold_their_share_of_the_budget() {
+        TestServer server;
+        const auto status = [&](std::size_t size) {
+            const std::string header =
+                "POST /echo HTTP/1.1\r\nContent-Length: " + std::to_string(size) + "\r\n\r\n";
+            return Socket(server, header + std::string(size, 'a')).read_until("\r\n").mid(9, 3);
+        };
+        auto held = http::reserve_for_handler(http::buffer_budget_bytes / 2);
+        QCOMPARE(status(http::min_budgeted_bytes), "503");
+        QCOMPARE(status(100), "200");
+        held.reset();
+        QCOMPARE(status(http::min_budgeted_bytes), "200");
     }
     void a_failed_response_stream_omits_the_last_chunk() {
         const auto stream = [calls = 0](const http::ChunkCallback& callback) mutable {
