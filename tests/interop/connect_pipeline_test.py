@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import signal
 import subprocess
 import unittest
 
@@ -69,12 +70,24 @@ class PipelineTest(unittest.TestCase):
             self.ctl('connector', 'offsets', 'out', '--set', 'lines:0=3')
             self.ctl('connector', 'resume', 'out')
             self.await_ids(1, 2, 2)
+            self.check_that_a_recreated_topic_is_read_from_its_beginning()
             self.assertIn('CONNECTOR_IN_DATABASE_PASSWORD', self.ctl('dump'))
             self.assertIn('${cluster:bootstrap.servers}', self.ctl('dump'))
             self.assertRegex(self.connectors()['in']['config']['history.servers'], r'^127\.')
             self.assertIn('No changes', self.ctl('apply', '-f', self.document))
             self.ctl('apply', '-f', self.document, '--prune')
             self.until(lambda: list(self.connectors()) == ['in'])
+
+    def check_that_a_recreated_topic_is_read_from_its_beginning(self):
+        pid = json.loads(self.ctl('connect', 'workers', '-o', 'json'))[0]['workers'][0]['pid']
+        os.kill(pid, signal.SIGSTOP)  # The consumer must see neither a missing topic nor an offset out of range.
+        try:
+            self.ctl('topic', 'delete', 'lines', '--yes')
+            self.ctl('topic', 'create', 'lines', '--partitions', 1)
+            self.ctl('produce', 'lines', text=''.join(f'{{"id":{number}}}\n' for number in range(3, 9)))
+        finally:
+            os.kill(pid, signal.SIGCONT)
+        self.await_ids(1, 2, 2, *range(3, 9))
 
     def test_a_changed_connector_needs_a_new_approval(self):
         self.ctl('approval', 'grant', self.document, '--yes')

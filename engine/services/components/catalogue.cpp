@@ -20,7 +20,7 @@ std::span<const Component> catalogue() {
          connect_bytes,
          connect_bytes,
          "",
-         {"kafka_connect/java/extension", "components/java/access"}},
+         {"kafka_connect/java/extension", "components/java/access", "components/java/consumers"}},
         {sql_server,
          "Apache Kafka Streams",
          "4.3.1",
@@ -29,7 +29,8 @@ std::span<const Component> catalogue() {
          sql_bytes,
          sql_bytes,
          "",
-         {"sql/java/sql", "kafka_connect/java/converters", "components/java/access"}},
+         {"sql/java/sql", "kafka_connect/java/converters", "components/java/access",
+          "components/java/consumers"}},
     };
     return all;
 }

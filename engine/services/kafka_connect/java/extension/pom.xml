@@ -47,6 +47,7 @@
               <compileSourceRoots>
                 <root>${project.basedir}/src/main/java</root>
                 <root>${repository.root}/engine/services/components/java/access/src/main/java</root>
+                <root>${repository.root}/engine/services/components/java/consumers/src/main/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>

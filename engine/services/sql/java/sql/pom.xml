@@ -139,6 +139,7 @@
                 <root>${project.basedir}/src/main/java</root>
                 <root>${repository.root}/engine/services/kafka_connect/java/converters/src/main/java</root>
                 <root>${repository.root}/engine/services/components/java/access/src/main/java</root>
+                <root>${repository.root}/engine/services/components/java/consumers/src/main/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>

@@ -38,7 +38,8 @@ class PropertyPolicyTest {
 
     @ParameterizedTest
     @CsvSource({"sasl.jaas.config,x,[hidden]", "ssl.keystore.key,x,[hidden]", "registry.basic.auth.user.info,x,[hidden]",
-        "registry.bearer.auth.token,x,[hidden]", "url,http://a:b@host,http://[hidden]@host", "default.format.key,JSON,JSON"})
+        "registry.bearer.auth.token,x,[hidden]", "ksql.schema.registry.url,http://a:b@host,http://[hidden]@host",
+        "ksql.persistence.default.format.key,JSON,JSON"})
     void masksSecrets(String name, String value, String expected) {
         assertEquals(expected, PropertyPolicy.displayValue(name, value));
     }

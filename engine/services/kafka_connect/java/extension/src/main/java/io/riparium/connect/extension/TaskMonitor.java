@@ -62,6 +62,7 @@ final class TaskMonitor {
     private TaskProgress progressOf(Object task) {
         return progress.computeIfAbsent(task, added -> {
             TaskProgress state = new TaskProgress();
+            SinkConsumerProxy.install(added);
             WorkerInternals.onFatalRecord(added, original -> {
                 if (original instanceof ConsumerRecord<?, ?> record) {
                     state.onFailure(new TaskProgress.FailedRecord(record.topic(), record.partition(), record.offset()));

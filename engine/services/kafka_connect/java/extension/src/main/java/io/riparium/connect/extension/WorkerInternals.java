@@ -1,21 +1,26 @@
 package io.riparium.connect.extension;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.runtime.AbstractHerder;
 import org.apache.kafka.connect.runtime.Worker;
 import org.apache.kafka.connect.runtime.errors.ErrorReporter;
 import org.apache.kafka.connect.runtime.errors.RetryWithToleranceOperator;
 import org.apache.kafka.connect.runtime.rest.RestClient;
 import org.apache.kafka.connect.runtime.rest.RestServer;
+import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.apache.kafka.connect.util.ConnectorTaskId;
 
 /** All access to private fields of Connect 4.3, for what its API does not offer. Check this class when upgrading Connect. */
@@ -60,6 +65,26 @@ final class WorkerInternals {
         };
         Supplier<List<ErrorReporter<Object>>> extended = () -> Stream.concat(Stream.of(reporter), original.get().stream()).toList();
         set(task, "errorReportersSupplier", extended);
+    }
+
+    /** Replaces the consumer of a sink task that has not started. */
+    static void wrapSinkConsumer(Object task, UnaryOperator<Object> wrapper) {
+        if (task.getClass().getSimpleName().equals("WorkerSinkTask")) {
+            set(task, "consumer", wrapper.apply(get(task, "consumer")));
+        }
+    }
+
+    /** Moves a sink task's consumer, and the offsets that the task will commit, to offset 0. The task's thread only. */
+    static void rewindSink(Object task, Set<TopicPartition> partitions) {
+        SinkTaskContext context = get(task, "context");
+        partitions.forEach(partition -> context.offset(partition, 0));
+        try {
+            Method rewind = task.getClass().getDeclaredMethod("rewind");
+            rewind.setAccessible(true);
+            rewind.invoke(task);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @SuppressWarnings("unchecked")

@@ -6,6 +6,7 @@ import io.riparium.sql.catalog.Source;
 import io.riparium.sql.format.JsonValues;
 import io.riparium.sql.plan.InsertedRow;
 import io.riparium.sql.runtime.SqlEngine;
+import io.riparium.sql.runtime.cluster.KafkaCluster;
 import io.riparium.sql.runtime.common.Json;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.common.Threads;
@@ -26,6 +27,7 @@ final class InsertStream {
     private static final int MAX_BATCH_ROWS = 2000;
 
     private final Exchange exchange;
+    private final KafkaCluster cluster;
     private final Source target;
     private final Function<InsertedRow, Future<?>> inserter;
     private final JsonStream acknowledgements;
@@ -35,6 +37,7 @@ final class InsertStream {
     /** Reads the first line, which names the target. */
     InsertStream(SqlEngine engine, Exchange exchange) {
         this.exchange = exchange;
+        cluster = engine.context().cluster();
         String name = Json.text(Json.parseObject(exchange.body().readLine()), "target");
         target = engine.withCatalog(catalog -> target(catalog, name));
         inserter = engine.inserter(target);
@@ -68,6 +71,9 @@ final class InsertStream {
                 byte[] line = exchange.body().readLine();
                 ended = line.length == 0;
                 if (!new String(line, StandardCharsets.ISO_8859_1).isBlank()) {
+                    if (batch.isEmpty()) {
+                        cluster.prepareToWrite(target.topic().name());
+                    }
                     batch.add(inserter.apply(InsertedRow.of(target, JsonValues.readObject(target.schema().columns(), line))));
                 }
             } while (batch.size() < MAX_BATCH_ROWS && exchange.body().hasLine());

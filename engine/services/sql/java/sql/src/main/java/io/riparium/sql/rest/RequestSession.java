@@ -13,6 +13,7 @@ import io.riparium.sql.syntax.SqlException;
 import io.riparium.sql.syntax.SqlFormatter;
 import io.riparium.sql.syntax.Statement;
 import io.riparium.sql.syntax.StatementText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,7 +55,10 @@ final class RequestSession {
     }
 
     ParsedStatement parse(StatementText text) {
-        return Parser.parse(text, variables, engine.catalog().types());
+        ParsedStatement parsed = Parser.parse(text, variables, engine.catalog().types());
+        List<String> warnings = new ArrayList<>(parsed.warnings());
+        warnings.addAll(PropertyPolicy.noEffectWarnings(overrides.keySet()));
+        return new ParsedStatement(parsed.statement(), parsed.position(), warnings);
     }
 
     /** Runs SET, UNSET, DEFINE or UNDEFINE. Returns false for other statements. */

@@ -83,6 +83,7 @@ public final class SqlEngine {
             transientQueries.reconcile(state);
         });
         context.cleaner().sweep();
+        context.config().noEffectWarnings().forEach(LOG::warn);
     }
 
     /** Stops all queries. It gives up after a few seconds, which loses nothing: uncommitted input is read again. */
@@ -173,8 +174,7 @@ public final class SqlEngine {
 
     /** Returns a function that sends rows to the source's topic. Its futures complete when the rows are durable. */
     public Function<InsertedRow, Future<?>> inserter(Source target) {
-        // Otherwise the producer would create a deleted topic again, with the broker's defaults.
-        context.cluster().topics().partitions(target.topic().name());
+        context.cluster().prepareToWrite(target.topic().name());
         SourceCodec codec = new SourceCodec(target, context.serdes());
         return row -> context.cluster().send(codec.encode(row));
     }

@@ -6,6 +6,7 @@ import io.riparium.sql.types.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.function.Function;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.EmitStrategy;
@@ -178,8 +179,9 @@ final class AggregateBuilder {
     }
 
     private <S extends StateStore> Materialized<Row, Row, S> windowStore() {
-        long retention = window.emitFinal() ? WindowCloser.retention(window) : window.retention();
-        return context.<S>store(STORE, null).withRetention(Duration.ofMillis(retention));
+        Materialized<Row, Row, S> store =
+                context.<S>store(STORE, null).withRetention(Duration.ofMillis(WindowStore.retentionMs(window)));
+        return context.durable ? store.withLoggingEnabled(new HashMap<>(WindowStore.CHANGELOG_CONFIG)) : store;
     }
 
     /** Stores the group and the arguments of each row, so that exactly what was added is retracted. */

@@ -8,6 +8,7 @@ import io.riparium.sql.syntax.Query.JoinType;
 import io.riparium.sql.types.Row;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.streams.kstream.JoinWindows;
@@ -113,7 +114,8 @@ final class JoinBuilder {
         KStream<Row, Row> right = followTime(rightInput, join.right(), fromRight);
         StreamJoined<Row, Row, Row> stores =
                 StreamJoined.with(context.keys(window), context.values, context.values).withName(name).withStoreName(name);
-        stores = context.durable ? stores : stores.withLoggingDisabled();
+        stores = context.durable
+                ? stores.withLoggingEnabled(new HashMap<>(WindowStore.CHANGELOG_CONFIG)) : stores.withLoggingDisabled();
         return switch (join.type()) {
             case INNER -> left.join(right, MATCH, fromLeft, stores);
             case LEFT -> left.leftJoin(right, MATCH, fromLeft, stores);

@@ -1,5 +1,6 @@
 package io.riparium.sql.runtime.cluster;
 
+import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.common.Threads;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,16 @@ public final class ConsumerGroups {
             Threads.await(admin.alterConsumerGroupOffsets(group, offsets).all());
         } catch (UnknownMemberIdException e) {
             LOG.debug("Another server has already started {}", group);
+        }
+    }
+
+    /** Throws ServerException while the group has members. */
+    public void reset(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        try {
+            Threads.await(admin.alterConsumerGroupOffsets(group, offsets).all());
+        } catch (UnknownMemberIdException e) {
+            throw ServerException.unavailable("A source topic was deleted and created again. The query reads it from its "
+                    + "beginning as soon as all servers have left its consumer group.");
         }
     }
 

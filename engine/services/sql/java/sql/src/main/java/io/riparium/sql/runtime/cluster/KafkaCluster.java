@@ -3,6 +3,7 @@ package io.riparium.sql.runtime.cluster;
 import io.riparium.sql.runtime.common.Threads;
 import io.riparium.sql.runtime.config.ServerConfig;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -26,6 +27,8 @@ public final class KafkaCluster {
 
     private final ServerConfig config;
     private final Admin admin;
+    /** The topics as the producer may have cached them. */
+    private final Map<String, Topics.Identity> written = new HashMap<>();
     private KafkaProducer<byte[], byte[]> producer;
 
     public KafkaCluster(ServerConfig config) {
@@ -66,6 +69,14 @@ public final class KafkaCluster {
         return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
+    /**
+     * Replaces the producer if the topic was created again or has grown, because it caches the partitions for minutes. Throws
+     * ServerException for a deleted topic, which the producer would create again with the broker's defaults.
+     */
+    public void prepareToWrite(String topic) {
+        Utils.closeQuietly(takeProducerIfStale(topic, topics().identity(topic)), "producer");
+    }
+
     /** The future completes when all in-sync replicas have the record. */
     public Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record) {
         KafkaProducer<byte[], byte[]> used = producer();
@@ -75,7 +86,7 @@ public final class KafkaCluster {
             if (used == producer()) {
                 throw e;
             }
-            return send(record); // deleteTopic() closed the producer before it took the record.
+            return send(record); // The producer was replaced before it took the record.
         }
     }
 
@@ -83,6 +94,11 @@ public final class KafkaCluster {
     public void deleteTopic(String name) {
         Utils.closeQuietly(takeProducer(), "producer");
         topics().delete(List.of(name));
+    }
+
+    private synchronized KafkaProducer<byte[], byte[]> takeProducerIfStale(String topic, Topics.Identity identity) {
+        Topics.Identity previous = written.put(topic, identity);
+        return previous == null || previous.equals(identity) ? null : takeProducer();
     }
 
     private synchronized KafkaProducer<byte[], byte[]> takeProducer() {

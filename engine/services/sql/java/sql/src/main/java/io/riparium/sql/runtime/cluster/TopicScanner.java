@@ -1,5 +1,6 @@
 package io.riparium.sql.runtime.cluster;
 
+import io.riparium.consumers.TopicIdTracker;
 import io.riparium.sql.runtime.common.ServerException;
 import java.time.Duration;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
@@ -17,11 +19,17 @@ public final class TopicScanner implements AutoCloseable {
 
     private final List<TopicPartition> partitions;
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final TopicIdTracker topicIds;
 
     /** Starts at the beginning of the topic. */
     public TopicScanner(KafkaCluster cluster, String topic, String clientName, Map<String, String> properties) {
-        partitions = cluster.topics().partitions(topic);
+        this(cluster, cluster.topics().partitions(topic), clientName, properties);
+    }
+
+    public TopicScanner(KafkaCluster cluster, List<TopicPartition> partitions, String clientName, Map<String, String> properties) {
+        this.partitions = partitions;
         consumer = cluster.consumer(clientName, properties);
+        topicIds = new TopicIdTracker(consumer, Map.of());
         consumer.assign(partitions);
     }
 
@@ -32,7 +40,7 @@ public final class TopicScanner implements AutoCloseable {
 
     public void follow(BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
         while (!done.getAsBoolean()) {
-            consumer.poll(POLL_TIMEOUT).forEach(callback);
+            poll().forEach(callback);
         }
     }
 
@@ -45,7 +53,7 @@ public final class TopicScanner implements AutoCloseable {
             if (consumer.paused().size() == partitions.size()) {
                 return;
             }
-            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
+            for (ConsumerRecord<byte[], byte[]> record : poll()) {
                 if (!done.getAsBoolean() && record.offset() < ends.get(new TopicPartition(record.topic(), record.partition()))) {
                     callback.accept(record);
                 }
@@ -55,6 +63,12 @@ public final class TopicScanner implements AutoCloseable {
                 throw ServerException.unavailable("Reading the topic timed out. Check that all of its partitions have a leader.");
             }
         }
+    }
+
+    private ConsumerRecords<byte[], byte[]> poll() {
+        ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL_TIMEOUT);
+        Topics.requireNotRecreated(topicIds);
+        return records;
     }
 
     @Override

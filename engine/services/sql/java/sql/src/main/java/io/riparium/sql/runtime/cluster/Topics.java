@@ -1,5 +1,6 @@
 package io.riparium.sql.runtime.cluster;
 
+import io.riparium.consumers.TopicIdTracker;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.common.Threads;
 import java.time.Duration;
@@ -15,15 +16,18 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
@@ -39,6 +43,9 @@ public final class Topics {
     private static final int LOOKUP_ATTEMPTS = 3;
     private static final int PROPAGATION_ATTEMPTS = 200;
     private static final Duration RETRY_DELAY = Duration.ofMillis(30);
+
+    /** What positions and cached partition counts depend on. A topic that is created again gets another ID. */
+    public record Identity(Uuid id, int partitions) {}
 
     private final Admin admin;
 
@@ -66,6 +73,31 @@ public final class Topics {
     public List<TopicPartition> partitions(String name) {
         return find(name).orElseThrow(() -> missing(name)).partitions().stream()
                 .map(partition -> new TopicPartition(name, partition.partition())).toList();
+    }
+
+    /** Throws ServerException if the topic does not exist. */
+    public Identity identity(String name) {
+        TopicDescription topic = find(name).orElseThrow(() -> missing(name));
+        return new Identity(topic.topicId(), topic.partitions().size());
+    }
+
+    /** Throws ServerException if the consumer's position belongs to a topic that was deleted. */
+    public static void requireNotRecreated(TopicIdTracker topicIds) {
+        for (String name : topicIds.takeRecreated()) {
+            throw ServerException.badStatement("The topic '" + name + "' was deleted and created again. A persistent query "
+                    + "restarts and reads it from its beginning. Run any other query again.");
+        }
+    }
+
+    public void setConfig(String name, Map<String, String> config) {
+        List<AlterConfigOp> changes = config.entrySet().stream()
+                .map(entry -> new AlterConfigOp(new ConfigEntry(entry.getKey(), entry.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        Threads.await(admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, name), changes)).all());
+    }
+
+    public void deleteRecordsBefore(TopicPartition partition, long offset) {
+        Threads.await(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset))).all());
     }
 
     /** Returns one configuration value of a topic that exists. */

@@ -2,6 +2,7 @@ package io.riparium.sql.runtime.config;
 
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.syntax.Spelling;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,8 +33,12 @@ public final class PropertyPolicy {
     /** Kafka's lists hold class names and addresses. */
     private static final Set<ConfigDef.Type> RESERVED_TYPES =
             Set.of(ConfigDef.Type.CLASS, ConfigDef.Type.LIST, ConfigDef.Type.PASSWORD);
-    private static final Pattern SECRET =
-            Pattern.compile("(?i)password|secret|jaas|token|credential|user\\.info|header|passphrase|(store|private|api).key");
+    /** The properties that a statement reads, besides those of Kafka. */
+    private static final Set<String> STATEMENT_PROPERTIES = Set.of("ksql.output.topic.name.prefix", ServerConfig.TABLE_SCANS,
+            "ksql.persistence.default.format.key", "ksql.persistence.default.format.value", "ksql.persistence.wrap.single.values");
+    /** The properties of Kafka that the server or Kafka Streams overrides. */
+    private static final Set<String> OVERRIDDEN = Set.of(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
+            ConsumerConfig.AUTO_COMMIT_INTERVAL_MS_CONFIG, StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG);
     /** Larger values would let one query exhaust the heap at every start. */
     private static final Map<String, Long> MAXIMUMS = Map.of(
             "num.stream.threads", 16L, "metrics.num.samples", 16L, "batch.size", 1L << 20,
@@ -74,11 +79,28 @@ public final class PropertyPolicy {
         return closest == null || closest.equals(key) ? null : name.replace(key, closest);
     }
 
-    /** Hides secrets, including those in a URL. */
+    /** Returns a warning for each of these canonical names that has no effect on a statement. */
+    public static List<String> noEffectWarnings(Collection<String> names) {
+        return names.stream().filter(name -> !isKnown(name) || OVERRIDDEN.contains(withoutClientPrefix(name)))
+                .map(name -> "The property '" + name + "' has no effect"
+                        + (ServerConfig.isServerProperty(name) ? " in a request. Set it for the server." : ". Remove it."))
+                .toList();
+    }
+
+    /** As in Kafka's DescribeConfigs, a value is hidden unless its property is known not to be a password. */
     public static String displayValue(String name, String value) {
-        return SECRET.matcher(name).find() || name.contains("sasl.") && !name.endsWith("sasl.mechanism")
-                ? "[hidden]"
-                : value.replaceAll("//[^/]*@", "//[hidden]@");
+        boolean visible = ServerConfig.isServerProperty(name) || name.equals("ksql.schema.registry.url") || isKnown(name)
+                && definitions(withoutClientPrefix(name)).stream().noneMatch(key -> key.type == ConfigDef.Type.PASSWORD);
+        return visible ? value.replaceAll("//[^/]*@", "//[hidden]@") : "[hidden]";
+    }
+
+    private static boolean isKnown(String name) {
+        return STATEMENT_PROPERTIES.contains(name) || name.startsWith(StreamsConfig.TOPIC_PREFIX)
+                || !definitions(withoutClientPrefix(name)).isEmpty();
+    }
+
+    private static List<ConfigDef.ConfigKey> definitions(String name) {
+        return Definitions.ALL.stream().map(all -> all.get(name)).filter(Objects::nonNull).toList();
     }
 
     private static String withoutClientPrefix(String name) {
@@ -86,7 +108,7 @@ public final class PropertyPolicy {
     }
 
     private static void check(String name, String value) {
-        List<ConfigDef.ConfigKey> keys = Definitions.ALL.stream().map(all -> all.get(name)).filter(Objects::nonNull).toList();
+        List<ConfigDef.ConfigKey> keys = definitions(name);
         if (RESERVED.matcher(name).find() || keys.stream().anyMatch(key -> RESERVED_TYPES.contains(key.type))) {
             throw new ConfigException("Only the server's properties file may name classes, credentials, files, hosts or IDs.");
         }

@@ -3,6 +3,7 @@ package io.riparium.sql.runtime.config;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -39,6 +40,17 @@ public final class ServerConfig {
         if (!values.get(LISTENERS).matches("http://[^,/ ]+:\\d+/?")) {
             throw new ConfigException(LISTENERS, values.get(LISTENERS), "Use one URL of the form http://HOST:PORT.");
         }
+    }
+
+    static boolean isServerProperty(String name) {
+        return DEFAULTS.containsKey(name);
+    }
+
+    /** Returns a warning for each property of ksqlDB that the server does not read. Other names may belong to plug-ins. */
+    public List<String> noEffectWarnings() {
+        return PropertyPolicy.noEffectWarnings(values.keySet().stream()
+                .filter(name -> name.startsWith("ksql.") && !isServerProperty(name) && !name.startsWith("ksql.schema.registry."))
+                .toList());
     }
 
     public String serviceId() {

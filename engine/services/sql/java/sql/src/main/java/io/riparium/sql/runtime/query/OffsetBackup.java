@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies a query's committed offsets to a compacted topic. Kafka deletes the offsets of an idle group (KIP-211), but not the
- * query's state or output, so the query would process its input twice. One thread at a time; the methods block.
+ * query's state or output, so the query would process its input twice.
+ * The backup also has the IDs of the source topics, which committed offsets lack. One thread at a time; the methods block.
  */
 final class OffsetBackup {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetBackup.class);
@@ -33,6 +35,8 @@ final class OffsetBackup {
     private final String group;
     private final NewTopic topic;
     private Map<TopicPartition, OffsetAndMetadata> saved = Map.of();
+    /** The source topics that the group's offsets belong to. */
+    private Map<String, Uuid> sourceIds = Map.of();
 
     OffsetBackup(KafkaCluster cluster, String applicationId, int replicas) {
         this.cluster = cluster;
@@ -42,10 +46,33 @@ final class OffsetBackup {
                 .configs(Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT));
     }
 
-    /** Gives a group without offsets those of the backup, or the start offsets if the query has never run. */
-    void restore(Map<TopicPartition, OffsetAndMetadata> startOffsets) {
-        if (cluster.groups().committed(group, false).isEmpty()) {
-            cluster.groups().initialize(group, readLast().map(this::decode).orElse(startOffsets));
+    /**
+     * Gives a group without offsets those of the backup, or the start offsets if the query has never run. Then it rewinds the
+     * re-created topics, since the query may have committed an offset of the old topic to the new one.
+     */
+    void restore(Map<TopicPartition, OffsetAndMetadata> startOffsets, Map<String, Uuid> presentIds) {
+        Optional<JsonNode> backup = readLast();
+        Map<TopicPartition, OffsetAndMetadata> offsets = cluster.groups().committed(group, false);
+        if (offsets.isEmpty()) {
+            offsets.putAll(backup.map(this::decode).orElse(startOffsets));
+            cluster.groups().initialize(group, offsets);
+        }
+        Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
+        presentIds.forEach((name, id) -> {
+            Uuid previous = backup.map(json -> json.path(name).path("id").textValue()).map(Uuid::fromString).orElse(id);
+            if (!previous.equals(id) && !previous.equals(Uuid.ZERO_UUID)) {
+                LOG.warn("The topic {} was deleted and created again. {} reads it from its beginning.", name, group);
+                offsets.keySet().removeIf(partition -> partition.topic().equals(name));
+                cluster.topics().partitions(name).forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
+            }
+        });
+        if (!beginnings.isEmpty()) {
+            cluster.groups().reset(group, beginnings);
+        }
+        // The IDs are durable before the query reads, and only after the rewind. So it is neither lost nor repeated.
+        sourceIds = presentIds;
+        if (backup.isEmpty() || !beginnings.isEmpty()) {
+            write(offsets);
         }
     }
 
@@ -53,12 +80,10 @@ final class OffsetBackup {
     boolean save() {
         try {
             Map<TopicPartition, OffsetAndMetadata> offsets = cluster.groups().committed(group, true);
-            if (offsets.isEmpty() || offsets.equals(saved)) {
+            if (offsets.isEmpty() || offsets.equals(saved) || !hasCurrentIds()) {
                 return false;
             }
-            cluster.topics().createIfMissing(topic);
-            Threads.await(cluster.send(new ProducerRecord<>(topic.name(), 0, Utils.utf8(group), encode(offsets))));
-            saved = offsets;
+            write(offsets);
             return true;
         } catch (RuntimeException e) {
             LOG.warn("Cannot back up the offsets of {}. {}", group, ServerException.describe(e));
@@ -71,6 +96,18 @@ final class OffsetBackup {
         if (save()) {
             save();
         }
+    }
+
+    /** False before restore(), and after a source was created again, whose new ID another server may have saved. */
+    private boolean hasCurrentIds() {
+        return !sourceIds.isEmpty() && cluster.topics().describe(sourceIds.keySet()).values().stream()
+                .allMatch(source -> source.topicId().equals(sourceIds.get(source.name())));
+    }
+
+    private void write(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        cluster.topics().createIfMissing(topic);
+        Threads.await(cluster.send(new ProducerRecord<>(topic.name(), 0, Utils.utf8(group), encode(offsets))));
+        saved = offsets;
     }
 
     private Optional<JsonNode> readLast() {
@@ -91,6 +128,7 @@ final class OffsetBackup {
                 .addObject().put("partition", partition.partition()).put("offset", offset.offset())
                 .put("metadata", offset.metadata()));
         describeTopics(backup).forEach((name, input) -> backup.withObjectProperty(name).put("id", input.topicId().toString()));
+        sourceIds.forEach((name, id) -> backup.withObjectProperty(name).put("id", id.toString()));
         return Utils.utf8(backup.toString());
     }
 

@@ -1,5 +1,7 @@
 package io.riparium.sql.runtime.query;
 
+import io.riparium.consumers.TopicIdTracker;
+import io.riparium.sql.runtime.cluster.Topics;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -9,26 +11,32 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.KafkaClientSupplier;
 import org.apache.kafka.streams.processor.internals.DefaultKafkaClientSupplier;
 
-/** Implements PAUSE by withholding a query's input. KafkaStreams.pause() would also keep its stores from being restored. */
+/**
+ * Implements PAUSE by withholding a query's input. KafkaStreams.pause() would also keep its stores from being restored.
+ * It fails the query before that gets a record of a re-created topic.
+ */
 final class PausableConsumer extends KafkaConsumer<byte[], byte[]> {
     private final BooleanSupplier queryPaused;
+    private final TopicIdTracker topicIds;
     /** The partitions to resume after the present poll. Kafka Streams has its own reasons to pause the others. */
     private final Set<TopicPartition> withheld = new HashSet<>();
 
-    private PausableConsumer(Map<String, Object> config, BooleanSupplier queryPaused) {
+    private PausableConsumer(Map<String, Object> config, BooleanSupplier queryPaused, Map<String, Uuid> sourceIds) {
         super(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         this.queryPaused = queryPaused;
+        topicIds = new TopicIdTracker(this, sourceIds);
     }
 
-    static KafkaClientSupplier supplier(BooleanSupplier queryPaused) {
+    static KafkaClientSupplier supplier(BooleanSupplier queryPaused, Map<String, Uuid> sourceIds) {
         return new DefaultKafkaClientSupplier() {
             @Override
             public KafkaConsumer<byte[], byte[]> getConsumer(Map<String, Object> config) {
-                return new PausableConsumer(config, queryPaused);
+                return new PausableConsumer(config, queryPaused, sourceIds);
             }
         };
     }
@@ -36,6 +44,7 @@ final class PausableConsumer extends KafkaConsumer<byte[], byte[]> {
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         ConsumerRecords<byte[], byte[]> records = queryPaused.getAsBoolean() ? pollPaused(timeout) : super.poll(timeout);
+        Topics.requireNotRecreated(topicIds);
         if (!queryPaused.getAsBoolean()) {
             return records;
         }

@@ -3,6 +3,7 @@ package io.riparium.sql.runtime.query;
 import io.riparium.sql.runtime.command.QueryDefinition;
 import io.riparium.sql.topology.QueryTopology;
 import io.riparium.sql.topology.ResultRow;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -16,7 +17,7 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
             output.open();
             if (!output.isDone()) {
                 context.cluster().groups().initialize(application.id(), definition.firstCommit());
-                application.create(context.streams().push(application.id(), definition.properties()),
+                application.create(context.streams().push(application.id(), definition.properties()), Map.of(),
                         config -> QueryTopology.push(definition.plan(), context.serdes(), application.diagnostics(), config,
                                 callback),
                         output::fail).start();

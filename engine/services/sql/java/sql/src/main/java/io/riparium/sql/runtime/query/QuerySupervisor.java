@@ -1,14 +1,19 @@
 package io.riparium.sql.runtime.query;
 
+import io.riparium.sql.runtime.cluster.Topics;
 import io.riparium.sql.runtime.command.QueryDefinition;
 import io.riparium.sql.runtime.common.ServerException;
 import io.riparium.sql.runtime.common.Threads;
 import io.riparium.sql.topology.QueryTopology;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.streams.KafkaStreams;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +25,9 @@ final class QuerySupervisor implements RunningQuery {
     /** A failure stays visible until the query has run for this long, so that the state does not flap. */
     private static final long RECOVERY_SECONDS = 10;
     private static final long BACKUP_PERIOD_SECONDS = 10;
+    private static final long SOURCE_CHECK_SECONDS = 5;
+    private static final long FIRST_TRIM_SECONDS = 5;
+    private static final long TRIM_PERIOD_SECONDS = 300;
     private static final long CRASH_LOOP_DELAY_SECONDS = 60;
 
     private final QueryContext context;
@@ -95,24 +103,45 @@ final class QuerySupervisor implements RunningQuery {
         QueryDefinition query = definition;
         try {
             application.stop();
-            // This gives a clear error for a deleted topic.
-            query.sourceTopics().forEach(context.cluster().topics()::partitions);
-            offsets.restore(query.firstCommit());
-            KafkaStreams streams = application.create(context.streams().persistent(application.id(), query.properties()),
+            Map<String, Topics.Identity> sources = describeSources(query);
+            Map<String, Uuid> ids = new HashMap<>();
+            sources.forEach((name, source) -> ids.put(name, source.id()));
+            offsets.restore(query.firstCommit(), ids);
+            WindowChangelogs changelogs = new WindowChangelogs(context.cluster(), application.id(), query.plan());
+            changelogs.disableRetention();
+            KafkaStreams streams = application.create(context.streams().persistent(application.id(), query.properties()), ids,
                     config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config,
                             context.sinkConfig(query.plan())),
                     error -> restart(run, ServerException.describe(error)));
             streams.setStateListener((state, previous) -> onStateChange(run, state));
             streams.start();
-            backUpOffsets(run);
+            repeat(run, 0, BACKUP_PERIOD_SECONDS, offsets::save);
+            repeat(run, SOURCE_CHECK_SECONDS, SOURCE_CHECK_SECONDS, () -> {
+                // A consumer may not look at its topics again for five minutes (metadata.max.age.ms).
+                if (!describeSources(query).equals(sources) && generation.compareAndSet(run, run + 1)) {
+                    start(run + 1);
+                }
+            });
+            repeat(run, FIRST_TRIM_SECONDS, TRIM_PERIOD_SECONDS, () -> changelogs.trim(() -> generation.get() != run));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             restart(run, ServerException.describe(e));
         }
     }
 
-    private void backUpOffsets(long run) {
-        offsets.save();
-        schedule(run, BACKUP_PERIOD_SECONDS, () -> backUpOffsets(run));
+    /** Throws a clear error for a deleted topic. */
+    private Map<String, Topics.Identity> describeSources(QueryDefinition query) {
+        return query.sourceTopics().stream().collect(Collectors.toMap(name -> name, context.cluster().topics()::identity));
+    }
+
+    private void repeat(long run, long delaySeconds, long periodSeconds, Runnable task) {
+        schedule(run, delaySeconds, () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.warn("Cannot maintain the topics of the query {}. {}", definition.id(), ServerException.describe(e));
+            }
+            repeat(run, periodSeconds, periodSeconds, task);
+        });
     }
 
     private void onStateChange(long run, KafkaStreams.State state) {

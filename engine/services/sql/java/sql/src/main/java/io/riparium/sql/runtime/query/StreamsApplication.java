@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsConfig;
@@ -69,11 +70,11 @@ public final class StreamsApplication {
     }
 
     /** Creates an instance, which the caller starts. After a failure the caller must call stop(). */
-    KafkaStreams create(Map<String, Object> properties, Function<StreamsConfig, Topology> builder,
+    KafkaStreams create(Map<String, Object> properties, Map<String, Uuid> sourceIds, Function<StreamsConfig, Topology> builder,
             Consumer<Throwable> onFailure) {
         properties.putAll(diagnostics.streamsConfig());
         StreamsConfig config = new StreamsConfig(properties);
-        streams = new KafkaStreams(builder.apply(config), config, PausableConsumer.supplier(this::isPaused));
+        streams = new KafkaStreams(builder.apply(config), config, PausableConsumer.supplier(this::isPaused, sourceIds));
         streams.setUncaughtExceptionHandler(error -> {
             onFailure.accept(error);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;

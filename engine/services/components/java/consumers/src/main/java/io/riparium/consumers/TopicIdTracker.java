@@ -1,0 +1,56 @@
+package io.riparium.consumers;
+
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.clients.Metadata;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Notices that a consumer's topic was deleted and created again. KafkaConsumer then keeps its position, and skips the first
+ * records of the new topic. It fetches by topic ID (KIP-516), so its metadata has the new ID before poll() returns a new
+ * record. No API exposes that metadata: check this class when upgrading Kafka. The consumer's thread only.
+ */
+public final class TopicIdTracker {
+    private final Metadata metadata;
+    private final Map<String, Uuid> known;
+
+    /** The consumer must be a KafkaConsumer. A topic without an expected ID gets the first one that the consumer sees. */
+    public TopicIdTracker(Consumer<?, ?> consumer, Map<String, Uuid> expected) {
+        Object delegate = read(KafkaConsumer.class, "delegate", consumer);
+        metadata = (Metadata) read(delegate.getClass(), "metadata", delegate);
+        known = new HashMap<>(expected);
+        known.values().removeIf(Uuid.ZERO_UUID::equals); // Brokers before Kafka 2.8 have no IDs.
+    }
+
+    /** Returns the topics whose ID has changed since the last call. Call it after each poll(), before using the records. */
+    public Set<String> takeRecreated() {
+        Set<String> recreated = new TreeSet<>();
+        metadata.topicIds().forEach((topic, id) -> {
+            Uuid previous = known.put(topic, id);
+            if (previous != null && !previous.equals(id)) {
+                recreated.add(topic);
+            }
+        });
+        return recreated;
+    }
+
+    /** Whether the topic that the consumer has read no longer exists, even if another one has its name. */
+    public boolean isDeleted(String topic) {
+        return known.containsKey(topic) && !known.get(topic).equals(metadata.topicIds().get(topic));
+    }
+
+    private static Object read(Class<?> type, String name, Object owner) {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Unsupported version of Kafka's consumer: " + type + " has no field " + name, e);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.riparium.connect.extension;
+
+import io.riparium.consumers.TopicIdTracker;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.LoggerFactory;
+
+/** Makes a sink task read a re-created topic from its beginning. The task's thread, except for wakeup(). Source: decision 0118. */
+final class SinkConsumerProxy implements InvocationHandler {
+    private final Object task;
+    private final Consumer<?, ?> consumer;
+    private final TopicIdTracker topicIds;
+
+    private SinkConsumerProxy(Object task, Consumer<?, ?> consumer) {
+        this.task = task;
+        this.consumer = consumer;
+        topicIds = new TopicIdTracker(consumer, Map.of());
+    }
+
+    /** Does nothing for a source task. The task must not have started. */
+    static void install(Object task) {
+        WorkerInternals.wrapSinkConsumer(task, consumer -> Proxy.isProxyClass(consumer.getClass()) ? consumer : Proxy.newProxyInstance(
+                Consumer.class.getClassLoader(), new Class<?>[] {Consumer.class}, new SinkConsumerProxy(task, (Consumer<?, ?>) consumer)));
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        // Offsets are committed by topic name, so those of a deleted topic would apply to its successor.
+        if (method.getName().matches("commit(Sync|Async)") && arguments != null && arguments[0] instanceof Map<?, ?> offsets) {
+            Map<?, ?> valid = new HashMap<>(offsets);
+            valid.keySet().removeIf(partition -> topicIds.isDeleted(((TopicPartition) partition).topic()));
+            arguments[0] = valid;
+        }
+        try {
+            Object result = method.invoke(consumer, arguments);
+            return result instanceof ConsumerRecords<?, ?> records ? rewindRecreatedTopics(records) : result;
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Returns the records of the other topics. */
+    private <K, V> ConsumerRecords<K, V> rewindRecreatedTopics(ConsumerRecords<K, V> records) {
+        Set<String> recreated = topicIds.takeRecreated();
+        if (recreated.isEmpty()) {
+            return records;
+        }
+        LoggerFactory.getLogger(getClass()).warn("The topics {} were deleted and created again, and are read from their beginning.", recreated);
+        Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
+        consumer.assignment().stream().filter(partition -> recreated.contains(partition.topic()))
+                .forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
+        WorkerInternals.rewindSink(task, beginnings.keySet());
+        // This replaces an old offset that was committed before the consumer learned of the deletion.
+        consumer.commitAsync(beginnings, null);
+
+        Map<TopicPartition, List<ConsumerRecord<K, V>>> kept = new HashMap<>();
+        records.partitions().forEach(partition -> kept.put(partition, records.records(partition)));
+        Map<TopicPartition, OffsetAndMetadata> nextOffsets = new HashMap<>(records.nextOffsets());
+        kept.keySet().removeAll(beginnings.keySet());
+        nextOffsets.keySet().removeAll(beginnings.keySet());
+        return new ConsumerRecords<>(kept, nextOffsets);
+    }
+}
