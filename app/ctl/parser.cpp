@@ -4,6 +4,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
+#include "base/secrets/secrets.h"
 #include "base/spelling.h"
 
 #include <algorithm>
@@ -324,12 +325,13 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
 }
 
 int report_done(const std::string& message) {
-    std::cerr << printable_lines(message) + '\n';
+    std::cerr << printable_lines(base::mask_message(message)) + '\n';
     return 0;
 }
 
 int usage_error(const std::string& message) {
-    std::cerr << "ripariumctl: " << printable_lines(message) << "\nSee 'ripariumctl --help'.\n";
+    std::cerr << "ripariumctl: " << printable_lines(base::mask_message(message))
+              << "\nSee 'ripariumctl --help'.\n";
     return exit_usage;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/secrets/secrets.h"
 
 #include <atomic>
 #include <cstdio>
@@ -84,15 +85,15 @@ bool enabled(Level level) {
            (current_journal && level >= current_journal->min_level());
 }
 
-void write(Level level, std::string_view category, std::string_view text) {
+void write(Level level, std::string_view category, std::string_view unmasked) {
+    const std::string text = mask_message(unmasked);
     if (level >= stderr_level) {
         if (current_node.empty())
             logger().log(to_spdlog(level), "[{}] {}", category, text);
         else
             logger().log(to_spdlog(level), "[{}] {}: {}", category, current_node, text);
     }
-    const Line line{SystemClock().wall_ms(), level, std::string(category), std::string(current_node),
-                    std::string(text)};
+    const Line line{SystemClock().wall_ms(), level, std::string(category), std::string(current_node), text};
     if (current_journal) current_journal->write(line);
     if (level < sink_level) return;
     const std::lock_guard lock(sink_mutex);

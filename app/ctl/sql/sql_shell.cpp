@@ -4,6 +4,7 @@
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/output.h"
 #include "app/ctl/sql/line_editor.h"
+#include "base/secrets/secrets.h"
 #include "base/text.h"
 #include "session/local/topology/address_registry.h"
 
@@ -35,12 +36,7 @@ std::filesystem::path sql_history_file() {
 }
 
 bool may_hold_secret(const std::string& input) {
-    const std::string text = base::lower_case(input);
-    const auto words = {"password", "secret",     "jaas",       "user.info", "credential",
-                        "token",    "access.key", "access_key", "keystore",  "private key"};
-    const bool has_url_with_user = text.find('@', text.find("://")) != text.npos;
-    return text.starts_with(' ') || has_url_with_user ||
-           std::ranges::any_of(words, [&](const char* word) { return text.find(word) != text.npos; });
+    return input.starts_with(' ') || base::statement_has_secret(input);
 }
 
 class SqlShell {

@@ -1,6 +1,6 @@
 #include "services/sql/server_process.h"
 
-#include "api/analysis/connector_secrets.h"
+#include "base/secrets/secrets.h"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,10 @@ namespace sql {
 
 ServerProcess::ServerProcess(ServerConfig config, ServerPlacement placement,
                              const components::CommandLine& command)
-    : config_(std::move(config)), placement_(std::move(placement)), supervisor_(program(command)) {}
+    : config_(std::move(config)), placement_(std::move(placement)), supervisor_(program(command)) {
+    for (const std::string& secret : config_.secrets)
+        if (!base::may_be_ordinary_word(secret)) base::register_secret(secret);
+}
 
 components::SupervisedProgram ServerProcess::program(const components::CommandLine& command) {
     return {.name = "The SQL server",
@@ -63,7 +66,7 @@ void ServerProcess::read_line(std::string& line) {
             port_ = endpoint->port;
             last_run_was_ready_ = ready_ = true;
         }
-    line = api::mask_connector_secrets(line, config_.secrets);
+    line = base::mask_secrets(line, config_.secrets);
     if (!line.starts_with('\t')) last_message_ = line; // Stack frames are indented.
 }
 

@@ -1,6 +1,7 @@
 #include "session/contexts/properties_file.h"
 
 #include "base/properties.h"
+#include "base/secrets/secrets.h"
 #include "base/text.h"
 #include "session/contexts/files.h"
 #include "session/contexts/jaas.h"
@@ -66,13 +67,9 @@ bool is_secret_property(std::string_view key, std::string_view value) {
     if (value.empty()) return false;
     const std::string name = base::lower_case(key);
     if (name == "sasl.jaas.config") return has_secret_option(value);
-    for (const char* part : {"password", "passphrase", "secret", "jaas", "user.info", "private.key"})
-        if (name.find(part) != std::string::npos) return true;
-    for (const char* end : {".key", "key.pem", "token", "oauthbearer.config"})
-        if (name.ends_with(end)) return true;
     const bool url_with_user =
         value.find("://") != std::string_view::npos && value.find('@') != std::string_view::npos;
-    return url_with_user || value.find("PRIVATE KEY") != std::string_view::npos;
+    return url_with_user || base::is_secret_client_key(key) || base::is_secret(key, value);
 }
 
 base::Result<api::Context> import_properties(const fs::path& file) {

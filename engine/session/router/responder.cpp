@@ -1,5 +1,7 @@
 #include "session/router/responder.h"
 
+#include "base/secrets/secrets.h"
+
 namespace router {
 
 api::RequestId Responder::request_with_callback(Callback callback) {
@@ -10,6 +12,7 @@ api::RequestId Responder::request_with_callback(Callback callback) {
 
 void Responder::respond(api::RequestId request_id, api::ResponseBody body) {
     if (const auto callback = callbacks_.extract(request_id)) return callback.mapped()(std::move(body));
+    if (auto* failed = body.get_if<api::Failed>()) failed->detail = base::mask_message(failed->detail);
     sink_(request_id, std::move(body));
 }
 

@@ -1,5 +1,5 @@
 #ifndef Q_MOC_RUN
-#include "api/analysis/connector_secrets.h"
+#include "base/secrets/secrets.h"
 #include "session/connectors/analysis/diagnosis.h"
 #endif
 #include "support/test_program.h"
@@ -75,23 +75,38 @@ private slots:
     void secrets_are_recognized_by_key_and_by_value() {
         for (const char* key : {"database.password", "aws.secret.access.key", "splunk.hec.token",
                                 "a.basic.auth.user.info", "camel.secretKey"}) {
-            QVERIFY2(api::is_connector_secret(key, "x"), key);
-            QVERIFY(api::is_connector_secret(key, "x${env:A}"));
-            QVERIFY(!api::is_connector_secret(key, "${file:/a/db-password:password}"));
+            QVERIFY2(base::is_secret(key, "x"), key);
+            QVERIFY(base::is_secret(key, "x${env:A}"));
+            QVERIFY(!base::is_secret(key, "${file:/a/db-password:password}"));
         }
         for (const char* key : {"key.converter", "oauth2.token.url", "s3.credentials.provider.class"})
-            QVERIFY2(!api::is_connector_secret(key, "x"), key);
+            QVERIFY2(!base::is_secret(key, "x"), key);
         for (const char* value :
              {"mongodb://u:p@ss@h/db", "jdbc:mysql://h:1/d?user=u&password=p@ss&a=b",
               "jdbc:oracle:thin:u/p@ss@h:1", "Module required password=\"a\\\" p@ss\";",
               "Authorization: Bearer p@ss", "X-Api-Key:p@ss", "-----BEGIN PRIVATE KEY-----\np@ss"}) {
-            QVERIFY2(api::is_connector_secret("a", value), value);
-            QVERIFY2(api::mask_connector_secrets(value).find("@ss") == std::string::npos, value);
+            QVERIFY2(base::is_secret("a", value), value);
+            QVERIFY2(base::mask_secrets(value).find("@ss") == std::string::npos, value);
         }
         for (const char* value :
              {"mongodb://${env:U}:${env:P}@h", "http://h:80/a@b", "IAMLoginModule required;",
               "Module required password=\"${env:P}\";", "(using password: YES)"})
-            QVERIFY2(!api::is_connector_secret("a", value), value);
+            QVERIFY2(!base::is_secret("a", value), value);
+    }
+
+    void a_registered_secret_is_masked_in_traces_and_in_messages() {
+        base::register_secret("from-the-environment");
+        QCOMPARE(connectors::diagnose("a.E: /from-the-environment/", {}, Deployment::local).trace,
+                 "a.E: /********/");
+        QCOMPARE(base::mask_message("from-the-environment at http://u:p@h. Set password=TEXT"),
+                 "******** at http://u:********@h. Set password=TEXT");
+    }
+
+    void a_statement_has_a_secret_if_it_assigns_one() {
+        for (const char* text :
+             {"SET 'aws.secret.key'='x';", "DEFINE token\n= 'my.token';", "DEFINE a = 'x://u:p@h';"})
+            QVERIFY2(base::statement_has_secret(text), text);
+        QVERIFY(!base::statement_has_secret("SELECT * FROM a JOIN b ON a.token = b.token;"));
     }
 
     void a_trace_loses_the_secrets_of_its_connector() {

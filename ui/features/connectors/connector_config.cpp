@@ -1,7 +1,7 @@
 #include "ui/features/connectors/connector_config.h"
 
-#include "api/analysis/connector_secrets.h"
 #include "base/properties.h"
+#include "base/secrets/secrets.h"
 #include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_text.h"
 
@@ -122,7 +122,7 @@ api::ConnectProperties withSecretsMasked(api::ConnectProperties config,
     for (auto& [name, value] : config) {
         const auto key = std::ranges::find(keys, name, &api::ConnectorConfigKey::name);
         const bool isPassword = key != keys.end() && key->type == "PASSWORD";
-        if (api::is_connector_secret(isPassword ? "password" : name, value)) value = api::masked_secret;
+        if (base::is_secret(isPassword ? "password" : name, value)) value = api::masked_secret;
     }
     return config;
 }

@@ -1,29 +1,15 @@
 #include "ui/features/sql/sql_history.h"
 
 #include "api/analysis/sql_script.h"
+#include "base/secrets/secrets.h"
 #include "ui/core/style/format.h"
 
-#include <QRegularExpression>
 #include <QSettings>
 #include <QUrl>
 
 namespace ui {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-bool sqlHasCredential(const QString& statement) {
-    // The lookahead exempts a join condition, such as a.token = b.token.
-    static const QRegularExpression assignment(
-        uR"((password|passphrase|secret|token|jaas\.config|user\.info|)"
-        uR"((?:access|api|keystore|private|secret)[._]?key)['"`]?\s*=(?!\s*\w+\.\1\b)|)"
-        uR"(://[^/\s:]+:[^/\s]+@)"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return statement.contains(assignment);
-}
-
-} // namespace
 
 SqlHistory::SqlHistory(const QString& clusterKey) {
     const QString group = u"sql/"_s + QString::fromLatin1(QUrl::toPercentEncoding(clusterKey));
@@ -37,7 +23,8 @@ QStringList SqlHistory::statements() const {
 
 void SqlHistory::add(const QString& statement) {
     constexpr int max_statements = 50, max_statement_length = 20'000;
-    if (statement.size() > max_statement_length || sqlHasCredential(statement)) return;
+    if (statement.size() > max_statement_length || base::statement_has_secret(statement.toStdString()))
+        return;
     QStringList recent = statements();
     recent.removeAll(statement);
     recent.prepend(statement);
@@ -57,11 +44,11 @@ void SqlHistory::setDraft(const QString& text) {
     std::string script = typed;
     const auto tokens = api::sql_tokens(typed);
     for (auto it = tokens.rbegin(); it != tokens.rend(); ++it)
-        if (it->kind == api::SqlToken::Kind::comment && sqlHasCredential(qt(it->text)))
+        if (it->kind == api::SqlToken::Kind::comment && base::statement_has_secret(it->text))
             script.replace(it->offset, it->text.size(), " ");
     const auto all = api::split_sql(script);
     for (auto it = all.rbegin(); it != all.rend(); ++it)
-        if (sqlHasCredential(qt(it->text))) script.erase(it->offset, it->text.size());
+        if (base::statement_has_secret(it->text)) script.erase(it->offset, it->text.size());
     QSettings().setValue(draftKey_, qt(script));
 }
 

@@ -1,6 +1,6 @@
 #include "services/kafka_connect/workers/worker_config.h"
 
-#include "api/analysis/connector_secrets.h"
+#include "base/secrets/secrets.h"
 #include "base/topics/service_topics.h"
 #include "services/components/jars/java_server.h"
 
@@ -180,7 +180,7 @@ std::vector<std::string> worker_secrets(const WorkerConfig& config) {
     std::vector<std::string> secrets;
     for (const auto* settings : {&config.properties, &config.environment})
         for (const auto& [key, value] : *settings)
-            if (key.starts_with(secret_variable_prefix) || api::is_connector_secret(key, value))
+            if (key.starts_with(secret_variable_prefix) || base::is_secret(key, value))
                 secrets.push_back(value);
     return secrets;
 }

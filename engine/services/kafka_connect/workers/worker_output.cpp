@@ -1,6 +1,6 @@
 #include "services/kafka_connect/workers/worker_output.h"
 
-#include "api/analysis/connector_secrets.h"
+#include "base/secrets/secrets.h"
 #include "base/text.h"
 #include "base/utf8.h"
 
@@ -59,6 +59,10 @@ std::string_view next_step_after_exit(std::string_view error) {
 
 } // namespace
 
+LogEventReader::LogEventReader(const std::vector<std::string>& secrets) {
+    for (const std::string& secret : secrets) base::register_secret(secret);
+}
+
 std::vector<api::WorkerLogEvent> LogEventReader::read(std::span<const std::string> lines) {
     std::vector<api::WorkerLogEvent> events;
     if (lines.empty()) finish_event(events);
@@ -90,7 +94,7 @@ void LogEventReader::finish_event(std::vector<api::WorkerLogEvent>& events) {
     if (!pending_) return;
     api::WorkerLogEvent& event = events.emplace_back(std::move(*pending_));
     pending_.reset();
-    event.message = api::mask_connector_secrets(event.message, secrets_);
+    event.message = base::mask_secrets(event.message);
     if (event.level.empty()) event.level = is_jvm_error(event.message) ? "ERROR" : "INFO";
     if (event.level != "ERROR" || !event.connector.empty() || fatal_error_) return;
     last_error_ = event.message;

@@ -10,7 +10,8 @@ namespace kafka_connect {
 
 class LogEventReader {
 public:
-    explicit LogEventReader(std::vector<std::string> secrets) : secrets_(std::move(secrets)) {}
+    /// Registers the worker's secrets, so that statuses and errors mask them too.
+    explicit LogEventReader(const std::vector<std::string>& secrets);
 
     /// Returns the events that are complete, without sequence, time and worker. An event ends at the start of
     /// the next one, or at a call without lines. A long stack trace loses frames, but keeps its causes.
@@ -25,7 +26,6 @@ private:
     void begin_event(std::string_view line);
     void finish_event(std::vector<api::WorkerLogEvent>& events);
 
-    std::vector<std::string> secrets_;
     std::optional<api::WorkerLogEvent> pending_;
     std::string last_error_; ///< The last error that belongs to no connector, or the JVM's own output.
     bool out_of_memory_ = false, fatal_error_ = false;

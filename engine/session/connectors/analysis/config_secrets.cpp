@@ -1,18 +1,20 @@
 #include "session/connectors/analysis/config_secrets.h"
 
-#include "api/analysis/connector_secrets.h"
+#include "base/secrets/secrets.h"
 #include "base/utf8.h"
 
 #include <algorithm>
 
 namespace connectors {
 
+static_assert(api::masked_secret == base::secret_mask);
+
 ConfigSecrets::ConfigSecrets(api::ConnectProperties config, const std::set<std::string>& password_keys)
     : masked_(std::move(config)) {
     for (auto& [key, value] : masked_) {
-        if (value.empty() || api::is_config_provider_reference(value)) continue;
-        if (!password_keys.contains(key) && !api::is_connector_secret(key, value)) continue;
-        for (const std::string_view part : api::embedded_credentials(value)) secrets_.emplace_back(part);
+        if (value.empty() || base::is_config_provider_reference(value)) continue;
+        if (!password_keys.contains(key) && !base::is_secret(key, value)) continue;
+        for (const std::string_view part : base::embedded_credentials(value)) secrets_.emplace_back(part);
         secrets_.push_back(std::exchange(value, std::string(api::masked_secret)));
     }
 }
@@ -21,11 +23,16 @@ std::string ConfigSecrets::mask(std::string_view text, std::size_t max_bytes) co
     constexpr std::size_t max_secrets = 200; // Each costs one pass over the text.
     if (text.empty()) return {};
     if (secrets_.size() > max_secrets) return std::string(api::masked_secret);
-    std::string masked = api::mask_connector_secrets(text, secrets_);
+    std::string masked = base::mask_secrets(text, secrets_);
     if (masked.size() > max_bytes) masked = base::as_utf8(masked.substr(0, max_bytes)) + "...";
     std::ranges::replace_if(
         masked, [](unsigned char c) { return (c < ' ' && c != '\n' && c != '\t') || c == 0x7f; }, ' ');
     return masked;
+}
+
+void ConfigSecrets::register_all() const {
+    for (const std::string& secret : secrets_)
+        if (!base::may_be_ordinary_word(secret)) base::register_secret(secret);
 }
 
 bool has_masked_secret(const api::ConnectProperties& config) {

@@ -15,6 +15,9 @@ public:
     const api::ConnectProperties& masked_config() const { return masked_; }
     /// Also replaces control characters other than line feeds and tabs, and cuts the text after `max_bytes`.
     std::string mask(std::string_view text, std::size_t max_bytes = 2000) const;
+    /// Has the workers' logs mask these secrets too. Only for the connectors of a local cluster, because a
+    /// remote server could fill the list.
+    void register_all() const;
 
 private:
     api::ConnectProperties masked_;

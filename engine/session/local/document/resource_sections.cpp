@@ -1,9 +1,9 @@
 #include "session/local/document/resource_sections.h"
 
 #include "api/acl_text.h"
-#include "api/analysis/connector_secrets.h"
 #include "api/analysis/resource_diff.h"
 #include "api/documents/pipeline_specs.h"
+#include "base/secrets/secrets.h"
 #include "base/text.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/metadata/topic_names.h"
@@ -318,7 +318,7 @@ api::ConnectorSpec read_connector(const DocumentField& item) {
     if (const auto name = spec.config.extract("name"); name && name.mapped() != spec.name)
         item["config"]["name"].fail("this differs from the connector's name. Remove it.");
     for (const auto& [key, value] : spec.config)
-        if (api::is_connector_secret(key, value))
+        if (base::is_secret(key, value))
             item["config"][key].fail("a secret must not be written into the file. Name an environment "
                                      "variable for this key in config_env instead.");
     if (const auto variables = item["config_env"])

@@ -1,6 +1,6 @@
 #include "ui/features/connectors/editor/setting_field.h"
 
-#include "api/analysis/connector_secrets.h"
+#include "base/secrets/secrets.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/theme.h"
@@ -63,8 +63,8 @@ void SettingField::set(const api::ConnectorConfigKey& key, const QString& text) 
         edit_->setText(hasStoredSecret_ ? QString() : text);
         edit_->setCursorPosition(0);
     }
-    const bool isSecret = api::is_connector_secret(key.type == "PASSWORD" ? "password" : key.name,
-                                                   text.isEmpty() ? "value" : text.toStdString());
+    const bool isSecret = base::is_secret(key.type == "PASSWORD" ? "password" : key.name,
+                                          text.isEmpty() ? "value" : text.toStdString());
     edit_->setEchoMode(isSecret ? QLineEdit::Password : QLineEdit::Normal);
     edit_->setPlaceholderText(hasStoredSecret_ ? tr("Hidden. Type to replace it.")
                               : isSecret       ? QString()
