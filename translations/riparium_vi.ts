@@ -306,6 +306,10 @@
         <translation>Topic %1 giờ có %2</translation>
     </message>
     <message>
+        <source>%1 (no effect on local clusters)</source>
+        <translation>%1 (không có tác dụng trên cụm cục bộ)</translation>
+    </message>
+    <message>
         <source>Topic %1: %2 is now %3</source>
         <translation>Topic %1: %2 giờ là %3</translation>
     </message>

@@ -1,9 +1,12 @@
 #include "app/ctl/blocking_session.h"
 
+#include "api/analysis/ineffective_configs.h"
+#include "api/commands/config_commands.h"
 #include "api/commands/context_commands.h"
 #include "api/commands/resource_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/sql_commands.h"
+#include "api/commands/topic_commands.h"
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
@@ -13,9 +16,31 @@
 #include "session/local/control/attach.h"
 #include "session/local/security/admin_connection.h"
 
+#include <iostream>
+#include <set>
 #include <thread>
 
 namespace ctl {
+namespace {
+
+/// Returns a warning for each config that `command` sets, and that has no effect on a local cluster.
+std::set<std::string> no_effect_warnings(const api::Command& command) {
+    std::set<std::string> warnings;
+    const auto check = [&](const std::string& key, api::ConfigUse use = api::ConfigUse::dynamic) {
+        if (const auto warning = api::no_effect_warning(key, use)) warnings.insert(*warning);
+    };
+    if (const auto* alter = command.get_if<api::AlterConfig>())
+        for (const auto& [key, value] : alter->changes)
+            if (value) check(key, alter->at_start ? api::ConfigUse::at_start : api::ConfigUse::dynamic);
+    if (const auto* create = command.get_if<api::CreateTopic>())
+        for (const auto& [key, value] : create->configs) check(key);
+    if (const auto* plan = command.get_if<api::PlanResources>(); plan && plan->resources.topics)
+        for (const api::TopicSpec& topic : *plan->resources.topics)
+            for (const auto& [key, value] : topic.config) check(key);
+    return warnings;
+}
+
+} // namespace
 
 BlockingSession::BlockingSession(const Invocation& call, Rows rows, Monitoring monitoring) : call_(&call) {
     const auto selection = select_cluster(call);
@@ -121,6 +146,9 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
         if (const auto writable = check_writable(*context_); !writable) return writable.error();
         if (call_) announce_context(*call_);
     }
+    if (call_ && !context_)
+        for (const std::string& warning : no_effect_warnings(command))
+            std::cerr << "Warning: " << printable(warning) << '\n';
     const auto start = std::chrono::steady_clock::now();
     for (const api::RequestId request_id = session_->submit(std::move(command));; wait_for_update()) {
         for (api::Response& response : drain()) {

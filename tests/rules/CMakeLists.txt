@@ -3,7 +3,8 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME rules/source COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/rules.py" "${CMAKE_SOURCE_DIR}")
 add_test(NAME rules/self COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/rules_test.py")
 add_test(NAME rules/runner COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runner_test.py")
-set_tests_properties(rules/source rules/self rules/runner PROPERTIES LABELS rules TIMEOUT 300)
+add_test(NAME rules/config_keys COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/config_keys.py")
+set_tests_properties(rules/source rules/self rules/runner rules/config_keys PROPERTIES LABELS rules TIMEOUT 300)
 
 # Takes half an hour on two cores, so it runs only with `tests/run -L alone`.
 add_test(NAME rules/alone COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/alone.py" "${CMAKE_SOURCE_DIR}")

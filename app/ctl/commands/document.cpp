@@ -151,6 +151,9 @@ int apply_document(const Invocation& call) {
     if (!file) return usage_error("apply requires --file FILE.");
     const auto document = local::load_cluster_document(*file);
     if (!document) return report_failure(printable(document.error().detail));
+    if (document->layout)
+        std::cerr << "Note: apply does not change the layout, such as azs, listeners and broker_config. It "
+                     "takes effect when the cluster starts from this file.\n";
     BlockingSession session(call);
     const bool prune = call.has("--prune");
     if ((prune || document->resources.sql) && (!call.has("--dry-run") || call.has("--start-sql")))

@@ -1,8 +1,12 @@
 // Reports changes of topics, brokers and configurations to the observer.
 
+#include "api/analysis/ineffective_configs.h"
+#include "base/log.h"
+#include "base/secrets/secrets.h"
 #include "kafka/controller/controller.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/partition_change.h"
+#include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/scram_credentials.h"
 
 #include <charconv>
@@ -53,8 +57,11 @@ std::optional<std::string> reported_value(const metadata::ClusterImage& image,
     const auto& values = image.configs_of(resource.type, resource.name);
     const auto found = values.find(key);
     if (found == values.end()) return std::nullopt;
-    const auto* definition = metadata::find_broker_config(key);
-    return definition && definition->sensitive() ? "***" : found->second;
+    // As in DescribeConfigs, the value of an unknown broker key counts as a password.
+    const auto* definition = metadata::find_listener_config(key);
+    const bool sensitive =
+        definition ? definition->sensitive() : resource.type == metadata::ConfigResourceType::broker;
+    return sensitive ? std::string(base::secret_mask) : base::mask_message(found->second);
 }
 
 /// Returns the broker id, or nullopt for the cluster-wide default.
@@ -163,9 +170,16 @@ void Controller::publish_config_changes(const metadata::ImageDelta& delta) {
     for (const auto& [resource, keys] : delta.changed_keys) {
         const auto* topic = image.topic(std::string_view(resource.name));
         const bool just_created = topic && delta.new_topics.contains(topic->id);
-        if (resource.type == Type::topic && (!topic || just_created)) continue;
+        if (resource.type == Type::topic && !topic) continue;
         for (const std::string& key : keys) {
             auto value = reported_value(image, resource, key);
+            auto warning = api::no_effect_warning(key);
+            if (!warning && resource.type == Type::broker && !metadata::find_listener_config(key) &&
+                !metadata::find_config_before_kafka_4(Type::broker, key))
+                warning =
+                    fmt::format("{:?} has no effect, because Apache Kafka has no such broker config.", key);
+            if (warning && value) base::log::warn("config", "{}", *warning);
+            if (resource.type == Type::topic && just_created && !warning) continue;
             if (resource.type == Type::topic)
                 services_.observer.event(api::TopicConfigChanged{resource.name, key, std::move(value)});
             else if (resource.type == Type::broker)

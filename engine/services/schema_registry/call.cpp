@@ -13,6 +13,23 @@
 namespace schema_registry {
 namespace {
 
+/// Dropping these silently would do harm. For example, without its rules a producer would not encrypt fields.
+constexpr const char* unsupported_members[] = {"ruleSet",         "defaultRuleSet",     "overrideRuleSet",
+                                               "metadata",        "defaultMetadata",    "overrideMetadata",
+                                               "schemaTagsToAdd", "schemaTagsToRemove", "alias",
+                                               "aliasForDeks",    "compatibilityGroup", "compatibilityPolicy",
+                                               "validateFields"};
+
+/// Clients send null, false and empty containers for the features that they do not use.
+bool has_content(const base::Json& value) {
+    if (value.is_object())
+        return std::ranges::any_of(value.get_object(),
+                                   [](const auto& member) { return has_content(member.value()); });
+    if (value.is_array()) return !value.get_array().empty();
+    if (value.is_string()) return !value.get_string().empty();
+    return value.is_bool() ? value.get_bool() : !value.is_null();
+}
+
 std::optional<std::int32_t> parse_int32(std::string_view text) {
     std::int32_t number = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -100,13 +117,10 @@ std::pair<std::size_t, std::size_t> Call::page(std::size_t size) const {
 base::JsonObject Call::body() const {
     auto object = base::parse_object(request_.body);
     if (!object) throw RegistryError{ErrorCode::bad_request, "The request body must be a JSON object."};
-    // Rules can encrypt fields, so dropping them silently would make producers write plaintext.
-    for (const char* name : {"ruleSet", "defaultRuleSet", "overrideRuleSet"})
-        for (const auto& rules : base::object_at(*object, name))
-            if (rules.value().is_array() && !rules.value().get_array().empty())
-                throw RegistryError{
-                    ErrorCode::not_permitted,
-                    fmt::format("This registry does not support data contract rules. Remove '{}'.", name)};
+    for (const char* name : unsupported_members)
+        if (const base::Json* value = object->if_contains(name); value && has_content(*value))
+            throw RegistryError{ErrorCode::not_permitted,
+                                fmt::format("This registry does not support '{}'. Remove it.", name)};
     return std::move(*object);
 }
 

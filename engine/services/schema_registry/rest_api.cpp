@@ -27,6 +27,11 @@ Reply list_reply(const Call& call, const JsonArray& items) {
 
 /// Applies `?format=serialized`, with which Protobuf deserializers ask for a descriptor.
 serde::SchemaDefinition formatted(const Call& call, serde::SchemaDefinition definition) {
+    if (definition.type == serde::SchemaType::avro && call.query("format") == "resolved" &&
+        !definition.references.empty())
+        throw RegistryError{
+            ErrorCode::not_permitted,
+            "This registry does not support format=resolved. Remove it, and fetch the schema's references."};
     if (definition.type == serde::SchemaType::protobuf && call.query("format") == "serialized")
         definition.text =
             static_cast<const serde::ProtobufSchema&>(*call.registrar.parse(definition)).serialized();
@@ -193,10 +198,6 @@ Reply get_config(const Call& call) {
 
 Reply put_config(const Call& call) {
     const JsonObject body = call.body();
-    for (const char* name : {"alias", "compatibilityGroup"})
-        if (!base::text_at(body, name).empty())
-            throw RegistryError{ErrorCode::not_permitted,
-                                fmt::format("This registry does not support '{}'. Remove it.", name)};
     SubjectConfig changes;
     if (const base::Json* normalize = body.if_contains("normalize"); normalize && normalize->is_bool())
         changes.normalize = normalize->get_bool();
@@ -258,9 +259,7 @@ constexpr Route routes[] = {
     {"GET", "/schemas/guids/{guid}/ids", list_guid_ids},
     {"GET", "/schemas", list_schemas},
     {"GET", "/schemas/types",
-     [](const Call&) {
-         return json_reply(base::array_of({"JSON", "PROTOBUF", "AVRO"}));
-     }},
+     [](const Call&) { return json_reply(base::array_of({"JSON", "PROTOBUF", "AVRO"})); }},
     {"GET", "/subjects", list_subjects},
     {"POST", "/subjects/{subject}", lookup_schema},
     {"DELETE", "/subjects/{subject}", delete_subject},

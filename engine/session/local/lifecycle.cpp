@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "base/rng.h"
+#include "session/local/services/static_config_service.h"
 #include "session/local/topology/reconcile.h"
 
 #include <algorithm>
@@ -139,6 +140,7 @@ void Lifecycle::open_other_nodes() {
         if (cluster_.layout.tiered_storage) return fail(saved.error());
         base::log::warn("cluster", "{}", saved.error().detail);
     }
+    if (!findings_reported_) report_ineffective_configs(cluster_, cluster_.layout.broker_config);
     if (!std::exchange(findings_reported_, true))
         for (const api::Finding& finding : cluster_.row.findings) {
             base::log::warn("cluster", "{}: {}", cluster_.row.name, finding_message(finding));

@@ -110,6 +110,7 @@ private Q_SLOTS:
         QCOMPARE(registry.send("PUT", "/config", {{"compatibility", "SOME"}}), "42203");
         QCOMPARE(registry.add("%FF", avro("")), 42208);
         QCOMPARE(registry.add("t", with(avro(""), R"({"ruleSet":{"domainRules":[{}]}})")), 42205);
+        QCOMPARE(registry.add("t", with(avro(""), R"({"metadata":{"properties":{"owner":"a"}}})")), 42205);
         QCOMPARE(registry.send("PUT", "/config/t", {{"alias", "s"}}), "42205");
         registry.overdue = true;
         QCOMPARE(registry.add("t", avro("")), 50002);

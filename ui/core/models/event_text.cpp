@@ -1,5 +1,6 @@
 #include "ui/core/models/event_text.h"
 
+#include "api/analysis/ineffective_configs.h"
 #include "ui/core/models/group_text.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/models/partition_text.h"
@@ -15,6 +16,12 @@ namespace {
 struct EventText {
     Q_DECLARE_TR_FUNCTIONS(EventText)
 };
+
+QString withNoEffectNote(const QString& change, const std::string& key) {
+    return api::no_effect_warning(key) ? EventText::tr("%1 (no effect on local clusters)").arg(change)
+                                       : change;
+}
+
 QString faultUndoneMessage(const api::FaultRow& fault);
 
 struct EventFormatter {
@@ -80,7 +87,9 @@ struct EventFormatter {
     QString operator()(const api::TopicConfigChanged& event) const {
         if (!event.value)
             return EventText::tr("Topic %1: %2 was reset to its default").arg(qt(event.topic), qt(event.key));
-        return EventText::tr("Topic %1: %2 is now %3").arg(qt(event.topic), qt(event.key), qt(*event.value));
+        return withNoEffectNote(
+            EventText::tr("Topic %1: %2 is now %3").arg(qt(event.topic), qt(event.key), qt(*event.value)),
+            event.key);
     }
     QString operator()(const api::LogDirFailed& event) const {
         return EventText::tr("Node %1 cannot use its log directory %2: %3")
@@ -161,7 +170,8 @@ struct EventFormatter {
         const QString whose =
             event.broker ? EventText::tr("Broker %1").arg(*event.broker) : EventText::tr("All brokers");
         if (!event.value) return EventText::tr("%1: %2 was reset to its default").arg(whose, qt(event.key));
-        return EventText::tr("%1: %2 is now %3").arg(whose, qt(event.key), qt(*event.value));
+        return withNoEffectNote(EventText::tr("%1: %2 is now %3").arg(whose, qt(event.key), qt(*event.value)),
+                                event.key);
     }
     QString operator()(const api::MaintenanceChanged& event) const {
         switch (event.step) {

@@ -1,6 +1,7 @@
 // APIs served from the metadata image: Metadata (API 3), DescribeAcls (29), DescribeConfigs (32),
 // DescribeCluster (60), ListConfigResources (74), DescribeTopicPartitions (75).
 
+#include "api/analysis/ineffective_configs.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/controller_channel/controller_channel.h"
 #include "kafka/broker/handlers/delayed_metadata.h"
@@ -157,6 +158,10 @@ void handle_describe_configs(BrokerContext& broker, node::Request request) {
         body.resources.push_back(std::move(resources[index]));
         result = std::move(
             metadata::describe_configs(broker.image(), body, broker.config().id, settings).results.at(0));
+        if (body.include_documentation)
+            for (auto& entry : result.configs)
+                if (const auto warning = api::no_effect_warning(entry.name))
+                    entry.documentation = *warning + " In Kafka: " + entry.documentation.value_or("");
         return result;
     };
     reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));

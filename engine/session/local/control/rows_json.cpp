@@ -1,5 +1,6 @@
 #include "session/local/control/rows_json.h"
 
+#include "api/analysis/ineffective_configs.h"
 #include "api/analysis/summary.h"
 #include "api/rows/remote_store.h"
 #include "base/enum_names.h"
@@ -459,10 +460,13 @@ struct EventJsonVisitor {
         return {{"fact", "partitions_added"}, {"topic", f.topic}, {"partitions", f.partitions}};
     }
     json::object operator()(const api::TopicConfigChanged& f) const {
-        return {{"fact", "topic_config_changed"},
-                {"topic", f.topic},
-                {"key", f.key},
-                {"value", f.value ? json::value(*f.value) : json::value(nullptr)}};
+        json::object object{{"fact", "topic_config_changed"},
+                            {"topic", f.topic},
+                            {"key", f.key},
+                            {"value", f.value ? json::value(*f.value) : json::value(nullptr)}};
+        if (const auto warning = api::no_effect_warning(f.key); warning && f.value)
+            object["warning"] = *warning;
+        return object;
     }
     json::object operator()(const api::LogDirFailed& f) const {
         return {{"fact", "log_dir_failed"}, {"node", f.node}, {"path", f.path}, {"reason", f.reason}};
@@ -506,6 +510,8 @@ struct EventJsonVisitor {
                             {"key", f.key},
                             {"value", f.value ? json::value(*f.value) : json::value(nullptr)}};
         if (f.broker) object["broker"] = *f.broker;
+        if (const auto warning = api::no_effect_warning(f.key); warning && f.value)
+            object["warning"] = *warning;
         return object;
     }
     json::object operator()(const api::MaintenanceChanged& f) const {

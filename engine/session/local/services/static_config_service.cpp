@@ -1,6 +1,9 @@
 #include "session/local/services/static_config_service.h"
 
+#include "api/analysis/ineffective_configs.h"
 #include "api/rows/remote_store.h"
+#include "base/log.h"
+#include "base/secrets/secrets.h"
 #include "kafka/metadata/configs/configs.h"
 
 namespace local {
@@ -45,6 +48,18 @@ base::Result<> validate_static_settings(const api::ClusterLayout& layout) {
 
 } // namespace
 
+void report_ineffective_configs(ClusterContext& cluster, const std::map<std::string, std::string>& configs) {
+    for (const auto& [key, value] : configs) {
+        const auto warning = api::no_effect_warning(key, api::ConfigUse::at_start);
+        if (!warning) continue;
+        base::log::warn("config", "{}", *warning);
+        const metadata::ConfigDefinition* definition = metadata::find_listener_config(key);
+        const bool sensitive = !definition || definition->sensitive();
+        cluster.state.event(api::BrokerConfigChanged{
+            {}, key, sensitive ? std::string(base::secret_mask) : base::mask_message(value)});
+    }
+}
+
 void StaticConfigService::register_commands(router::CommandRouter& router) {
     router.decorate<api::DescribeConfig>(cluster_.when_running(),
                                          std::bind_front(&StaticConfigService::describe, this));
@@ -86,6 +101,7 @@ void StaticConfigService::alter(api::RequestId request_id, api::AlterConfig comm
             return cluster_.responder.respond(request_id, dynamic_result);
         api::ClusterLayout wanted = cluster_.layout;
         wanted.broker_config = settings;
+        report_ineffective_configs(cluster_, settings);
         restarts_.apply(request_id, std::move(wanted));
     };
     if (command.changes.empty()) return restart(api::Done{});

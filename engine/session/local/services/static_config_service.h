@@ -24,4 +24,7 @@ private:
     RollingRestartService& restarts_;
 };
 
+/// Reports the static broker configs that have no effect, in the log and as events.
+void report_ineffective_configs(ClusterContext& cluster, const std::map<std::string, std::string>& configs);
+
 } // namespace local
