@@ -132,7 +132,7 @@ public:
         listener_->connections.erase(position_);
         exchange_->response_stream = nullptr;
         if (const ChunkCallback reader = std::exchange(exchange_->reader, {});
-            reader && listener_->acceptor.is_open())
+            reader && listener_->acceptors.front().is_open())
             reader(stream_error("The connection was closed."));
     }
 
