@@ -219,6 +219,16 @@ int schema_check(const Invocation& call) {
     return printed != 0 ? exit_trouble : messages.empty() ? 0 : exit_failed;
 }
 
+int schema_enable(const Invocation& call) {
+    return BlockingSession(call).execute(api::EnableSchemaRegistry{true},
+                                         "Enabled the schema registry. 'ripariumctl status' shows its URL.");
+}
+
+int schema_disable(const Invocation& call) {
+    return BlockingSession(call).execute(api::EnableSchemaRegistry{false},
+                                         "Disabled the schema registry. Its schemas are kept.");
+}
+
 int schema_delete(const Invocation& call) {
     api::DeleteSchema command{call.arguments[0], {}, call.has("--permanent")};
     std::string what = "subject " + printable(command.subject);
@@ -308,6 +318,10 @@ Commands schema_commands() {
          {{"--compatibility", "LEVEL", "Set NONE, BACKWARD, FORWARD or FULL; the last three also with _TRANSITIVE"}, {"--mode", "MODE", "Set READWRITE, READONLY, READONLY_OVERRIDE or IMPORT"},
           {"--force", "", "Allow IMPORT mode although schemas exist"}, output_option},
          "Without a subject, the settings are the registry's. The value `default` removes a setting.\n  ripariumctl schema config orders-value --compatibility FULL_TRANSITIVE"},
+        {section::schemas, "schema enable", "", "Start the schema registry of a local cluster", Target::local_cluster, schema_enable, {},
+         "The setting is saved with the cluster.\n  ripariumctl schema enable"},
+        {section::schemas, "schema disable", "", "Stop the schema registry of a local cluster", Target::local_cluster, schema_disable, {},
+         "The schemas are kept.\n  ripariumctl schema disable"},
     };
 }
 // clang-format on
