@@ -39,6 +39,9 @@ foreach(file ${interop_tests})
     endif()
 endforeach()
 
+# The longest test starts first.
+set_tests_properties(interop/feature_pairs PROPERTIES COST 950)
+
 # Longer runs of the fault tests. Each run uses a new seed and prints it.
 foreach(name faults kill schema_registry transactions)
     add_test(NAME "interop/${name}_long" COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")

@@ -1,0 +1,206 @@
+#!/usr/bin/env python3
+"""One MSK cluster with every feature goes through each operation that affects them all.
+
+The tiered topic `orders` feeds a sink connector, a SQL query that writes Avro, a Lambda function and a Firehose stream.
+After each operation, new records are produced, and every record must be at every destination.
+"""
+import glob
+import json
+import os
+import pathlib
+import subprocess
+import unittest
+
+import aws
+import kafka_connect
+import streaming_sql
+from firehose_test import Upstream
+from lambda_test import Handler, values_of
+from server import CTL, Folder, Server
+from waiting import until, until_equal
+
+TIMEOUT = 240
+RECORDS_PER_PARTITION = 5
+STATEMENTS = """CREATE STREAM orders (id INT) WITH (KAFKA_TOPIC='orders', VALUE_FORMAT='JSON');
+                CREATE STREAM derived WITH (KAFKA_TOPIC='derived', VALUE_FORMAT='AVRO', PARTITIONS=1) AS SELECT id FROM orders;"""
+
+
+def ripariumctl(*words, stdin=''):
+    done = subprocess.run([CTL, *map(str, words)], input=stdin, capture_output=True, text=True, timeout=TIMEOUT, check=False)
+    assert done.returncode == 0, f'{words}: {done.stdout}{done.stderr}'
+    return done.stdout
+
+
+def ids_in(text):
+    """Returns the sorted IDs of complete JSON lines. SQL writes the field's name in capitals."""
+    return sorted(json.loads(line)['id'] for line in text.lower().split('\n')[:-1])
+
+
+class Deployment:
+    """An AWS account with the cluster `shop`, and destinations of its own."""
+
+    def __init__(self, test):
+        self.folder = pathlib.Path(test.enterContext(Folder()))
+        self.sink, self.invoked = self.folder / 'sink', []
+        self.sink.touch()
+        self.upstream = Upstream()
+        self.upstream.buckets['lake'] = {}
+        self.function = Handler(lambda event: self.invoked.extend(values_of(event)) or (200, ''))
+        self.account = test.enterContext(aws.Account(str(self.folder / 'account'), '--upstream', self.upstream.url))
+        key = self.account.client('kms').create_key()['KeyMetadata']['Arn']
+        encryption = {**aws.PLAIN['EncryptionInfo'], 'EncryptionAtRest': {'DataVolumeKMSKeyId': key}}
+        self.arn = self.account.create('shop', Provisioned=aws.provisioned(StorageMode='TIERED', EncryptionInfo=encryption))
+        self.data_dir = self.account.data_dir('shop')
+        self.produced, self.in_topic, self.partitions = [], [], 1
+
+    def ctl(self, *words, stdin=''):
+        return ripariumctl(*words, '--data-dir', self.data_dir, stdin=stdin)
+
+    def create_topic(self):
+        self.ctl('topic', 'create', 'orders', '-p', self.partitions, '-c', 'remote.storage.enable=true', '-c', 'segment.ms=1', '-c', 'local.retention.bytes=1')
+        self.in_topic = []
+
+    def enable_services(self):
+        self.ctl('schema', 'enable')
+        self.ctl('connect', 'enable')
+        self.ctl('sql', 'enable')
+
+    def create_pipelines(self):
+        self.ctl('connector', 'create', 'sink', '--config', 'connector.class=FileStreamSink', '--config', 'topics=orders',
+                 '--config', f'file={self.sink}', '--config', 'value.converter=org.apache.kafka.connect.storage.StringConverter')
+        self.ctl('sql', '--from-beginning', '-e', STATEMENTS)
+        account = '--account', self.account.folder
+        ripariumctl('function', 'add', 'handler', '--url', self.function.url, *account)
+        ripariumctl('mapping', 'create', 'handler', 'orders', '--cluster', 'shop', '--from-beginning', *account)
+        ripariumctl('firehose', 'create', 'archive', '--cluster', 'shop', '--topic', 'orders', '--bucket', 'lake', '--newline',
+                    '--buffer-interval', '0s', '--from-beginning', *account)
+
+    def start(self):
+        self.account.start()
+        self.account.active(self.arn)
+        until(lambda: subprocess.run([CTL, 'schema', 'list', '-d', self.data_dir], capture_output=True, check=False).returncode == 0, 'it serves')
+
+    def produce(self, count=RECORDS_PER_PARTITION):
+        for partition in range(self.partitions):
+            ids = range(len(self.produced), len(self.produced) + count)
+            self.ctl('produce', 'orders', '--partition', partition, stdin=''.join(json.dumps({'id': each}) + '\n' for each in ids))
+            self.produced += ids
+            self.in_topic += ids
+
+    def delivered(self):
+        """Returns the IDs at each destination, with their duplicates."""
+        return {'connector': ids_in(self.sink.read_text()),
+                'query': ids_in(self.ctl('consume', 'derived')),
+                'function': ids_in(''.join(value + '\n' for value in self.invoked)),
+                'bucket': ids_in(b''.join(list(self.upstream.buckets['lake'].values())).decode())}
+
+    def await_delivery(self):
+        """All four destinations promise at-least-once delivery. The topic must have each record exactly once."""
+        def mismatches():
+            return {name: wrong for name, ids in self.delivered().items() if (wrong := set(ids) ^ set(self.produced))}
+        until_equal(mismatches, {}, TIMEOUT)
+        until_equal(lambda: ids_in(self.ctl('consume', 'orders')), self.in_topic)
+
+    def await_offloading(self):
+        until(lambda: not glob.glob(f'{self.data_dir}/broker-*/orders-0/{0:020}.log'), 'the first segment is only in the remote tier')
+
+
+class FeaturePairs(unittest.TestCase):
+    def test_every_record_reaches_every_destination_after_each_operation(self):
+        streaming_sql.install()
+        os.environ['XDG_CACHE_HOME'] = kafka_connect.install()
+        self.shop = Deployment(self)
+        for operation in (self.create, self.restart, self.kill, self.recreate_topic, self.add_partitions, self.clone, self.copy,
+                          self.dump_and_apply, self.reencrypt):
+            print(operation.__name__, flush=True)
+            operation()
+            self.shop.produce()
+            self.shop.await_delivery()
+            # Only records in flight may be repeated. The pipelines commit each batch, so they never start again from the first.
+            delivered = self.shop.delivered()
+            self.assertEqual([delivered[name].count(0) for name in ('function', 'bucket')], [1, 1])
+        self.delete()
+
+    def create(self):
+        self.shop.create_topic()
+        self.shop.produce()
+        self.shop.produce()
+        self.shop.await_offloading()
+        self.shop.enable_services()
+        self.shop.create_pipelines()
+
+    def restart(self):
+        self.shop.produce()
+        self.assertEqual(self.shop.account.stop(), 0)
+        self.shop.start()
+
+    def kill(self):
+        self.shop.produce()
+        self.shop.account.kill()
+        self.shop.start()
+
+    def recreate_topic(self):
+        old_end_offset = len(self.shop.in_topic)
+        self.shop.ctl('topic', 'delete', 'orders', '--yes')
+        self.shop.create_topic()
+        self.shop.produce(old_end_offset + 1)  # An old position is valid again, so only the topic ID shows the change.
+
+    def add_partitions(self):
+        self.shop.partitions = 2
+        self.shop.ctl('topic', 'alter', 'orders', '--partitions', 2)
+
+    def assert_has_only_the_data(self, other):
+        self.assertEqual(ids_in(other.ctl('consume', 'orders')), self.shop.in_topic)
+        self.assertEqual(set(ids_in(other.ctl('consume', 'derived'))), set(self.shop.produced))
+        topics = [topic['name'] for topic in json.loads(other.ctl('status', '-o', 'json'))['topics']]
+        for topic in {'__riparium_connect_configs', '_confluent-ksql-default__command_topic'}.intersection(topics):
+            self.assertNotIn('orders', other.ctl('consume', topic))
+        other.ctl('produce', 'orders', stdin='{"id": -1}')  # It must never reach the original's destinations.
+
+    def clone(self):
+        self.shop.await_offloading()
+        document = self.shop.folder / 'clone.yaml'
+        ripariumctl('clone', '--from', self.shop.data_dir, document, '--records', 1000)
+        clone = Server(str(document))
+        clone.ready_seconds = TIMEOUT
+        with clone:
+            self.assert_has_only_the_data(clone)
+
+    def copy(self):
+        with Server('--preset', 'single', '--schema-registry') as target:
+            ripariumctl('copy', '--from', self.shop.data_dir, '--to', target.ready['data_dir'], '--topic', '.*', '--schemas', '--groups')
+            self.assert_has_only_the_data(target)
+
+    def dump_and_apply(self):
+        second = Deployment(self)
+        second.partitions = self.shop.partitions
+        second.enable_services()
+        document = second.folder / 'shop.yaml'
+        document.write_text(self.shop.ctl('dump').replace(str(self.shop.sink), str(second.sink)).replace(self.shop.function.url, second.function.url))
+        second.ctl('apply', '-f', document, '--yes')
+        ripariumctl('approval', 'grant', second.account.folder, '--yes')
+        before = self.shop.delivered()
+        second.produce()
+        second.await_delivery()
+        self.assertEqual(self.shop.delivered(), before)
+        self.assertEqual(second.account.stop(), 0)
+
+    def reencrypt(self):
+        key = '--master-key', *glob.glob(f'{self.shop.account.folder}/keys/*.key')
+        self.shop.ctl('key', 'rotate', *key)
+        self.shop.produce()
+        self.assertEqual(self.shop.account.stop(), 0)
+        self.shop.ctl('key', 're-encrypt', *key)
+        self.shop.ctl('key', 'delete', 1, '--yes', *key)
+        self.shop.start()
+
+    def delete(self):
+        helpers = json.loads(self.shop.ctl('sql', 'servers', '-o', 'json')) + json.loads(self.shop.ctl('connect', 'workers', '-o', 'json'))[0]['workers']
+        self.shop.account.kafka.delete_cluster(ClusterArn=self.shop.arn)
+        until(lambda: not os.path.exists(self.shop.data_dir), 'the data folder is gone, with the remote tier')
+        until(lambda: not any(os.path.exists(f'/proc/{helper["pid"]}/exe') for helper in helpers), 'the worker and the SQL server have ended')
+        until_equal(lambda: [bool(each['problem']) for each in self.shop.account.call_raw('DescribePipelines')['pipelines']], [True, True])
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
