@@ -10,8 +10,6 @@
 
 namespace api {
 
-inline constexpr const char* apply_log_topic = "__riparium_apply";
-
 struct ApplyLogEntry {
     /// An entry is read as `abandoned` if it has been `started` for longer than a statement can take.
     enum class State { not_run, started, abandoned, done };

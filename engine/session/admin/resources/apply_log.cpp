@@ -1,5 +1,6 @@
 #include "session/admin/resources/apply_log.h"
 
+#include "base/topics/service_topics.h"
 #include "kafka/client/admin/topics.h"
 #include "session/admin/awaitables.h"
 
@@ -21,7 +22,7 @@ using StoredApplyEntries = std::map<std::string, std::pair<api::ApplyLogEntry, s
 base::Error apply_log_error(const base::Error& error) {
     return {error.code, fmt::format("Cannot use the topic {}, which records the INSERT statements that have "
                                     "run: {} ({}). Check that you may create, read and write it.",
-                                    api::apply_log_topic, error.detail, kafka::name(error.code))};
+                                    base::apply_topic, error.detail, kafka::name(error.code))};
 }
 
 Awaitable<base::Result<TopicIdTexts>> read_topic_ids(client::ClusterClient& client) {
@@ -70,7 +71,7 @@ Awaitable<base::Result<StoredApplyEntries>> scan_apply_log(client::ClusterClient
                                                            std::optional<std::vector<base::Byte>> key) {
     constexpr std::int64_t max_records = 500'000;
     client::ScanQuery query;
-    query.topic = api::apply_log_topic;
+    query.topic = base::apply_topic;
     query.start = client::ScanQuery::Start::offset;
     query.key = std::move(key);
     query.limit = max_records;
@@ -78,15 +79,15 @@ Awaitable<base::Result<StoredApplyEntries>> scan_apply_log(client::ClusterClient
     const auto records = co_await collect_records(client, std::move(query));
     if (!records) co_return apply_log_error(records.error());
     if (std::ssize(*records) >= max_records)
-        co_return base::Error(kafka::ErrorCode::invalid_request,
-                              fmt::format("The topic {} is too large to read. Delete it, and apply again.",
-                                          api::apply_log_topic));
+        co_return base::Error(
+            kafka::ErrorCode::invalid_request,
+            fmt::format("The topic {} is too large to read. Delete it, and apply again.", base::apply_topic));
     co_return replay_apply_log(*records);
 }
 
 Awaitable<base::Result<>> create_apply_log(client::ClusterClient& client) {
     client::NewTopic topic;
-    topic.name = api::apply_log_topic;
+    topic.name = base::apply_topic;
     topic.partitions = 1;
     topic.configs["cleanup.policy"] = "delete";
     topic.configs["retention.ms"] = topic.configs["retention.bytes"] = "-1";
@@ -102,7 +103,7 @@ client::ProducerRecord apply_log_record(const std::string& topic_id, const api::
     const std::string value =
         fmt::format("{} {} {}", entry.version, static_cast<int>(entry.state), entry.records);
     client::ProducerRecord record;
-    record.topic = api::apply_log_topic;
+    record.topic = base::apply_topic;
     record.partition = 0;
     record.key.emplace(key.begin(), key.end());
     record.value.emplace(value.begin(), value.end());
@@ -116,7 +117,7 @@ Awaitable<base::Result<api::ApplyLogResponse>> read_apply_log(client::ClusterCli
     const auto ids = co_await read_topic_ids(client);
     if (!ids) co_return ids.error();
     base::Result<StoredApplyEntries> stored;
-    if (ids->contains(api::apply_log_topic)) stored = co_await scan_apply_log(client, std::nullopt);
+    if (ids->contains(std::string(base::apply_topic))) stored = co_await scan_apply_log(client, std::nullopt);
     if (!stored) co_return stored.error();
     api::ApplyLogResponse response;
     command.topics.emplace_back();
@@ -149,7 +150,7 @@ Awaitable<base::Result<>> write_apply_log(client::ClusterClient& client, api::Wr
     }
     const auto ids = co_await read_topic_ids(client);
     if (!ids) co_return ids.error();
-    if (!ids->contains(api::apply_log_topic)) {
+    if (!ids->contains(std::string(base::apply_topic))) {
         const auto created = co_await create_apply_log(client);
         if (!created) co_return created;
     }
