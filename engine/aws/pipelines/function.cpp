@@ -169,6 +169,9 @@ AwsResult<FunctionConfiguration> get_function_configuration(const AwsClient& aws
                                                             const std::stop_token& stop) {
     const auto response = aws.send("lambda", {.url = function_request_path(arn, "configuration")}, stop);
     if (!response) return response.error();
+    // The launcher of the component aws-emulator sets this header.
+    if (const auto cause = http::header_value(response->headers, "x-riparium-cannot-run"); !cause.empty())
+        return AwsError{400, "InvalidRuntimeException", base::as_utf8(iam::percent_decoded(cause))};
     const base::JsonObject found = base::parse_object(response->body).value_or(base::JsonObject());
     const std::int64_t seconds = std::clamp<std::int64_t>(base::number_at(found, "Timeout", 3), 1, 900);
     return FunctionConfiguration{base::text_at(found, "Role"), std::chrono::seconds(seconds)};

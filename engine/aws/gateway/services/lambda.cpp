@@ -72,7 +72,7 @@ JsonObject describe_mapping(const Call& call, const EventSourceMapping& mapping,
     return out;
 }
 
-void check_source_access(const MappingSettings& settings) {
+void check_source_access(const Call& call, const MappingSettings& settings) {
     int logins = 0;
     for (const SourceAccess& access : settings.source_access) {
         const bool for_msk =
@@ -83,6 +83,9 @@ void check_source_access(const MappingSettings& settings) {
         if (settings.cluster_arn.empty() ? !is_known : !for_msk)
             throw_invalid_mapping(fmt::format(
                 "The source access type {} is not supported for this event source.", access.type));
+        if (access.type.starts_with("VPC_"))
+            call.add_note(
+                fmt::format("{} has no effect here. The poller runs on this machine.", access.type));
         if (is_login && ++logins > 1)
             throw_invalid_mapping("SourceAccessConfigurations can have only one authentication method.");
     }
@@ -186,7 +189,7 @@ void apply_mapping_request(const Call& call, EventSourceMapping& mapping) {
     for (const FilterPattern& filter : settings.filters)
         if (const auto parsed = pipelines::EventFilter::parse({filter.pattern}); !parsed)
             throw_invalid_mapping(parsed.error().detail);
-    check_source_access(settings);
+    check_source_access(call, settings);
     check_error_handling(call, settings);
 }
 
@@ -235,6 +238,8 @@ JsonObject with_function_role(Call& call, const std::string& arn,
             self->gateway.run(self, [&](Call& again) {
                 if (!found && found.error().status == 404)
                     throw_invalid_mapping("Function does not exist: " + arn);
+                if (!found && found.error().code == "InvalidRuntimeException")
+                    throw_invalid_mapping(found.error().message);
                 if (!found) throw ApiError{503, "ServiceException", found.error().message, {}};
                 return then(again, checked(again, found->role_arn));
             });

@@ -1,7 +1,7 @@
 """Runs MiniStack on a Unix socket, and saves its state after changes instead of only at shutdown.
 
 Usage: launcher.py USE_LOCK SOCKET_NAME, in the folder of the socket. It uses internals of the pinned MiniStack version,
-which tests/interop/components_slow_test.py exercises. With AWS_ENDPOINT_URL and RIPARIUM_CREDENTIALS_FILE, which holds the
+which tests/interop/emulator_test.py and components_slow_test.py exercise. With AWS_ENDPOINT_URL and RIPARIUM_CREDENTIALS_FILE, which holds the
 root's key, functions get their credentials from the gateway and send their logs to it.
 """
 import asyncio
@@ -11,6 +11,7 @@ import contextlib
 import contextvars
 import errno
 import fcntl
+import functools
 import glob
 import http.client
 import json
@@ -254,6 +255,146 @@ def connect_functions(lambda_service, gateway):
         lambda_service._emit_lambda_logs = FunctionLogs(gateway).add
 
 
+def replaces(module, *names):
+    """A decorator that replaces functions of MiniStack. The replacement gets the original as its first argument."""
+    def replace(function):
+        for name in names:
+            setattr(module, name, functools.partial(function, getattr(module, name)))
+    return replace
+
+
+def why_function_cannot_run(name, config, has_code=True):
+    """Returns the cause and the next step, or None. `config` is a function's configuration, or a change to it."""
+    runtime = config.get('Runtime')
+    if config.get('ImageUri') or config.get('PackageType') == 'Image':
+        cause = 'container images'
+    elif config.get('DurableConfig'):
+        cause = 'durable functions'
+    elif runtime is not None and not runtime.startswith(('python', 'nodejs', 'provided')):
+        cause = f'the runtime {runtime}'
+    else:
+        return None if has_code else f'The function {name} has no code. Give it a ZipFile, or an S3 object that exists.'
+    return (f"Riparium's AWS emulator cannot run {cause}. Run the handler as a local command or behind a local URL: "
+            f'`ripariumctl function add {name} --command COMMAND`, or `--url URL`. Kafka mappings and Firehose then use it.')
+
+
+def refuse_functions_that_cannot_run(service):
+    """MiniStack responds to their invocations with a successful "Mock response", so their events would be lost."""
+    has_local_function = contextvars.ContextVar('has_local_function', default=False)
+
+    def problem_of(function):
+        config = function and (function.get('config') or function)
+        return config and why_function_cannot_run(config.get('FunctionName'), config, function.get('code_zip'))
+
+    def problem_of_stored(name, qualifier):
+        return problem_of(service._get_func_record_for_qualifier(name, qualifier)[0])
+
+    def problem_of_change(name, data, has_code=True):
+        return not has_local_function.get() and why_function_cannot_run(name, data, has_code)
+
+    def refusal(problem, code='InvalidParameterValueException'):
+        return problem and service.error_response_json(code, problem, 400)
+
+    @replaces(service, 'handle_request')
+    async def handle_request(original, method, path, headers, *more, **options):
+        has_local_function.set('x-riparium-local-function' in headers)
+        return await original(method, path, headers, *more, **options)
+
+    @replaces(service, '_create_function')
+    def create(original, data):
+        code = data.get('Code') or {}
+        has_code = code.get('ZipFile') or service._fetch_code_from_s3(code.get('S3Bucket'), code.get('S3Key'), code.get('S3ObjectVersion'))
+        return refusal(problem_of_change(data.get('FunctionName'), {**data, **code}, has_code)) or original(data)
+
+    @replaces(service, '_update_code', '_update_config')
+    def update(original, name, data):
+        return refusal(problem_of_change(name, data)) or original(name, data)
+
+    @replaces(service, '_resolve_existing_esm_function')
+    def resolve_mapping_function(original, reference):
+        name, qualifier, error = original(reference)
+        return name, qualifier, error or refusal(problem_of_stored(name, qualifier))
+
+    @replaces(service, '_get_function_config')
+    def get_configuration(original, name, qualifier=None):
+        status, headers, body = original(name, qualifier)
+        if problem := problem_of_stored(name, qualifier):  # The gateway's mappings read this header.
+            headers = {**headers, 'x-riparium-cannot-run': urllib.parse.quote(problem)}
+        return status, headers, body
+
+    @replaces(service, '_invoke')
+    async def invoke(original, name, event, headers, path_qualifier=None, query_params=None):
+        # This is not a function error, so mappings and Firehose keep their records and do not use up their retries.
+        problem = problem_of_stored(name, path_qualifier or service._qp_first(query_params or {}, 'Qualifier') or None)
+        return refusal(problem, 'InvalidRuntimeException') or await original(name, event, headers, path_qualifier, query_params)
+
+    @replaces(service, '_execute_function_dispatch')
+    def execute(original, function, *more):
+        if problem := problem_of(function):  # MiniStack's own triggers do not go through Invoke.
+            print(problem, flush=True)
+            return {'body': {'errorType': 'Runtime.InvalidRuntime', 'errorMessage': problem}, 'error': True}
+        return original(function, *more)
+
+
+def keep_parent_shards(service):
+    """Closes a shard that is split or merged, as Kinesis does. MiniStack deletes it with its records."""
+
+    def open_shards(stream):
+        return {name: shard for name, shard in stream['shards'].items() if 'ending_sequence_number' not in shard}
+
+    def with_changes(response, change):
+        if response[0] != 200:
+            return response
+        result = json.loads(response[2])
+        change(result)
+        return service.json_response(result)
+
+    @replaces(service, '_split_shard', '_merge_shards')
+    def reshard(original, data):
+        _, stream = service._resolve_stream(data)
+        if not stream:
+            return original(data)
+        before, end = stream['shards'], service._next_sequence_number()
+        stream['shards'] = open_shards(stream)
+        try:
+            return original(data)
+        finally:
+            for name in before.keys() - stream['shards'].keys():
+                before[name].setdefault('ending_sequence_number', end)
+            stream['shards'] = {**before, **stream['shards']}
+
+    @replaces(service, '_route_to_shard')
+    def route(original, hash_key, stream):
+        return original(hash_key, {'shards': open_shards(stream)})
+
+    @replaces(service, '_shard_out')
+    def describe_shard(original, name, shard):
+        result = original(name, shard)
+        if 'ending_sequence_number' in shard:
+            result['SequenceNumberRange']['EndingSequenceNumber'] = shard['ending_sequence_number']
+        return result
+
+    @replaces(service, '_describe_stream_summary')
+    def describe_summary(original, data):
+        return with_changes(original(data), lambda result: result['StreamDescriptionSummary'].update(
+            OpenShardCount=len(open_shards(service._resolve_stream(data)[1]))))
+
+    @replaces(service, '_get_records')
+    def get_records(original, data):
+        def end_closed_shard(result):
+            iterator = service._shard_iterators[result['NextShardIterator']]
+            stream, parent = service._streams[iterator['stream']], iterator['shard_id']
+            if result['Records'] or parent in open_shards(stream):
+                return
+            del result['NextShardIterator']
+            for name, shard in stream['shards'].items():
+                parents = [shard[key] for key in ('parent_shard_id', 'adjacent_parent_shard_id') if shard.get(key)]
+                if parent in parents:
+                    result.setdefault('ChildShards', []).append(
+                        {'ShardId': name, 'ParentShards': parents, 'HashKeyRange': service._shard_out(name, shard)['HashKeyRange']})
+        return with_changes(original(data), end_closed_shard)
+
+
 class StateSaver:
     """Saves configuration before the response is sent, and messages, records and items within seconds."""
 
@@ -272,8 +413,11 @@ class StateSaver:
         module = self.load_module(name)
         if name in self.services and hasattr(module, 'handle_request'):
             module.handle_request = self.saving(self.services.pop(name), module.handle_request)
+            if name == 'kinesis':
+                keep_parent_shards(module)
         if name == 'lambda_svc' and not self.has_functions:
             self.has_functions = True
+            refuse_functions_that_cannot_run(module)
             connect_functions(module, self.gateway)
         return module
 
