@@ -1934,8 +1934,8 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Cho phép tăng dung lượng tiếp mà không chờ sáu giờ.</translation>
     </message>
     <message>
-        <source>Substitutions</source>
-        <translation>Thay thế</translation>
+        <source>Warnings</source>
+        <translation>Cảnh báo</translation>
     </message>
     <message>
         <source>Time</source>
@@ -1946,16 +1946,16 @@ Bảng cho biết những việc còn lại.</translation>
         <translation>Lệnh gọi API</translation>
     </message>
     <message>
-        <source>Substitution</source>
-        <translation>Thay thế</translation>
+        <source>Warning</source>
+        <translation>Cảnh báo</translation>
     </message>
     <message>
-        <source>No substitutions</source>
-        <translation>Không có thay thế</translation>
+        <source>No warnings</source>
+        <translation>Không có cảnh báo</translation>
     </message>
     <message>
-        <source>IDs in your scripts that exist only on AWS are listed here.</source>
-        <translation>Các ID trong script chỉ tồn tại trên AWS được liệt kê ở đây.</translation>
+        <source>Parameters without effect and IDs that exist only on AWS are listed here.</source>
+        <translation>Các tham số không có tác dụng và ID chỉ tồn tại trên AWS được liệt kê ở đây.</translation>
     </message>
     <message>
         <source>Enforce volume size</source>

@@ -12,6 +12,7 @@ import aws
 import confluent_kafka
 from aws import expect_error
 from raw_client import ctl_output, until
+from server import CTL
 
 
 class RelatedServices(unittest.TestCase):
@@ -80,7 +81,29 @@ class RelatedServices(unittest.TestCase):
 
     def test_a_parameter_without_effect_is_reported(self):
         self.account.client('secretsmanager').list_secrets(SortOrder='desc')
-        self.assertIn('SortOrder has no effect', json.dumps(self.account.call_raw('GetAccount')))
+        self.account.client('logs').create_log_group(logGroupName='reported', logGroupClass='STANDARD')
+        self.account.client('kms').create_key(MultiRegion=False)
+        self.kafka.create_configuration(Name='reported', ServerProperties=b'zookeeper.session.timeout.ms=9000')
+        self.account.client('iam').create_policy(PolicyName='reported', PolicyDocument=json.dumps({'Statement': [
+            {'Effect': 'Deny', 'Action': '*', 'Resource': '*', 'Condition': {'StringEquals': {'aws:SourceVpc': 'vpc-1'}}}]}))
+        request = aws.provisioned(Rebalancing={'Status': 'ACTIVE'}, LoggingInfo={'BrokerLogs': {}, 'AuthorizerLogs': {'S3': {'Enabled': False, 'Bucket': 'b'}}})
+        request['BrokerNodeGroupInfo'].update(SecurityGroups=['sg-1'], ZoneIds=['use1-az1'], InstanceType='kafka.none')
+        expect_error(self.kafka.create_cluster_v2, ClusterName='reported', Provisioned=request)
+        warnings = subprocess.check_output([CTL, 'aws', 'warnings', '--account', self.account.folder], text=True)
+        for name in 'SortOrder', 'zookeeper.session.timeout.ms', 'rebalancing.status', 'securityGroups', 'provisioned.brokerNodeGroupInfo.zoneIds':
+            self.assertIn(f'{name} has no effect', warnings)
+        self.assertIn('aws:SourceVpc is never set', warnings)
+        self.assertNotRegex(warnings, 'logGroupClass|MultiRegion|authorizerLogs')
+
+    def test_a_parameter_is_refused_if_ignoring_it_would_lose_data_or_mislead(self):
+        client = self.account.client
+        for error in (expect_error(client('secretsmanager').create_secret, Name='binary', SecretBinary=b'lost'),
+                      expect_error(client('sts').get_session_token, SerialNumber='123456789', TokenCode='000000'),
+                      expect_error(client('ec2').describe_subnets, DryRun=True),
+                      expect_error(client('ec2').describe_subnets, Filters=[{'Name': 'owner-id', 'Values': ['*']}])):
+            self.assertRegex(error[2], 'not support')
+        for value, count in ('true', 1), ('false', 0):
+            self.assertEqual(len(client('ec2').describe_vpcs(DryRun=False, Filters=[{'Name': 'is-default', 'Values': [value]}])['Vpcs']), count)
 
     def test_a_certificate_from_the_private_ca_sets_the_principal(self):
         pca, folder = self.account.client('acm-pca'), pathlib.Path(self.account.folder)

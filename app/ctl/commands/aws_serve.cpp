@@ -4,6 +4,7 @@
 #include "app/ctl/commands/aws/account_client.h"
 #include "app/ctl/layouts.h"
 #include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "aws/gateway/account.h"
 #include "aws/iam/sigv4.h"
@@ -90,6 +91,19 @@ int aws_restart(const Invocation& call) {
     }
 }
 
+int aws_warnings(const Invocation& call) {
+    const auto account = AccountClient::open(call);
+    if (!account) return report_failure(account.error().detail);
+    const auto described = account->call("riparium", "GetAccount", {});
+    if (!described) return report_failure(described.error().detail);
+    std::string text;
+    for (const base::Json& item : base::array_at(*described, "notes"))
+        if (const base::JsonObject* note = item.if_object())
+            text += fmt::format("{}  {}: {}\n", time_text(base::number_at(*note, "time")),
+                                base::text_at(*note, "operation"), base::text_at(*note, "text"));
+    return print(text);
+}
+
 } // namespace
 
 // clang-format off
@@ -111,6 +125,8 @@ Commands aws_serve_commands() {
          "Prints {\"endpoint\":\"http://127.0.0.1:PORT\"} when ready. SIGTERM or SIGINT stops the endpoint and its clusters, which restart with it. Clients must trust DIR/security/trusted.pem. To use a cluster in other commands or in the window, give DIR/clusters/NAME.data as its data folder.\n  aws --endpoint-url http://127.0.0.1:4590 kafka list-clusters-v2\n  ripariumctl aws serve --data-dir account"},
         {section::clusters, "aws restart", "CLUSTER", "Start a FAILED cluster of a running AWS account again", Target::no_cluster, aws_restart, {account_option},
          "CLUSTER is a name or an ARN. First remove the cause of the failure, such as a process that uses the cluster's addresses. The command waits until the cluster is ACTIVE.\n  ripariumctl aws restart orders --account account"},
+        {section::clusters, "aws warnings", "", "List the AWS parameters that had no effect, and other warnings", Target::no_cluster, aws_warnings, {account_option},
+         "Prints the latest 100 warnings of a running AWS account, oldest first.\n  ripariumctl aws warnings --account account"},
     };
 }
 // clang-format on

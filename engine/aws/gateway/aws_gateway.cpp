@@ -11,6 +11,7 @@
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/replicator.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/services/unsupported_parameters.h"
 #include "aws/gateway/shape.h"
 #include "aws/gateway/upstream/broker_log_delivery.h"
 #include "aws/gateway/upstream/cluster_resources.h"
@@ -195,7 +196,7 @@ std::shared_ptr<const iam::ClusterAccess> AwsGateway::cluster_access(const std::
 }
 
 void AwsGateway::add_note(std::string_view operation, const std::string& message) {
-    base::log::info("gateway", "{}: {}", operation, message);
+    base::log::warn("gateway", "{}: {}", operation, message);
     store_.journal.add({now(), std::string(operation), message});
 }
 
@@ -281,6 +282,7 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
                 break;
             }
         call->in = validate_input(in, call->operation->model->input, call->service->invalid);
+        check_unsupported_parameters(*call, *call->service, *call->operation, call->in);
     } catch (const ApiError& error) {
         return call->respond({}, &error);
     }

@@ -5,6 +5,7 @@
 #include "aws/gateway/cloudwatch/cbor_protocol.h"
 #include "aws/gateway/encodings.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/services/unsupported_parameters.h"
 #include "aws/gateway/shape.h"
 #include "aws/iam/sigv4.h"
 #include "base/text.h"
@@ -129,14 +130,7 @@ void parse_call(const HttpRequest& request, Call& call) {
     if (const Permission& needed = call.operation->permission;
         needed.runs_code && net::identify_peer(request.local, request.remote) != net::PeerKind::owner)
         throw ApiError{403, "AccessDeniedException", code_execution_denial(needed.action), {}};
-    int room = 8; // Limit the notes: a request can have thousands of parameters.
-    for (const auto& member : given) {
-        const std::string_view name = member.key();
-        const bool of_protocol = name == "Action" || name == "Version" || name.ends_with("Token");
-        if (!of_protocol && !call.in.contains(name) && !member.value().is_null() && room-- > 0)
-            call.add_note(
-                fmt::format("The parameter {} has no effect here.", base::as_utf8(name.substr(0, 64))));
-    }
+    check_unsupported_parameters(call, *call.service, *call.operation, given);
 }
 
 http::Response build_http_response(const HttpRequest& request, const Call& call, const JsonObject& out,

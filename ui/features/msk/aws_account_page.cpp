@@ -26,9 +26,8 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
         label->setWordWrap(true);
         style::setTone(label, style::Tone::muted);
         grid->addWidget(label, row, 1);
-        connect(box, &QCheckBox::clicked, this, [this, key](bool on) {
-            change(u"riparium:PutSettings"_s, {{key, on}});
-        });
+        connect(box, &QCheckBox::clicked, this,
+                [this, key](bool on) { change(u"riparium:PutSettings"_s, {{key, on}}); });
     };
     add(u"anyCredentials"_s, tr("Accept any credentials"),
         tr("Unknown access keys act as the root, but only for your own operating-system user."));
@@ -42,13 +41,14 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
     add(u"enforceVolumeSize"_s, tr("Enforce volume size"),
         tr("A broker with a full volume refuses writes until its storage grows."));
     column->addLayout(grid);
-    column->addWidget(substitutions_ = new TableCard(u"mskNotes"_s, tr("Substitutions"),
-                                                     {{tr("Time")}, {tr("API call")}, {tr("Substitution")}},
-                                                     {100, 150, -300}, this),
+    column->addWidget(warnings_ = new TableCard(u"mskNotes"_s, tr("Warnings"),
+                                                {{tr("Time")}, {tr("API call")}, {tr("Warning")}},
+                                                {100, 150, -300}, this),
                       1);
-    substitutions_->empty().set(u"check"_s, tr("No substitutions"),
-                                tr("IDs in your scripts that exist only on AWS are listed here."), {});
-    substitutions_->empty().setCompact();
+    warnings_->empty().set(u"check"_s, tr("No warnings"),
+                           tr("Parameters without effect and IDs that exist only on AWS are listed here."),
+                           {});
+    warnings_->empty().setCompact();
 }
 
 void AwsAccountPage::refresh() {
@@ -63,7 +63,7 @@ void AwsAccountPage::showAccount(const QJsonObject& account) {
         lines.push_back({u"%1 %2"_s.arg(note["time"_L1].toInteger()).arg(text),
                          {timeCell(note["time"_L1]), {note["operation"_L1].toString()}, {text, {}, text}}});
     }
-    substitutions_->set(std::move(lines));
+    warnings_->set(std::move(lines));
 }
 
 } // namespace ui

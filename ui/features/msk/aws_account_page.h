@@ -18,7 +18,7 @@ private:
     void showAccount(const QJsonObject& account);
 
     std::map<QString, QCheckBox*> checkBoxes_; ///< By the setting's name.
-    TableCard* substitutions_ = nullptr;
+    TableCard* warnings_ = nullptr;
 };
 
 } // namespace ui

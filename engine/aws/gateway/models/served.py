@@ -1,7 +1,8 @@
 """The AWS operations that the gateway serves, and where its validation differs from botocore's. Input of generate.py.
 
 OPERATIONS maps each operation to the members that its handler implements, or to ALL. Other members are left out of the model.
-A request may still carry them, and the user then gets a note that they have no effect.
+A request may still carry them, and the user then gets a note that they have no effect. A member that is only stored, or that
+must be refused, needs a row in ../services/unsupported_parameters.cpp.
 
 OVERRIDES changes the members whose path ends with the key. A path is the operation's name followed by wire names, and `[]` stands
 for the items of a list. `only` keeps just the named members of a structure, and `add` adds members. None removes a constraint.
@@ -111,7 +112,7 @@ OPERATIONS = {
                  'ListSchemas RegisterSchemaVersion GetSchemaVersion GetSchemaByDefinition ListSchemaVersions DeleteSchemaVersions '
                  'GetSchemaVersionsDiff CheckSchemaVersionValidity PutSchemaVersionMetadata RemoveSchemaVersionMetadata '
                  'QuerySchemaVersionMetadata GetTags TagResource UntagResource'),
-    'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': ''},
+    'ec2': {'DescribeSubnets': 'SubnetId Filter', 'DescribeSecurityGroups': 'GroupId Filter', 'DescribeVpcs': 'VpcId Filter'},
     'logs': {
         **each('CreateLogGroup DeleteLogGroup PutRetentionPolicy DeleteRetentionPolicy PutLogGroupDeletionProtection TagResource '
                'UntagResource ListTagsForResource TagLogGroup UntagLogGroup ListTagsLogGroup CreateLogStream DeleteLogStream'),

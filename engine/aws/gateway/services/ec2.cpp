@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <ranges>
 #include <set>
 
 namespace gateway {
@@ -18,7 +19,12 @@ bool passes_filters(const Call& call, const char* ids, const std::string& id,
                     const std::map<std::string, std::string>& attributes) {
     if (call.in.contains(ids) && std::ranges::count(texts_at(call.in, ids), id) == 0) return false;
     return std::ranges::all_of(array_at(call.in, "Filter"), [&](const Json& filter) {
-        const auto attribute = attributes.find(text_at(filter.as_object(), "Name"));
+        const std::string name = text_at(filter.as_object(), "Name");
+        const auto attribute = attributes.find(name);
+        if (attribute == attributes.end() && !name.starts_with("tag")) // These resources have no tags.
+            throw_api_error("InvalidParameterValue",
+                            fmt::format("Riparium does not support the filter {}. Use one of these: {}.",
+                                        name, fmt::join(std::views::keys(attributes), ", ")));
         const auto fits = [&](const std::string& wanted) { return iam::matches(wanted, attribute->second); };
         return attribute != attributes.end() &&
                std::ranges::any_of(texts_at(filter.as_object(), "Value"), fits);
@@ -73,10 +79,18 @@ JsonObject describe_security_groups(Call& call) {
     return {{"securityGroupInfo", all}};
 }
 
-JsonObject describe_vpcs(Call&) {
+JsonObject describe_vpcs(Call& call) {
     JsonArray all;
-    all.push_back(JsonObject{
-        {"vpcId", default_vpc}, {"isDefault", true}, {"state", "available"}, {"cidrBlock", "127.0.0.0/8"}});
+    if (passes_filters(call, "VpcId", default_vpc,
+                       {{"vpc-id", default_vpc},
+                        {"is-default", "true"},
+                        {"isDefault", "true"},
+                        {"state", "available"},
+                        {"cidr", "127.0.0.0/8"}}))
+        all.push_back(JsonObject{{"vpcId", default_vpc},
+                                 {"isDefault", true},
+                                 {"state", "available"},
+                                 {"cidrBlock", "127.0.0.0/8"}});
     return {{"vpcSet", all}};
 }
 

@@ -87,10 +87,6 @@ void apply_destination(const Call& call, DeliveryStream& stream, const std::stri
     add_stream_role(call, stream, settings->data.role_arn);
     if (settings->backup) add_stream_role(call, stream, settings->backup->role_arn);
     if (settings->transformation) add_stream_role(call, stream, settings->transformation->role_arn);
-    if (flag_at(changes, "CloudWatchLoggingOptions.Enabled"))
-        call.add_note("Delivery errors are not sent to CloudWatch Logs. They are in the stream's own log.");
-    if (base::value_at(changes, "EncryptionConfiguration.KMSEncryptionConfig"))
-        call.add_note("The KMS key is recorded, but the objects are stored unencrypted.");
 }
 
 void apply_source(const Call& call, DeliveryStream& stream) {
@@ -119,7 +115,6 @@ void apply_stream_encryption(const Call& call, DeliveryStream& stream) {
     if (stream.encryption.contains("KeyARN") !=
         (text_at(stream.encryption, "KeyType") == "CUSTOMER_MANAGED_CMK"))
         throw_invalid_argument("Give KeyARN together with the KeyType CUSTOMER_MANAGED_CMK.");
-    call.add_note("Server-side encryption is recorded, but undelivered records are stored unencrypted.");
 }
 
 void apply_stream_tags(const Call& call, DeliveryStream& stream) {

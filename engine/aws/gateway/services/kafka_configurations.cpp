@@ -66,7 +66,9 @@ JsonObject configuration_summary(const Configuration& configuration) {
 }
 
 void add_revision(const Call& call, Configuration& configuration, const std::string& properties) {
-    checked_properties(properties);
+    for (const auto& [key, value] : checked_properties(properties))
+        if (!metadata::find_broker_config(key) && key != "log.message.timestamp.difference.max.ms")
+            call.add_note(fmt::format("The property {} has no effect here.", key));
     std::vector<ConfigurationRevision>& revisions = configuration.revisions;
     if (revisions.size() >= max_revisions)
         throw_bad_request("arn",

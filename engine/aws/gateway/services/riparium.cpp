@@ -14,6 +14,7 @@
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/services/unsupported_parameters.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/cluster_access.h"
 #include "aws/iam/policy_lint.h"
@@ -312,6 +313,8 @@ JsonObject import_cluster(Call& call) {
     const auto imported = msk::import_text(call.text("text"));
     if (!imported) throw_api_error("ValidationException", imported.error().detail);
     JsonObject request = validate_as("kafka", "CreateClusterV2", imported->request, "ValidationException");
+    const Service& kafka = service_by_name("kafka");
+    check_unsupported_parameters(call, kafka, kafka.operation("CreateClusterV2"), imported->request);
     const std::string name = text_at(request, "clusterName");
     request["clusterName"] = unused_cluster_name(call.store().msk, name);
     if (!imported->settings.empty() && request.contains("provisioned")) {
