@@ -1,4 +1,4 @@
-"""Installs the component aws-emulator into the build folder, for slow tests that need the real emulator."""
+"""Installs the component aws-emulator into the build folder, for tests that need the real emulator."""
 import functools
 import os
 import subprocess

@@ -4,6 +4,7 @@
 CTest runs this once before those tests, because they run in parallel and without network access (tests/isolate).
 """
 import apache_kafka
+import aws_emulator
 import kafka_connect
 import prometheus_test
 import registries
@@ -22,6 +23,7 @@ def main():
         if reason := apache_kafka.missing(folder):
             registries.skip_or_fail(reason)
     apache_kafka.compiled()
+    aws_emulator.cache_home()
     kafka_connect.install()
     streaming_sql.install()
     if not prometheus_test.unpacked():

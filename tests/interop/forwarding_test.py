@@ -5,6 +5,7 @@ import hashlib
 import hmac
 import http.client
 import http.server
+import json
 import os
 import pathlib
 import subprocess
@@ -220,6 +221,76 @@ class Forwarding(unittest.TestCase):
         self.assertEqual(expect_error(sqs.send_message, QueueUrl='http://localhost/000000000000/other', MessageBody='x')[0], 403)
         self.assertEqual(expect_error(self.account.client('ec2', keys).create_vpc, CidrBlock='10.0.0.0/16')[1], 'UnauthorizedOperation')
         self.assertEqual(len(self.emulator.requests), 2)
+
+    def assert_forwarded(self, expected, service, *request, **options):
+        self.emulator.requests.clear()
+        status, text, _ = self.send_signed(service, *request, **options)
+        self.assertEqual(any(it[0] == service for it in self.emulator.requests), expected, (request, text))
+        self.assertLess(status, 500, text)
+        return text
+
+    def test_a_deny_applies_to_each_deleted_or_copied_object(self):
+        keys = self.user('cleaner', ('Allow', 's3:*', 'arn:aws:s3:::data/a/*'), ('Deny', ['s3:DeleteObject', 's3:GetObject'], 'arn:aws:s3:::data/a/kept'))
+        for expected, item in ((True, '<Key>a/&amp;</Key>'), (True, '<Key>a/kept</Key><VersionId>1</VersionId>'), (False, '<Key>b</Key>'),
+                               (False, '<Key>a/kept</Key>'), (False, '<Key>a/&#x6b;ept</Key>'), (False, '<Key>a/<![CDATA[kept]]></Key>'),
+                               (False, '<Key>a/k<!-- -->ept</Key>'), (False, '<Key>a/kept</Key><Key>a/x</Key>'), (False, '<Key>a/x/../kept</Key>'),
+                               (False, '<Key>a/kept </Key>'), (False, '<Key>a/kept</Key><VersionId></VersionId>')):
+            body = f'<?xml version="1.0" encoding="UTF-8"?>\n<Delete xmlns="x"><Object><Key>a/x</Key></Object> <Object>{item}</Object><Quiet>true</Quiet></Delete>'
+            self.assert_forwarded(expected, 's3', 'POST', '/data?delete', body.encode(), keys)
+        self.assert_forwarded(False, 's3', 'POST', '/data?delete', b'forged', x_amz_content_sha256=hashlib.sha256(b'signed').hexdigest())
+        self.assert_forwarded(False, 's3', 'GET', '/data/a/kept?versionId=', keys=keys)
+        for source in 'x', 'kept', 'kept?x', 'kept?versionId=':
+            self.assert_forwarded(source == 'x', 's3', 'PUT', '/data/a/copy', keys=keys, x_amz_copy_source='data/a/' + source)
+
+    def test_a_deny_applies_to_each_table_and_parameter_of_a_batch(self):
+        keys = self.user('batches', ('Allow', '*', '*'), ('Deny', '*', [
+            'arn:aws:dynamodb:*:*:table/secret', 'arn:aws:ssm:*:*:parameter/secret', 'arn:aws:glue:*:*:table/shop/secret']))
+
+        def check(expected, service, target, **body):
+            self.assert_forwarded(expected, service, 'POST', '/', json.dumps(body).encode(), keys, X_Amz_Target=target)
+        for name, expected in ('mine', True), ('secret', False):
+            check(expected, 'ssm', 'AmazonSSM.GetParameters', Names=['mine', f'/{name}:1'])
+            check(expected, 'dynamodb', 'DynamoDB_20120810.BatchWriteItem', RequestItems={'mine': [], name: []})
+            for text in 'SELECT a, "b"\nFROM "%s"."index"', "insert into %s value {'a': 1}", 'UPDATE "%s" SET a=1', 'DELETE FROM %s WHERE a=1':
+                check(expected, 'dynamodb', 'DynamoDB_20120810.BatchExecuteStatement', Statements=[{'Statement': text % it} for it in ('mine', name)])
+        for text in 'SELECT " FROM mine " FROM secret', 'SELECT * /* FROM mine */ FROM secret', 'SELECT*FROM"secret"':
+            check(False, 'dynamodb', 'DynamoDB_20120810.ExecuteStatement', Statement=text)
+        check(False, 'events', 'AmazonSSM.GetParameter', Name='secret')
+        check(False, 'glue', 'AWSGlue.BatchDeleteTable', DatabaseName='shop', TablesToDelete=['secret'])
+        check(True, 'events', 'AWSEvents.DeleteRule', Name='r')
+
+    def test_deploying_a_function_needs_pass_role_and_access_to_its_code(self):
+        role, code = 'arn:aws:iam::000000000000:role/', {'ZipFile': b'zip'}
+        for name in 'app', 'admin':
+            self.account.client('iam').create_role(RoleName=name, AssumeRolePolicyDocument=json.dumps(
+                {'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'lambda.amazonaws.com'}}]}))
+        functions = self.account.client('lambda', self.user('deployer', ('Allow', 'lambda:*', '*'), ('Allow', 'iam:PassRole', role + 'app*')))
+        for name, reason in ('admin', 'iam:PassRole'), ('app/admin', 'iam:PassRole'), ('app-missing', 'does not exist'):
+            self.assertIn(reason, expect_error(functions.create_function, FunctionName='f', Role=role + name, Code=code)[2])
+            self.assertIn(reason, expect_error(functions.update_function_configuration, FunctionName='f', Role=role + name)[2])
+        self.assertIn('s3:GetObject', expect_error(functions.update_function_code, FunctionName='f', S3Bucket='data', S3Key='k')[2])
+        self.assertEqual(self.emulator.requests, [])
+        functions.create_function(FunctionName='f', Role=role + 'app', Code=code, Runtime='java21')
+
+    def test_stacks_and_pipes_are_forwarded_unless_they_involve_ripariums_resources(self):
+        def deploy(expected, **form):
+            return self.assert_forwarded(expected, 'cloudformation', 'POST', '/', urllib.parse.urlencode(form).encode())
+        nested = 'Resources: {N: {Type: "AWS::CloudFormation::Stack", Properties: {TemplateURL: %s}}}'
+        self.emulator.objects['/data/outer'] = (nested % '"https://data.s3.us-east-1.amazonaws.com/inner"').encode()
+        for expected, template in (
+                (True, '{"Description": "AWS::MSK::Cluster", "Resources": {"Q": {"Type": "AWS::SQS::Queue"}}}'),
+                (True, 'Resources: {M: {Type: "AWS::Lambda::EventSourceMapping", Properties: {FunctionName: f, EventSourceArn: !Ref Queue}}}'),
+                (False, 'Resources: {M: {Type: "AWS::Lambda::EventSourceMapping", Properties: {FunctionName: f, Topics: !Ref Topics}}}'),
+                (False, 'Resources: {F: {Type: "AWS::Serverless::Function", Properties: {Events: {E: {Type: MSK}}}}}'),
+                (False, '{"Resources": {"C": {"Type": "AWS::MSK::Cluster"}}}')):
+            self.emulator.objects['/data/inner'] = template.encode()
+            for text in (deploy(expected, Action='CreateStack', TemplateBody=template),
+                         deploy(expected, Action='CreateChangeSet', TemplateURL=self.account.endpoint + '/data/outer')):
+                self.assertEqual('which Riparium implements itself' in text, not expected)
+        for location in '!Ref Url', '"s3://data/missing"':
+            self.assertIn('cannot check', deploy(False, Action='UpdateStack', TemplateBody=nested % location))
+        for service in 'sqs', 'kafka':
+            self.assert_forwarded(service == 'sqs', 'pipes', 'POST', '/v1/pipes/p', json.dumps({'Source': f'arn:aws:{service}:r:0:x'}).encode())
 
     @unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
     def test_another_user_of_the_machine_cannot_deploy_code_even_with_the_roots_key(self):

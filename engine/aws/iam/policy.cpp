@@ -1,6 +1,7 @@
 #include "aws/iam/policy.h"
 
 #include "aws/iam/times.h"
+#include "aws/iam/unknown_resource.h"
 #include "base/json_members.h"
 #include "base/json_reader.h"
 #include "base/text.h"
@@ -76,6 +77,19 @@ std::string read_statement(const JsonObject& object, Policy::Kind kind, Statemen
     for (std::string& service : base::texts_at(object, "Principal.Service"))
         statement.principals.push_back(std::move(service));
     return read_conditions(object, statement);
+}
+
+bool covers_resource(const Statement& statement, const RequestContext& context) {
+    // For an unknown resource, the patterns that take a permission away match whenever they could.
+    const bool assumes_match =
+        context.resource.ends_with(unknown_resource) && statement.allows == statement.not_resource;
+    const auto covers = [&](const std::string& pattern) {
+        if (!assumes_match) return matches(pattern, context.resource, context);
+        const std::size_t known =
+            std::min(pattern.find_first_of("*?$"), context.resource.size() - unknown_resource.size());
+        return pattern.starts_with(context.resource.substr(0, known));
+    };
+    return statement.not_resource != std::ranges::any_of(statement.resources, covers);
 }
 
 } // namespace
@@ -202,9 +216,7 @@ base::Result<Policy> Policy::parse(std::string_view text, Kind kind) {
 Policy::Evaluation Policy::evaluate(const RequestContext& context) const {
     Evaluation ruling;
     for (const Statement& it : statements) {
-        const auto covers = [&](const std::string& one) { return matches(one, context.resource, context); };
-        if (!it.covers_action(context.action) || it.not_resource == std::ranges::any_of(it.resources, covers))
-            continue;
+        if (!it.covers_action(context.action) || !covers_resource(it, context)) continue;
         bool named = it.principals.empty(), by_account = false;
         for (const std::string& one : it.principals) {
             named = named || one == "*" || one == context.caller || one == principal_arn(context.caller);

@@ -1,7 +1,7 @@
 #pragma once
 // Reads a CloudFormation template in YAML or JSON into a JSON value, with limits on its size after aliases
-// are expanded. Short forms of intrinsic functions (!Ref, !Sub) become their long forms. Private to
-// engine/aws/msk; any thread. Source: AWS CloudFormation User Guide, "Template formats".
+// are expanded. Short forms of intrinsic functions (!Ref, !Sub) become their long forms. Any thread.
+// Source: AWS CloudFormation User Guide, "Template formats".
 
 #include "base/json_members.h"
 #include "base/result.h"

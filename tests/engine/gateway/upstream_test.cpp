@@ -80,7 +80,6 @@ private slots:
         QCOMPARE(actions_of("s3", {"GET", "/abc?list-type=2&prefix=x"}), "s3:ListBucket arn:aws:s3:::abc");
         QCOMPARE(actions_of("s3", {"DELETE", "/abc?cors"}),
                  "s3:* arn:aws:s3:::abc s3:DeleteBucket arn:aws:s3:::abc");
-        QCOMPARE(actions_of("s3", {"POST", "/abc?delete"}), "s3:DeleteObject arn:aws:s3:::abc/*");
         QCOMPARE(actions_of("s3", {"HEAD", "/abc/a%3Db?versionId=1"}),
                  "s3:GetObjectVersion arn:aws:s3:::abc/a=b");
         QCOMPARE(
@@ -133,7 +132,7 @@ private slots:
             QCOMPARE(json("sqs", "AmazonSQS.PurgeQueue", body), "InvalidRequest");
         QCOMPARE(json("events", "DynamoDB_20120810.Scan", "{}"), "InvalidRequest");
         QCOMPARE(json("dynamodb", "DynamoDB_20120810.ExecuteStatement", "{\"TableName\": \"mine\"}"),
-                 "dynamodb:ExecuteStatement *");
+                 "InvalidRequest");
         QCOMPARE(
             json("dynamodb", "DynamoDB_20120810.TransactWriteItems",
                  "{\"TableName\": \"mine\", \"TransactItems\": [{\"Put\": {\"TableName\": \"secret\"}}]}"),
@@ -146,11 +145,11 @@ private slots:
                  "kinesis:PutRecord arn:aws:kinesis:r:000000000000:stream/s");
     }
     void only_known_actions_count_as_running_no_code() {
-        for (const char* action :
-             {"s3:*", "lambda:InvokeFunction", "ec2:CreateSubnet", "ec2:DescribeInstances"})
+        for (const char* action : {"s3:*", "lambda:InvokeFunction", "ec2:CreateSubnet",
+                                   "ec2:DescribeInstances", "ssm:GetParameter"})
             QVERIFY2(!gateway::can_run_code(action), action);
-        for (const char* action :
-             {"lambda:UpdateFunctionConfiguration", "lambda:*", "ec2:RunInstances", "ecs:RunTask"})
+        for (const char* action : {"lambda:UpdateFunctionConfiguration", "lambda:*", "ec2:RunInstances",
+                                   "ecs:RunTask", "ssm:SendCommand", "glue:StartJobRun"})
             QVERIFY2(gateway::can_run_code(action), action);
     }
     void the_owner_browses_the_upstream_and_a_moved_account_does_not_inherit_it() {

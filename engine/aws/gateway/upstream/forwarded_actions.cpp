@@ -1,9 +1,13 @@
 #include "aws/gateway/upstream/forwarded_actions.h"
 
+#include "aws/gateway/authentication.h"
 #include "aws/gateway/cloudwatch/cbor.h"
 #include "aws/gateway/protocols.h"
+#include "aws/gateway/upstream/request_bodies.h"
 #include "aws/iam/policy.h"
+#include "aws/iam/unknown_resource.h"
 #include "base/text.h"
+#include "base/utf8.h"
 
 #include <algorithm>
 #include <boost/json/parse.hpp>
@@ -18,10 +22,6 @@ using ForwardedActions = std::vector<ForwardedAction>;
 [[noreturn]] void reject_ambiguous(std::string_view what) {
     throw_api_error("InvalidRequest",
                     fmt::format("The request was not forwarded to the AWS emulator: {}.", what));
-}
-
-bool is_listed(std::string_view list, std::string_view word) {
-    return std::ranges::count(base::split(list, ' '), word) > 0;
 }
 
 bool has_parameter(const iam::Pairs& pairs, std::string_view name) {
@@ -89,6 +89,33 @@ std::vector<std::string> s3_subresources(const iam::Pairs& query) {
     return names;
 }
 
+/// An emulator takes an empty version ID for the current object.
+std::string version_id_of(const iam::Pairs& query) {
+    if (std::ranges::count(query, "versionId", &iam::Pairs::value_type::first) > 1)
+        reject_ambiguous("it repeats a parameter");
+    return iam::value_of(query, "versionId");
+}
+
+/// For an object that a header or the body names.
+ForwardedAction object_action(const std::string& action, const std::string& arn,
+                              std::string_view version_id) {
+    if ((arn + '/').find("/../") != arn.npos || arn.starts_with("arn:aws:s3:::."))
+        reject_ambiguous("it names a key that contains \"..\"");
+    return {version_id.empty() ? action : action + "Version", arn};
+}
+
+void add_deleted_objects(std::string_view body, const std::string& bucket_arn, ForwardedActions& actions) {
+    const auto objects = parse_delete_objects(body);
+    if (!objects) reject_ambiguous("its body must list 1 to 1000 objects in plain XML, as AWS's SDKs do");
+    for (const auto& [key, version_id] : *objects) {
+        actions.push_back(object_action("s3:DeleteObject", bucket_arn + '/' + key, version_id));
+        // Some emulators remove the white space around a value.
+        auto trimmed = object_action("s3:DeleteObject", fmt::format("{}/{}", bucket_arn, base::trimmed(key)),
+                                     base::trimmed(version_id));
+        if (trimmed != actions.back()) actions.push_back(std::move(trimmed));
+    }
+}
+
 std::string s3_action(std::span<const S3Route> routes, std::string_view subresource,
                       const std::string& method, const iam::Pairs& query) {
     const auto route = std::ranges::find(routes, subresource, &S3Route::subresource);
@@ -100,15 +127,16 @@ std::string s3_action(std::span<const S3Route> routes, std::string_view subresou
                                                                    : nullptr;
     std::string action = name ? name : "*";
     if (const std::size_t at = action.find("Object");
-        at != action.npos && has_parameter(query, "versionId") && action != "PutObject")
+        at != action.npos && !version_id_of(query).empty() && action != "PutObject")
         action.insert(at + 6, "Version");
     return "s3:" + action;
 }
 
 /// Emulators ignore parameters that they do not know. An unrecognized request therefore also needs the action
 /// of each operation that it could be taken for, or else "DELETE /bucket/key?x" would evade a Deny.
-ForwardedActions s3_route_actions(std::span<const S3Route> routes, const std::string& method,
+ForwardedActions s3_route_actions(std::span<const S3Route> routes, const http::Request& request,
                                   const iam::Pairs& query, const std::string& arn) {
+    const std::string& method = request.method;
     std::vector<std::string> subresources = s3_subresources(query);
     std::set<std::string> names{
         subresources.size() > 1
@@ -120,10 +148,23 @@ ForwardedActions s3_route_actions(std::span<const S3Route> routes, const std::st
             names.insert(s3_action(routes, subresource, method, query));
     }
     ForwardedActions actions;
-    const bool is_bucket = arn.find('/') == std::string::npos;
-    for (const std::string& name : names)
-        actions.push_back({name, is_bucket && name.starts_with("s3:DeleteObject") ? arn + "/*" : arn});
+    for (const std::string& name : names) {
+        if (name.starts_with("s3:DeleteObject") && arn.find('/') == arn.npos)
+            add_deleted_objects(request.body, arn, actions);
+        else
+            actions.push_back({name, arn});
+    }
     return actions;
+}
+
+ForwardedAction copy_source_action(const std::string& value) {
+    const std::size_t query = std::min(value.find('?'), value.size());
+    std::string source = iam::percent_decoded(value.substr(0, query));
+    source.erase(0, source.find_first_not_of('/'));
+    if (source.starts_with("arn:")) reject_ambiguous("its copy source is not BUCKET/KEY");
+    return object_action(
+        "s3:GetObject", "arn:aws:s3:::" + source,
+        version_id_of(iam::parse_query_string(value.substr(std::min(query + 1, value.size())))));
 }
 
 ForwardedActions s3_actions(const http::Request& request) {
@@ -137,17 +178,11 @@ ForwardedActions s3_actions(const http::Request& request) {
     if (bucket == "v20180820") return {{"s3:*", "*"}}; // The S3 Control API.
     const std::string arn = "arn:aws:s3:::";
     if (path.size() <= bucket.size() + 1)
-        return s3_route_actions(s3_bucket_routes, request.method, query, arn + bucket);
-    ForwardedActions actions = s3_route_actions(s3_object_routes, request.method, query, arn + path);
+        return s3_route_actions(s3_bucket_routes, request, query, arn + bucket);
+    ForwardedActions actions = s3_route_actions(s3_object_routes, request, query, arn + path);
     for (const iam::Pairs* pairs : {&request.headers, &query})
-        for (const auto& [name, value] : *pairs) {
-            if (base::lower_case(name) != "x-amz-copy-source") continue;
-            const std::string source = iam::percent_decoded(value.substr(0, value.find('?')));
-            if (('/' + source + '/').find("/../") != std::string::npos)
-                reject_ambiguous("its copy source contains \"..\"");
-            actions.push_back({value.find('?') == value.npos ? "s3:GetObject" : "s3:GetObjectVersion",
-                               arn + source.substr(std::min(source.find_first_not_of('/'), source.size()))});
-        }
+        for (const auto& [name, value] : *pairs)
+            if (base::lower_case(name) == "x-amz-copy-source") actions.push_back(copy_source_action(value));
     return actions;
 }
 
@@ -201,6 +236,18 @@ std::string forwarded_function_arn(std::string name, const std::string& arn_pref
     return arn_prefix + "function:" + name;
 }
 
+/// Whoever deploys code must be allowed to pass its role, and to read its archive.
+void add_deployment_actions(const JsonObject& input, ForwardedActions& actions) {
+    if (input.contains("Role") || actions[0].action == "lambda:CreateFunction")
+        actions.push_back({"iam:PassRole", text_at(input, "Role")});
+    for (const JsonObject* code : {&input, &object_at(input, "Code"), &object_at(input, "Content")})
+        if (code->contains("S3Bucket"))
+            actions.push_back(object_action(
+                "s3:GetObject",
+                fmt::format("arn:aws:s3:::{}/{}", text_at(*code, "S3Bucket"), text_at(*code, "S3Key")),
+                text_at(*code, "S3ObjectVersion")));
+}
+
 ForwardedActions lambda_actions(const http::Request& request, const std::string& arn_prefix) {
     const std::string path = iam::percent_decoded(request.path().substr(1));
     std::vector<std::string> parts = base::split(path, '/');
@@ -212,7 +259,8 @@ ForwardedActions lambda_actions(const http::Request& request, const std::string&
         reject_ambiguous("its path is not one of Lambda's");
     std::string name = parts.size() > 2 ? std::exchange(parts[2], "*") : std::string();
     const std::string action = lambda_action(request.method, std::span(parts).subspan(1));
-    if (action == "lambda:CreateFunction") name = text_at(forwarded_input(request), "FunctionName");
+    const JsonObject input = can_run_code(action) ? forwarded_input(request) : JsonObject();
+    if (action == "lambda:CreateFunction") name = text_at(input, "FunctionName");
     const bool names_function =
         !name.empty() &&
         (parts[1] == "functions" || (parts[1] == "tags" && name.find(":function:") != name.npos));
@@ -221,6 +269,7 @@ ForwardedActions lambda_actions(const http::Request& request, const std::string&
     if (parts.size() > 4)
         actions.push_back(
             {lambda_action(request.method, std::span(parts).subspan(1, 3)), actions[0].resource});
+    add_deployment_actions(input, actions);
     return actions;
 }
 
@@ -244,6 +293,7 @@ constexpr ResourceMember resource_members[] = {
     {"dynamodb", "TableName", "table/"},
     {"dynamodb", "RequestItems", "table/"},
     {"dynamodb", "ResourceArn", ""},
+    {"dynamodb", "StreamArn", ""},
 };
 
 /// Rejects a name that an emulator could resolve to another resource than the returned one.
@@ -293,25 +343,77 @@ ForwardedActions transaction_actions(const JsonObject& input, const std::string&
     return actions;
 }
 
-/// Whether an operation names its resource in a way that is not read here, such as in a PartiQL statement.
+/// AWS authorizes each PartiQL statement for its table.
+ForwardedActions partiql_actions(const JsonObject& input, const std::string& arn_prefix) {
+    std::vector<std::string> statements = texts_at(input, "Statement");
+    for (const char* member : {"Statements", "TransactStatements"})
+        for (const Json& item : array_at(input, member))
+            statements.push_back(item.is_object() ? text_at(item.get_object(), "Statement") : "");
+    if (statements.empty() || statements.size() > max_named_resources)
+        reject_ambiguous("it must have 1 to 100 statements");
+    ForwardedActions actions;
+    for (std::string& statement : statements) {
+        const auto target = parse_partiql_target(std::move(statement));
+        if (!target) reject_ambiguous("a statement must begin with SELECT, INSERT, UPDATE, DELETE or EXISTS");
+        actions.push_back({"dynamodb:" + target->action,
+                           fmt::format("{}table/{}", arn_prefix,
+                                       target->table.empty() ? iam::unknown_resource : target->table)});
+    }
+    return actions;
+}
+
+/// Returns the ARNs of the parameters that an operation of Systems Manager names.
+std::vector<std::string> parameter_arns(const JsonObject& input, const std::string& operation,
+                                        const std::string& arn_prefix) {
+    const char* const member = operation.ends_with("ByPath")       ? "Path"
+                               : operation.ends_with("Parameters") ? "Names"
+                               : operation.ends_with("Resource")   ? "ResourceId"
+                                                                   : "Name";
+    const std::string prefix = arn_prefix + "parameter/";
+    std::vector<std::string> names = texts_at(input, member);
+    if (names.empty() || names.size() > max_named_resources)
+        reject_ambiguous("it must name 1 to 100 parameters");
+    for (std::string& name : names) {
+        name = std::string(base::trimmed(name));
+        if (name.starts_with(prefix)) name.erase(0, prefix.size());
+        if (name.starts_with("arn:"))
+            reject_ambiguous("it does not name a parameter of this account and Region");
+        name.erase(0, name.find_first_not_of('/'));
+        name = prefix + name.substr(0, name.find(':')); // A version or a label follows the colon.
+    }
+    return names;
+}
+
+/// Whether AWS authorizes an operation for "*", because it has no resource.
+bool has_no_resource(const std::string& service, const std::string& operation) {
+    return (service == "ec2" && operation.starts_with("Describe")) ||
+           is_listed("ListQueues ListTopics ListSubscriptions ListStreams ListTables DescribeEndpoints "
+                     "DescribeParameters",
+                     operation);
+}
+
+/// Whether an operation names its resource in a way that is not read here.
 /// Emulators ignore extra members, so a TableName or TopicArn in such a request proves nothing.
-bool has_unread_resource(const std::string& operation) {
-    constexpr std::string_view words[] = {"Execute",    "Restore",  "Backup",
-                                          "Export",     "Import",   "MessageMoveTask",
-                                          "Platform",   "Endpoint", "SubscriptionAttributes",
+bool has_unread_resource(const std::string& service, const std::string& operation) {
+    constexpr std::string_view words[] = {"Restore",         "Backup",   "Export",   "Import",
+                                          "MessageMoveTask", "Platform", "Endpoint", "SubscriptionAttributes",
                                           "Unsubscribe"};
-    if (is_listed("CreateBackup DescribeContinuousBackups UpdateContinuousBackups", operation)) return false;
-    return is_listed("ListQueues ListTopics ListSubscriptions ListStreams ListTables", operation) ||
-           std::ranges::any_of(words,
-                               [&](std::string_view word) { return operation.find(word) != operation.npos; });
+    const auto mentions = [&](std::string_view word) { return operation.find(word) != operation.npos; };
+    if (service == "ssm") return !mentions("Parameter") && !mentions("Tags");
+    if (std::ranges::count(resource_members, service, &ResourceMember::service) == 0) return true;
+    return !is_listed("CreateBackup DescribeContinuousBackups UpdateContinuousBackups", operation) &&
+           std::ranges::any_of(words, mentions);
 }
 
 /// Returns the operation and fills in `input`. Emulators route by X-Amz-Target before the signature's
 /// service.
 std::string json_operation(const http::Request& request, const std::string& service,
                            const std::string& target, JsonObject& input) {
-    constexpr std::pair<std::string_view, std::string_view> prefixes[] = {
-        {"sqs", "AmazonSQS."}, {"kinesis", "Kinesis_20131202."}, {"dynamodb", "DynamoDB"}};
+    constexpr std::pair<std::string_view, std::string_view> prefixes[] = {{"sqs", "AmazonSQS."},
+                                                                          {"kinesis", "Kinesis_20131202."},
+                                                                          {"dynamodb", "DynamoDB"},
+                                                                          {"ssm", "AmazonSSM"},
+                                                                          {"glue", "AWSGlue"}};
     const auto is_mismatch = [&](const auto& one) {
         return (service == one.first) != target.starts_with(one.second);
     };
@@ -332,10 +434,11 @@ std::string query_operation(const http::Request& request, JsonObject& input) {
 ForwardedActions rpc_actions(const http::Request& request, const std::string& service,
                              const std::string& arn_prefix) {
     const std::string target(http::header_value(request.headers, "x-amz-target"));
+    const std::string unknown = arn_prefix + std::string(iam::unknown_resource);
     if (request.path() != "/" || !http::header_value(request.headers, "content-encoding").empty()) {
-        if (is_listed("ec2 sqs sns kinesis dynamodb", service))
+        if (is_listed("ec2 sqs sns kinesis dynamodb ssm glue", service))
             reject_ambiguous("it must be an uncompressed request to the path /");
-        return {{service + ":*", "*"}};
+        return {{service + ":*", unknown}};
     }
     JsonObject input;
     std::string operation =
@@ -345,14 +448,63 @@ ForwardedActions rpc_actions(const http::Request& request, const std::string& se
     if (operation.empty()) operation = "*";
     if (service == "dynamodb" && operation.starts_with("Transact"))
         return transaction_actions(input, arn_prefix);
-    if (has_unread_resource(operation)) return {{service + ':' + operation, "*"}};
+    if (service == "dynamodb" && operation.find("Execute") != operation.npos)
+        return partiql_actions(input, arn_prefix);
+    if (has_no_resource(service, operation)) return {{service + ':' + operation, "*"}};
+    if (has_unread_resource(service, operation)) return {{service + ':' + operation, unknown}};
     ForwardedActions actions;
-    for (std::string& arn : named_resources(input, service, arn_prefix))
+    for (std::string& arn : service == "ssm" ? parameter_arns(input, operation, arn_prefix)
+                                             : named_resources(input, service, arn_prefix))
         actions.push_back({service + ':' + operation, std::move(arn)});
     return actions;
 }
 
+std::string rest_operation(const http::Request& request, const std::string& service) {
+    if (request.method == "GET" || request.method == "HEAD") return "Get";
+    std::vector<std::string> parts = base::split(request.path().substr(1), '/');
+    const bool is_bucket = parts.size() < 2 || (parts.size() == 2 && parts[1].empty());
+    parts.resize(4);
+    if (service == "lambda") return parts[3].empty() ? parts[1] : parts[1] + '/' + parts[3];
+    if (parts[0] == "v20180820") return "control/" + parts[1];
+    std::string name = is_bucket ? "bucket" : "object";
+    for (const std::string& subresource : s3_subresources(query_of(request))) name += '?' + subresource;
+    return name;
+}
+
 } // namespace
+
+bool is_listed(std::string_view list, std::string_view word) {
+    return std::ranges::count(base::split(list, ' '), word) > 0;
+}
+
+bool is_s3_body_inspected(const http::Request& request) {
+    const iam::Pairs query = query_of(request);
+    return has_parameter(query, "delete") || has_parameter(query, "policy");
+}
+
+std::string forwarded_operation(const http::Request& request, const std::string& service) {
+    std::string name(http::header_value(request.headers, "x-amz-target"));
+    if (service == "s3" || service == "lambda")
+        name = rest_operation(request, service);
+    else if (!name.empty())
+        name.erase(0, name.rfind('.') + 1);
+    else if (is_form(request, service))
+        name = text_at(forwarded_parameters(request), "Action");
+    return base::as_utf8(name.substr(0, 100));
+}
+
+bool is_form(const http::Request& request, std::string_view service) {
+    // Older SQS clients send their forms to the queue's URL.
+    return service == "ec2" || (service != "lambda" && (request.path() == "/" || service == "sqs") &&
+                                http::header_value(request.headers, "x-amz-target").empty());
+}
+
+JsonObject forwarded_parameters(const http::Request& request) {
+    if (!is_form(request, signing_service(request))) return forwarded_input(request);
+    JsonObject input;
+    query_operation(request, input);
+    return input;
+}
 
 ForwardedActions forwarded_actions(const http::Request& request, const std::string& service,
                                    const std::string& region) {
@@ -372,6 +524,8 @@ bool can_run_code(std::string_view action) {
                            operation = action.substr(action.find(':') + 1);
     const auto mentions = [&](std::string_view word) { return operation.find(word) != operation.npos; };
     if (is_listed("s3 sqs sns kinesis dynamodb", service)) return false;
+    if (service == "ssm") return !mentions("Parameter");
+    if (service == "glue") return !mentions("Database") && !mentions("Table") && !mentions("Partition");
     if (service == "lambda")
         return !operation.starts_with("Get") && !operation.starts_with("List") &&
                operation != "InvokeFunction";

@@ -3,12 +3,16 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/encodings.h"
+#include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/service.h"
+#include "aws/gateway/upstream/allow_list.h"
 #include "aws/gateway/upstream/forwarded_actions.h"
+#include "aws/gateway/upstream/native_resources.h"
 #include "aws/gateway/upstream/native_routes.h"
 #include "aws/gateway/upstream/payload_verifier.h"
 #include "aws/gateway/upstream/upstream.h"
+#include "aws/pipelines/function.h"
 #include "base/log.h"
 #include "base/text.h"
 #include "base/utf8.h"
@@ -93,9 +97,7 @@ void enable_acls_of_new_bucket(http::Request& request) {
 /// hundred times the memory of its separator.
 void check_form_size(const http::Request& request, std::string_view service) {
     constexpr std::ptrdiff_t max_parameters = 10'000;
-    const bool is_form = service == "ec2" || (service != "lambda" && request.path() == "/" &&
-                                              http::header_value(request.headers, "x-amz-target").empty());
-    if (is_form && std::ranges::count(request.body, '&') >= max_parameters)
+    if (is_form(request, service) && std::ranges::count(request.body, '&') >= max_parameters)
         throw ApiError{413,
                        "RequestEntityTooLargeException",
                        fmt::format("Request must have at most {} parameters.", max_parameters),
@@ -157,7 +159,7 @@ private:
         if (signature_.expires_at) request_.target = target_without_signature(request_);
         convert_to_path_style(request_);
         if (!call_.is_strict()) enable_acls_of_new_bucket(request_);
-        forward();
+        length_ != 0U && is_s3_body_inspected(request_) ? read_body() : forward();
     }
 
     /// The other services sign the body, so nothing is known about the caller until all of it has arrived.
@@ -180,6 +182,10 @@ private:
 
     void route() {
         request_.stream = nullptr;
+        if (verifier_) {
+            if (!verifier_->add(request_.body, true)) throw verifier_->error();
+            return forward();
+        }
         payload_hash_ = iam::hex_of(body_hash_.finish());
         verify_signature(request_, signature_, payload_hash_);
         check_form_size(request_, service_);
@@ -200,7 +206,14 @@ private:
         const char* const denied = service_ == "ec2"             ? "UnauthorizedOperation"
                                    : is_query_protocol(request_) ? "AccessDenied"
                                                                  : "AccessDeniedException";
-        for (const auto& [action, resource] : forwarded_actions(request_, service_, call_.region)) {
+        const auto actions = forwarded_actions(request_, service_, call_.region);
+        for (const auto& [action, resource] : actions) {
+            if (action == "iam:PassRole") {
+                // The role must also exist, because a function without one acts as the root.
+                if (call_.caller != iam::root_arn)
+                    check_service_role(call_, resource, "lambda.amazonaws.com", actions[0].resource);
+                continue;
+            }
             const iam::Decision decision = call_.gateway.identity_store().decide({.caller = call_.caller,
                                                                                   .action = action,
                                                                                   .resource = resource,
@@ -217,6 +230,40 @@ private:
     void forward() {
         check_forwarded_path(request_);
         authorize_actions();
+        const std::string operation = forwarded_operation(request_, service_);
+        if (call_.gateway.upstream().url().empty())
+            prepare_for_component(operation);
+        else if (can_involve_native_resources(service_, operation))
+            return check_native_resources();
+        locate_upstream();
+    }
+
+    void prepare_for_component(const std::string& operation) {
+        if (const std::string warning = check_allow_list(request_, service_, operation); !warning.empty())
+            call_.gateway.add_note(service_ + ':' + operation, warning);
+        // The component accepts a function that it cannot run if a local function runs in its place.
+        const auto& local_functions = call_.store().lambda.local_functions;
+        if (local_functions.empty() ||
+            !is_listed("functions functions/code functions/configuration", operation))
+            return;
+        const std::string arn = forwarded_actions(request_, service_, call_.region)[0].resource;
+        if (local_functions.contains(pipelines::function_name(arn)))
+            request_.headers.emplace_back("x-riparium-local-function", "true");
+    }
+
+    void check_native_resources() {
+        Upstream& upstream = call_.gateway.upstream();
+        upstream.run_in_background(
+            [self = shared_from_this(), parameters = forwarded_parameters(request_),
+             aws = upstream.client(call_.region)](const std::stop_token& stop) -> Upstream::Continuation {
+                return [self, refusal = native_resource_refusal(parameters, aws, stop)] {
+                    if (refusal.empty()) return self->run(&Exchange::locate_upstream);
+                    self->fail({400, "UnsupportedOperation", refusal, {}});
+                };
+            });
+    }
+
+    void locate_upstream() {
         Upstream& upstream = call_.gateway.upstream();
         // Not a 503, which an SDK would retry for minutes.
         if (!upstream.is_available())
@@ -305,7 +352,7 @@ private:
         is_owners_user_; ///< Whether the caller is the operating-system user who runs the gateway.
     std::string payload_hash_;
     net::Sha256Stream body_hash_;             ///< For a buffered body.
-    std::optional<PayloadVerifier> verifier_; ///< This member and the following ones are for a streamed body.
+    std::optional<PayloadVerifier> verifier_; ///< This member and the following ones are for S3.
     std::uint64_t streamed_bytes_ = 0;
     std::optional<ApiError> body_error_;
 };

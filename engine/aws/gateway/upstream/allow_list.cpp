@@ -1,0 +1,134 @@
+#include "aws/gateway/upstream/allow_list.h"
+
+#include "aws/gateway/call.h"
+#include "aws/gateway/upstream/forwarded_actions.h"
+#include "aws/iam/policy.h"
+#include "base/text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace gateway {
+namespace {
+
+struct AllowedOperations {
+    std::string_view service, operations;
+    std::string_view warning = {};
+};
+
+constexpr std::string_view resource_policy_warning =
+    "Resource policies and ACLs are stored, but grant and deny nothing. Use identity policies.";
+
+/// A listed service's Get, List and Describe operations are allowed too. Add an operation only together with
+/// a call in tests/interop/emulator_test.py.
+constexpr AllowedOperations allowed_operations[] = {
+    {"s3", "bucket bucket?delete bucket?tagging bucket?versioning bucket?notification object object?uploads "
+           "object?uploadId object?tagging control/tags"},
+    {"s3", "bucket?acl object?acl bucket?policy bucket?ownershipControls bucket?publicAccessBlock",
+     resource_policy_warning},
+    {"s3", "bucket?encryption", "The setting is stored, but objects are not encrypted."},
+    {"s3", "bucket?lifecycle", "The rules are stored, but objects do not expire."},
+    {"lambda", "functions functions/code functions/configuration functions/invocations functions/versions "
+               "functions/aliases functions/concurrency layers/versions event-source-mappings tags"},
+    {"lambda", "functions/policy", resource_policy_warning},
+    {"sqs",
+     "CreateQueue DeleteQueue PurgeQueue SetQueueAttributes TagQueue UntagQueue SendMessage SendMessageBatch "
+     "ReceiveMessage DeleteMessage DeleteMessageBatch ChangeMessageVisibility ChangeMessageVisibilityBatch"},
+    {"sns", "CreateTopic DeleteTopic SetTopicAttributes Subscribe ConfirmSubscription "
+            "SetSubscriptionAttributes Unsubscribe Publish PublishBatch TagResource UntagResource"},
+    {"kinesis",
+     "CreateStream DeleteStream PutRecord PutRecords SplitShard MergeShards IncreaseStreamRetentionPeriod "
+     "DecreaseStreamRetentionPeriod AddTagsToStream RemoveTagsFromStream"},
+    {"dynamodb", "CreateTable UpdateTable DeleteTable UpdateTimeToLive PutItem UpdateItem DeleteItem Query "
+                 "Scan BatchGetItem BatchWriteItem TransactGetItems TransactWriteItems ExecuteStatement "
+                 "BatchExecuteStatement ExecuteTransaction TagResource UntagResource"},
+    {"ssm", "PutParameter DeleteParameter DeleteParameters AddTagsToResource RemoveTagsFromResource"},
+    {"glue",
+     "CreateDatabase UpdateDatabase DeleteDatabase CreateTable UpdateTable DeleteTable CreatePartition "
+     "BatchCreatePartition BatchGetPartition DeletePartition TagResource UntagResource"},
+    {"ec2", "CreateVpc ModifyVpcAttribute DeleteVpc CreateSubnet ModifySubnetAttribute DeleteSubnet "
+            "CreateSecurityGroup DeleteSecurityGroup CreateTags DeleteTags"},
+    {"ec2",
+     "AuthorizeSecurityGroupIngress AuthorizeSecurityGroupEgress RevokeSecurityGroupIngress "
+     "RevokeSecurityGroupEgress CreateNetworkAclEntry DeleteNetworkAclEntry",
+     "The rules are stored, but do not filter connections."},
+    {"ec2",
+     "CreateInternetGateway AttachInternetGateway DetachInternetGateway DeleteInternetGateway "
+     "AllocateAddress ReleaseAddress CreateNatGateway DeleteNatGateway CreateRouteTable AssociateRouteTable "
+     "DisassociateRouteTable DeleteRouteTable CreateRoute DeleteRoute CreateVpcEndpoint DeleteVpcEndpoints",
+     "Gateways, routes and endpoints are stored, but carry no traffic."},
+};
+
+[[noreturn]] void refuse_unlisted(const std::string& service, std::string_view what) {
+    constexpr std::pair<std::string_view, std::string_view> alternatives[] = {
+        {"cloudformation", "Use Terraform, the AWS CLI or an SDK. To create a template's MSK cluster, choose "
+                           "Cluster > Import CloudFormation or Terraform in the window. "},
+        {"pipes",
+         "To deliver a topic's records, use a Lambda event source mapping, Firehose or a connector. "},
+        {"kinesisanalytics", "To process a topic, use `ripariumctl sql` or run Flink on this machine. "},
+        {"ec2", "Run clients on this machine instead of on an instance. "},
+        {"sns", "Publish to a topic with sqs, lambda, http or https subscriptions. "}};
+    const auto* found =
+        std::ranges::find_if(alternatives, [&](const auto& one) { return one.first == service; });
+    throw_api_error("UnsupportedOperation",
+                    fmt::format("Riparium does not support {}, because its AWS emulator could report success "
+                                "without doing the work. {}For features that do not involve Riparium's own "
+                                "services, pass `--upstream URL` to use your own LocalStack, Floci or moto.",
+                                what, found == std::end(alternatives) ? "" : found->second));
+}
+
+/// A Deny of unencrypted requests is accepted: it is common, and the endpoint has no TLS.
+void refuse_denying_policy(std::string_view text) {
+    if (text.find("Deny") == text.npos) return;
+    const auto is_harmless = [](const iam::Statement& statement) {
+        return statement.allows ||
+               std::ranges::count(statement.conditions, "aws:SecureTransport", &iam::Condition::key) > 0;
+    };
+    const auto policy = iam::Policy::parse(text, iam::Policy::Kind::resource);
+    if (!policy || !std::ranges::all_of(policy->statements, is_harmless))
+        throw_api_error("UnsupportedOperation",
+                        "Riparium does not evaluate the policies of buckets, queues, topics and tables, so "
+                        "this policy's Deny would not apply. Put it into the policy of the user or role.");
+}
+
+/// Returns the resource policy that a request sets, or an empty string.
+std::string resource_policy_of(const http::Request& request, const std::string& operation) {
+    if (operation == "bucket?policy") return request.body;
+    if (!is_listed("CreateQueue SetQueueAttributes CreateTopic SetTopicAttributes CreateTable", operation))
+        return {};
+    const JsonObject input = forwarded_parameters(request);
+    // A form has an attribute's name and its value in separate parameters.
+    for (const auto& member : input)
+        if (member.key().starts_with("Attribute") && member.value().is_string() &&
+            member.value().get_string().find("\"Statement\"") != std::string::npos)
+            return std::string(member.value().get_string());
+    return text_at(input, "Attributes.Policy", text_at(input, "ResourcePolicy"));
+}
+
+/// The component only logs messages to email addresses, phones and mobile applications.
+void check_sns_destination(const JsonObject& input) {
+    if (input.contains("PhoneNumber") ||
+        !is_listed("sqs lambda http https", text_at(input, "Protocol", "sqs")))
+        refuse_unlisted("sns", "this SNS protocol");
+}
+
+} // namespace
+
+std::string check_allow_list(const http::Request& request, const std::string& service,
+                             const std::string& operation) {
+    if (std::ranges::count(allowed_operations, service, &AllowedOperations::service) == 0)
+        refuse_unlisted(service, "the service " + service);
+    if (operation.starts_with("Get") || operation.starts_with("List") || operation.starts_with("Describe"))
+        return {};
+    const auto* row = std::ranges::find_if(allowed_operations, [&](const AllowedOperations& one) {
+        return one.service == service && is_listed(one.operations, operation);
+    });
+    if (row == std::end(allowed_operations))
+        refuse_unlisted(service, fmt::format("the {} operation {}", service, operation));
+    if (service == "sns") check_sns_destination(forwarded_parameters(request));
+    const std::string policy = resource_policy_of(request, operation);
+    refuse_denying_policy(policy);
+    return std::string(policy.empty() ? row->warning : resource_policy_warning);
+}
+
+} // namespace gateway

@@ -1,0 +1,290 @@
+#!/usr/bin/env python3
+"""The component aws-emulator behind the gateway: the operations of the allow-list work, and the others are refused."""
+import io
+import json
+import os
+import pathlib
+import re
+import subprocess
+import unittest
+import zipfile
+
+import aws
+import aws_emulator
+from aws import expect_error
+from server import CTL
+from waiting import until
+
+ALLOW_LIST = pathlib.Path(__file__).resolve().parents[2] / 'engine/aws/gateway/upstream/allow_list.cpp'
+ROLE = 'arn:aws:iam::000000000000:role/r'
+TAGS = [{'Key': 'a', 'Value': 'b'}]
+
+
+def arn_of(service, name):
+    return f'arn:aws:{service}:{aws.REGION}:000000000000:{name}'
+
+
+def archive(text='', name='app.py'):
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, 'w') as files:
+        files.writestr(name, text)
+    return {'ZipFile': content.getvalue()}
+
+
+def resource_policy(effect):
+    return json.dumps({'Version': '2012-10-17', 'Statement': [{'Effect': effect, 'Principal': '*', 'Action': '*', 'Resource': '*'}]})
+
+
+class Emulator(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
+        aws.serve(cls)
+        cls.account.session.events.unregister('after-call', aws.check_response)  # The responses are the emulator's.
+        cls.client, cls.sqs = cls.account.client, cls.account.client('sqs')
+
+    def covering_client(self, service):
+        """Returns a client with which the test must call every operation that the allow-list names for the service."""
+        table = ALLOW_LIST.read_text().split('allowed_operations[]')[1].split('};')[0]
+        uncalled = set(' '.join(re.findall(r'\{"%s",([^,}]+)' % service, table)).replace('"', '').split())
+        self.assertTrue(uncalled)
+        client = self.client(service)
+        client.meta.events.register('after-call', lambda model, **_: uncalled.discard(model.name))
+        self.addCleanup(self.assertFalse, uncalled)
+        return client
+
+    def ctl(self, *arguments):
+        return subprocess.check_output([CTL, *arguments, '--account', self.account.folder], text=True)
+
+    def queue(self, name):
+        return self.sqs.create_queue(QueueName=name, Attributes={'Policy': resource_policy('Allow')})['QueueUrl']
+
+    def receive(self, queue):
+        return self.sqs.receive_message(QueueUrl=queue, WaitTimeSeconds=20)['Messages'][0]['Body']
+
+    def test_other_services_and_operations_are_refused_with_an_alternative(self):
+        for alternative, service, operation, parameters in (
+                ('Import CloudFormation', 'cloudformation', 'create_stack', {'StackName': 's', 'TemplateBody': '{}'}),
+                ('event source mapping', 'pipes', 'create_pipe', {'Name': 'p', 'RoleArn': ROLE, 'Source': 's', 'Target': 't'}),
+                ('--upstream', 'glue', 'start_crawler', {'Name': 'c'}),
+                ('--upstream', 's3', 'put_bucket_website', {'Bucket': 'files', 'WebsiteConfiguration': {}}),
+                ('--upstream', 'lambda', 'create_function_url_config', {'FunctionName': 'f', 'AuthType': 'NONE'}),
+                ('sqs, lambda', 'sns', 'subscribe', {'TopicArn': 't', 'Protocol': 'email'}),
+                ('user or role', 's3', 'put_bucket_policy', {'Bucket': 'files', 'Policy': resource_policy('Deny')}),
+                ('user or role', 'sns', 'create_topic', {'Name': 't', 'Attributes': {'Policy': resource_policy('Deny')}}),
+                ('user or role', 'sqs', 'create_queue', {'QueueName': 'q', 'Attributes': {'Policy': resource_policy('Deny')}})):
+            _, code, message = expect_error(getattr(self.client(service), operation), **parameters)
+            self.assertEqual(code, 'UnsupportedOperation')
+            self.assertIn(alternative, message)
+
+    def test_a_function_that_cannot_run_is_refused_and_consumes_nothing(self):
+        functions, name = self.client('lambda'), {'FunctionName': 'java'}
+        function = {**name, 'Role': ROLE, 'Handler': 'app.handle', 'Code': archive()}
+
+        def assert_refused(call, **parameters):
+            self.assertRegex(expect_error(call, **parameters)[2], 'ripariumctl function add java --command.*--url')
+        for runtime in 'java21', 'dotnet8', 'ruby3.3':
+            assert_refused(functions.create_function, **function, Runtime=runtime)
+        assert_refused(functions.create_function, **name, Role=ROLE, Code={'ImageUri': 'image'})
+        self.assertIn('no code', expect_error(functions.create_function, **{**function, 'Code': {'S3Bucket': 'none', 'S3Key': 'k'}}, Runtime='python3.12')[2])
+        functions.create_function(**function, Runtime='python3.12')
+        queue = self.queue('java')
+        mapping = functions.create_event_source_mapping(**name, EventSourceArn=arn_of('sqs', 'java'))['UUID']
+        assert_refused(functions.update_function_configuration, **name, Runtime='java21')
+
+        # This leaves the function as an older version of Riparium would have stored it.
+        self.ctl('function', 'add', 'java', '--command', 'cat')
+        functions.update_function_configuration(**name, Runtime='java21')
+        self.ctl('function', 'remove', 'java')
+        assert_refused(functions.invoke, **name)
+        assert_refused(functions.create_event_source_mapping, **name, EventSourceArn=arn_of('sqs', 'java'))
+        assert_refused(functions.create_event_source_mapping, **name, Topics=['events'], StartingPosition='TRIM_HORIZON',
+                       SelfManagedEventSource={'Endpoints': {'KAFKA_BOOTSTRAP_SERVERS': ['localhost:1']}})
+        self.sqs.send_message(QueueUrl=queue, MessageBody='kept')
+        until(lambda: 'FAILED' in functions.get_event_source_mapping(UUID=mapping).get('LastProcessingResult', ''), 'the invocation fails')
+
+    def test_lambda(self):
+        functions, name = self.client('lambda'), {'FunctionName': 'answer'}
+        layer = functions.publish_layer_version(LayerName='shared', Content=archive('ANSWER = 42', 'python/shared.py'))['LayerVersionArn']
+        arn = functions.create_function(**name, Role=ROLE, Runtime='python3.12', Handler='app.handle', Code=archive(), Layers=[layer], Timeout=60)['FunctionArn']
+        functions.update_function_code(**name, **archive('import shared\ndef handle(event, context):\n    return shared.ANSWER\n'))
+        functions.create_alias(**name, Name='live', FunctionVersion=functions.publish_version(**name)['Version'])
+        self.assertEqual(json.load(functions.invoke(**name, Qualifier='live')['Payload']), 42)
+        functions.tag_resource(Resource=arn, Tags={'a': 'b'})
+        functions.add_permission(**name, StatementId='s', Action='lambda:InvokeFunction', Principal='s3.amazonaws.com')
+        functions.put_function_concurrency(**name, ReservedConcurrentExecutions=0)
+        self.assertEqual(expect_error(functions.invoke, **name)[0], 429)
+        functions.delete_function(**name)
+
+    def test_s3(self):
+        s3, bucket, queue = self.client('s3'), {'Bucket': 'files'}, self.queue('uploads')
+        item = {**bucket, 'Key': 'a&b'}
+        s3.create_bucket(**bucket)
+        s3.put_bucket_tagging(**bucket, Tagging={'TagSet': TAGS})
+        s3.put_bucket_versioning(**bucket, VersioningConfiguration={'Status': 'Enabled'})
+        s3.put_bucket_notification_configuration(**bucket, NotificationConfiguration={
+            'QueueConfigurations': [{'QueueArn': arn_of('sqs', 'uploads'), 'Events': ['s3:ObjectCreated:*']}]})
+        upload = {**item, 'UploadId': s3.create_multipart_upload(**item)['UploadId']}
+        parts = [{'PartNumber': 1, 'ETag': s3.upload_part(**upload, PartNumber=1, Body=b'first')['ETag']}]
+        version = s3.complete_multipart_upload(**upload, MultipartUpload={'Parts': parts})['VersionId']
+        until(lambda: 'ObjectCreated' in self.receive(queue), 'the notification')
+        s3.put_object_tagging(**item, Tagging={'TagSet': TAGS})
+        s3.put_object_acl(**item, ACL='private')
+        s3.delete_objects(**bucket, Delete={'Objects': [{'Key': 'a&b'}]})
+        self.assertEqual(s3.list_objects_v2(**bucket)['KeyCount'], 0)
+        self.assertEqual(s3.get_object(**item, VersionId=version)['Body'].read(), b'first')
+        s3.put_bucket_acl(**bucket, ACL='private')
+        for setting in 'public_access_block', 'bucket_ownership_controls', 'bucket_encryption', 'bucket_lifecycle':
+            getattr(s3, 'delete_' + setting)(**bucket)
+        s3.put_bucket_policy(**bucket, Policy=json.dumps({'Version': '2012-10-17', 'Statement': [{
+            'Effect': 'Deny', 'Principal': '*', 'Action': 's3:*', 'Resource': 'arn:aws:s3:::files/*', 'Condition': {'Bool': {'aws:SecureTransport': 'false'}}}]}))
+        self.assertIn('s3:bucket?policy: Resource policies', self.ctl('aws', 'warnings'))
+
+    def test_sqs(self):
+        sqs = self.covering_client('sqs')
+        queue = {'QueueUrl': sqs.create_queue(QueueName='jobs')['QueueUrl']}
+
+        def receive():
+            return [it['ReceiptHandle'] for it in sqs.receive_message(**queue, MaxNumberOfMessages=10).get('Messages', [])]
+        sqs.set_queue_attributes(**queue, Attributes={'VisibilityTimeout': '600'})
+        sqs.tag_queue(**queue, Tags={'a': 'b'})
+        sqs.untag_queue(**queue, TagKeys=['a'])
+        sqs.send_message(**queue, MessageBody='1')
+        sqs.send_message_batch(**queue, Entries=[{'Id': 'a', 'MessageBody': '2'}])
+        first, second = receive()
+        sqs.change_message_visibility(**queue, ReceiptHandle=first, VisibilityTimeout=0)
+        sqs.change_message_visibility_batch(**queue, Entries=[{'Id': 'a', 'ReceiptHandle': second, 'VisibilityTimeout': 0}])
+        first, second = receive()
+        sqs.delete_message(**queue, ReceiptHandle=first)
+        sqs.delete_message_batch(**queue, Entries=[{'Id': 'a', 'ReceiptHandle': second}])
+        sqs.send_message(**queue, MessageBody='3')
+        sqs.purge_queue(**queue)
+        self.assertEqual(receive(), [])
+        sqs.delete_queue(**queue)
+
+    def test_sns(self):
+        sns, queue = self.covering_client('sns'), self.queue('subscriber')
+        arn = sns.create_topic(Name='news')['TopicArn']
+        sns.set_topic_attributes(TopicArn=arn, AttributeName='DisplayName', AttributeValue='News')
+        sns.tag_resource(ResourceArn=arn, Tags=TAGS)
+        sns.untag_resource(ResourceArn=arn, TagKeys=['a'])
+        subscription = sns.subscribe(TopicArn=arn, Protocol='sqs', Endpoint=arn_of('sqs', 'subscriber'))['SubscriptionArn']
+        sns.set_subscription_attributes(SubscriptionArn=subscription, AttributeName='RawMessageDelivery', AttributeValue='true')
+        sns.publish(TopicArn=arn, Message='1')
+        sns.publish_batch(TopicArn=arn, PublishBatchRequestEntries=[{'Id': 'a', 'Message': '2'}])
+        self.assertEqual({self.receive(queue), self.receive(queue)}, {'1', '2'})
+        self.assertIn('InvalidParameter', expect_error(sns.confirm_subscription, TopicArn=arn, Token='wrong')[1])
+        sns.unsubscribe(SubscriptionArn=subscription)
+        sns.delete_topic(TopicArn=arn)
+
+    def test_kinesis_keeps_the_records_of_split_and_merged_shards(self):
+        kinesis, stream = self.covering_client('kinesis'), {'StreamName': 'ticks'}
+        kinesis.create_stream(**stream, ShardCount=1)
+        kinesis.increase_stream_retention_period(**stream, RetentionPeriodHours=48)
+        kinesis.decrease_stream_retention_period(**stream, RetentionPeriodHours=24)
+        kinesis.add_tags_to_stream(**stream, Tags={'a': 'b'})
+        kinesis.remove_tags_from_stream(**stream, TagKeys=['a'])
+        kinesis.put_record(**stream, PartitionKey='a', Data=b'1')
+        kinesis.split_shard(**stream, ShardToSplit='shardId-000000000000', NewStartingHashKey=str(2**127))
+        kinesis.put_record(**stream, PartitionKey='a', Data=b'2')
+        kinesis.merge_shards(**stream, ShardToMerge='shardId-000000000001', AdjacentShardToMerge='shardId-000000000002')
+        kinesis.put_records(**stream, Records=[{'PartitionKey': 'a', 'Data': b'3'}])
+        found = []
+        for shard in kinesis.list_shards(**stream)['Shards']:
+            start = kinesis.get_shard_iterator(**stream, ShardId=shard['ShardId'], ShardIteratorType='TRIM_HORIZON')['ShardIterator']
+            page = kinesis.get_records(ShardIterator=start)
+            is_open = 'NextShardIterator' in kinesis.get_records(ShardIterator=page.get('NextShardIterator', start))
+            found.append(([record['Data'] for record in page['Records']], is_open))
+        self.assertEqual(found, [([b'1'], False), ([b'2'], False), ([], False), ([b'3'], True)])
+        self.assertEqual(kinesis.describe_stream_summary(**stream)['StreamDescriptionSummary']['OpenShardCount'], 1)
+        kinesis.delete_stream(**stream)
+
+    def test_dynamodb(self):
+        tables, table = self.covering_client('dynamodb'), {'TableName': 'items'}
+        a, b, c, d = ({'id': {'S': name}} for name in 'abcd')
+        tables.create_table(**table, BillingMode='PAY_PER_REQUEST', KeySchema=[{'AttributeName': 'id', 'KeyType': 'HASH'}],
+                            AttributeDefinitions=[{'AttributeName': 'id', 'AttributeType': 'S'}])
+        tables.update_table(**table, StreamSpecification={'StreamEnabled': True, 'StreamViewType': 'KEYS_ONLY'})
+        tables.update_time_to_live(**table, TimeToLiveSpecification={'Enabled': True, 'AttributeName': 'expires'})
+        tables.tag_resource(ResourceArn=arn_of('dynamodb', 'table/items'), Tags=TAGS)
+        tables.untag_resource(ResourceArn=arn_of('dynamodb', 'table/items'), TagKeys=['a'])
+        tables.put_item(**table, Item=a)
+        tables.batch_write_item(RequestItems={'items': [{'PutRequest': {'Item': b}}]})
+        tables.transact_write_items(TransactItems=[{'Put': {**table, 'Item': c}}])
+        tables.update_item(**table, Key=d, UpdateExpression='SET n = :n', ExpressionAttributeValues={':n': {'N': '1'}})
+        insert = '''INSERT INTO "items" VALUE {'id': '%s'}'''
+        tables.execute_statement(Statement=insert % 'e')
+        tables.batch_execute_statement(Statements=[{'Statement': insert % 'f'}])
+        tables.execute_transaction(TransactStatements=[{'Statement': insert % 'g'}])
+        self.assertEqual(tables.batch_get_item(RequestItems={'items': {'Keys': [a]}})['Responses'], {'items': [a]})
+        self.assertEqual(tables.transact_get_items(TransactItems=[{'Get': {**table, 'Key': a}}])['Responses'], [{'Item': a}])
+        self.assertEqual(tables.query(**table, KeyConditionExpression='id = :a', ExpressionAttributeValues={':a': a['id']})['Items'], [a])
+        tables.delete_item(**table, Key=a)
+        self.assertCountEqual([item['id']['S'] for item in tables.scan(**table)['Items']], 'bcdefg')
+        tables.delete_table(**table)
+
+    def test_parameter_store(self):
+        ssm = self.covering_client('ssm')
+        for name in 'abc':
+            ssm.put_parameter(Name='/app/' + name, Value=name, Type='String')
+        ssm.add_tags_to_resource(ResourceType='Parameter', ResourceId='/app/a', Tags=TAGS)
+        ssm.remove_tags_from_resource(ResourceType='Parameter', ResourceId='/app/a', TagKeys=['a'])
+        ssm.delete_parameter(Name='/app/a')
+        ssm.delete_parameters(Names=['/app/b'])
+        self.assertEqual([it['Value'] for it in ssm.get_parameters_by_path(Path='/app')['Parameters']], ['c'])
+
+    def test_data_catalog(self):
+        glue, table = self.covering_client('glue'), {'DatabaseName': 'shop', 'TableName': 'orders'}
+        glue.create_database(DatabaseInput={'Name': 'shop'})
+        glue.update_database(Name='shop', DatabaseInput={'Name': 'shop', 'Description': 'Shop'})
+        glue.tag_resource(ResourceArn=arn_of('glue', 'database/shop'), TagsToAdd={'a': 'b'})
+        glue.untag_resource(ResourceArn=arn_of('glue', 'database/shop'), TagsToRemove=['a'])
+        glue.create_table(DatabaseName='shop', TableInput={'Name': 'orders'})
+        glue.update_table(DatabaseName='shop', TableInput={'Name': 'orders', 'PartitionKeys': [{'Name': 'day'}]})
+        glue.create_partition(**table, PartitionInput={'Values': ['1']})
+        glue.batch_create_partition(**table, PartitionInputList=[{'Values': ['2']}])
+        glue.delete_partition(**table, PartitionValues=['1'])
+        found = glue.batch_get_partition(**table, PartitionsToGet=[{'Values': ['1']}, {'Values': ['2']}])['Partitions']
+        self.assertEqual([it['Values'] for it in found], [['2']])
+        glue.delete_table(DatabaseName='shop', Name='orders')
+        glue.delete_database(Name='shop')
+
+    def test_ec2_networks(self):
+        ec2 = self.covering_client('ec2')
+
+        def id_of(kind, response):
+            return {kind + 'Id': response.get(kind, response)[kind + 'Id']}
+        vpc = id_of('Vpc', ec2.create_vpc(CidrBlock='10.0.0.0/16'))
+        subnet = id_of('Subnet', ec2.create_subnet(**vpc, CidrBlock='10.0.0.0/24'))
+        ec2.modify_vpc_attribute(**vpc, EnableDnsHostnames={'Value': True})
+        ec2.modify_subnet_attribute(**subnet, MapPublicIpOnLaunch={'Value': True})
+        ec2.create_tags(Resources=[*subnet.values()], Tags=TAGS)
+        self.assertTrue(ec2.describe_subnets(Filters=[{'Name': 'tag:a', 'Values': ['b']}])['Subnets'][0]['MapPublicIpOnLaunch'])
+        ec2.delete_tags(Resources=[*subnet.values()], Tags=TAGS)
+        group = id_of('Group', ec2.create_security_group(**vpc, GroupName='msk', Description='MSK'))
+        for change in ec2.authorize_security_group_ingress, ec2.revoke_security_group_ingress, ec2.authorize_security_group_egress, ec2.revoke_security_group_egress:
+            change(**group, IpPermissions=[{'IpProtocol': 'tcp', 'FromPort': 9092, 'ToPort': 9092, 'IpRanges': [{'CidrIp': '10.0.0.0/16'}]}])
+        self.assertIn('do not filter connections', self.ctl('aws', 'warnings'))
+        entry = {**id_of('NetworkAcl', ec2.describe_network_acls()['NetworkAcls'][0]), 'RuleNumber': 1, 'Egress': False}
+        ec2.create_network_acl_entry(**entry, Protocol='-1', RuleAction='allow', CidrBlock='10.0.0.0/16')
+        ec2.delete_network_acl_entry(**entry)
+        gateway, address = id_of('InternetGateway', ec2.create_internet_gateway()), id_of('Allocation', ec2.allocate_address())
+        ec2.attach_internet_gateway(**gateway, **vpc)
+        nat, routes = id_of('NatGateway', ec2.create_nat_gateway(**subnet, **address)), id_of('RouteTable', ec2.create_route_table(**vpc))
+        ec2.create_route(**routes, **nat, DestinationCidrBlock='0.0.0.0/0')
+        ec2.delete_route(**routes, DestinationCidrBlock='0.0.0.0/0')
+        ec2.disassociate_route_table(**id_of('Association', ec2.associate_route_table(**routes, **subnet)))
+        endpoint = id_of('VpcEndpoint', ec2.create_vpc_endpoint(**vpc, ServiceName='com.amazonaws.us-east-1.s3'))
+        ec2.delete_vpc_endpoints(VpcEndpointIds=[*endpoint.values()])
+        ec2.delete_route_table(**routes)
+        ec2.delete_nat_gateway(**nat)
+        ec2.release_address(**address)
+        ec2.detach_internet_gateway(**gateway, **vpc)
+        ec2.delete_internet_gateway(**gateway)
+        ec2.delete_security_group(**group)
+        ec2.delete_subnet(**subnet)
+        ec2.delete_vpc(**vpc)
+
+
+if __name__ == '__main__':
+    unittest.main(warnings='ignore')
