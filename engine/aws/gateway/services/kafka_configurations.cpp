@@ -1,4 +1,5 @@
 // MSK configurations and their revisions. UpdateClusterConfiguration applies one to a cluster.
+#include "api/analysis/ineffective_configs.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/iam/times.h"
@@ -67,7 +68,9 @@ JsonObject configuration_summary(const Configuration& configuration) {
 
 void add_revision(const Call& call, Configuration& configuration, const std::string& properties) {
     for (const auto& [key, value] : checked_properties(properties))
-        if (!metadata::find_broker_config(key) && key != "log.message.timestamp.difference.max.ms")
+        if (auto warning = api::no_effect_warning(key, api::ConfigUse::at_start))
+            call.add_note(std::move(*warning));
+        else if (!metadata::find_broker_config(key) && key != "log.message.timestamp.difference.max.ms")
             call.add_note(fmt::format("The property {} has no effect here.", key));
     std::vector<ConfigurationRevision>& revisions = configuration.revisions;
     if (revisions.size() >= max_revisions)
