@@ -3,6 +3,7 @@
 import json
 import pathlib
 import shutil
+import signal
 import subprocess
 import unittest
 
@@ -118,6 +119,24 @@ class Damage(unittest.TestCase):
             ctl_output(self.data, 'topic', 'delete', 'lone')
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
             self.assertEqual(follower.wait(60), 1)
+
+    def test_a_group_reader_commits_nothing_to_a_recreated_topic(self):
+        with self.serve():
+            ctl_output(self.data, 'topic', 'create', 'again:1')
+            ctl_output(self.data, 'produce', 'again', stdin='old')
+            follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'again', '--group', 'g', '--follow'],
+                                        stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+            self.addCleanup(follower.kill)
+            self.assertEqual(follower.stdout.readline(), 'old\n')
+            follower.send_signal(signal.SIGSTOP)
+            ctl_output(self.data, 'topic', 'delete', 'again')
+            ctl_output(self.data, 'topic', 'create', 'again:1')
+            ctl_output(self.data, 'produce', 'again', stdin='a\nb')
+            follower.send_signal(signal.SIGCONT)
+            rest, error = follower.communicate(timeout=60)
+            self.assertEqual(rest, '')
+            self.assertIn('deleted and recreated', error)
+            self.assertEqual(ctl_output(self.data, 'consume', 'again', '--group', 'g').split(), ['a', 'b'])
 
 
 if __name__ == '__main__':

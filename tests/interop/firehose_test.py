@@ -19,7 +19,7 @@ import confluent_kafka
 import kafka.record.util
 import snappy
 from aws import Account, expect_error, policy
-from raw_client import until
+from raw_client import ctl_output, until
 from server import CTL, Folder
 
 ROLE = 'arn:aws:iam::000000000000:role/only-on-aws'
@@ -223,7 +223,7 @@ class Firehose(unittest.TestCase):
         self.await_content('upper', b'A\nB\nC\n', 'ok/')
         self.await_problem('upper', '')
 
-    def test_nothing_is_lost_to_kill_9(self):
+    def test_nothing_is_lost_to_kill_9_or_a_recreated_topic(self):
         with Folder() as folder, Account(folder, '--upstream', self.upstream.url) as account:
             self.firehose = account.client('firehose')
             cluster = account.create('source', Provisioned=aws.provisioned(**aws.PLAIN))
@@ -232,7 +232,7 @@ class Firehose(unittest.TestCase):
             def produce(*values):
                 producer = confluent_kafka.Producer({'bootstrap.servers': account.brokers(cluster), 'enable.idempotence': True, 'log_level': 0})
                 for value in values:
-                    producer.produce('orders', value)
+                    producer.produce('orders', value, timestamp=1)
                 self.assertEqual(producer.flush(60), 0)
             produce(b'before')
             source = {'MSKClusterARN': cluster, 'TopicName': 'orders', 'AuthenticationConfiguration': {'RoleARN': ROLE, 'Connectivity': 'PRIVATE'}}
@@ -249,6 +249,10 @@ class Firehose(unittest.TestCase):
             self.firehose = account.start().client('firehose')
             self.await_content('direct', b'cd')
             self.await_content('topic', b'a\n\nb\n')
+            ctl_output(account.data_dir('source'), 'topic', 'delete', 'orders')
+            ctl_output(account.data_dir('source'), 'topic', 'create', 'orders:1')
+            produce(*'12345')
+            self.await_content('topic', b'a\n\nb\n1\n2\n3\n4\n5\n')
             account.kafka.delete_cluster(ClusterArn=cluster)
             self.await_problem('topic', 'MSK.ClusterNotFound')
             self.firehose.delete_delivery_stream(DeliveryStreamName='direct')

@@ -181,17 +181,56 @@ class Plaintext(MappingTest):
 
     def test_latest_starts_at_creation_and_the_event_is_exact(self):
         handler = self.handler()
-        self.produce('before', timestamp=1)
+        self.produce('from a clock that is ahead', timestamp=int(time.time() + 3600) * 1000)
         self.create(StartingPosition='LATEST', Enabled=False)
-        now = int(time.time() * 1000) + 1
-        self.produce(None, key='k', headers=[('h', b'\x01\xff')], timestamp=now)
+        self.produce(None, key='k', headers=[('h', b'\x01\xff')], timestamp=1)
         self.ctl('mapping', 'enable', self.uuid[:8])
         self.assertEqual(handler.next_event(), {
             'eventSource': 'aws:kafka', 'eventSourceArn': self.arn, 'bootstrapServers': self.brokers,
-            'records': {f'{self.name}-0': [{'topic': self.name, 'partition': 0, 'offset': 1, 'timestamp': now, 'timestampType': 'CREATE_TIME',
+            'records': {f'{self.name}-0': [{'topic': self.name, 'partition': 0, 'offset': 1, 'timestamp': 1, 'timestampType': 'CREATE_TIME',
                                             'key': 'aw==', 'headers': [{'h': [1, -1]}]}]}})
         self.await_commit(2)
         self.assertEqual((self.get()['State'], self.get()['LastProcessingResult']), ('Enabled', 'OK'))
+
+    def expect_values(self, handler, *expected):
+        values = []
+        while len(values) < len(expected):
+            values += values_of(handler.next_event())
+        self.assertEqual(values, list(expected))
+
+    def recreate_topic(self):
+        ctl_output(self.account.data_dir('shop'), 'topic', 'delete', self.name)
+        ctl_output(self.account.data_dir('shop'), 'topic', 'create', f'{self.name}:1')
+
+    def test_a_recreated_topic_and_an_added_partition_are_read_from_their_beginning(self):
+        handler = self.handler()
+        self.produce('before')
+        self.create(StartingPosition='LATEST')
+        self.produce('a')
+        self.expect_values(handler, 'a')
+        self.recreate_topic()
+        self.produce(*'bcd', timestamp=1)
+        self.expect_values(handler, *'bcd')
+        self.await_commit(3)
+        self.assertIn('The topic was deleted', self.ctl('mapping', 'describe', self.uuid))
+        ctl_output(self.account.data_dir('shop'), 'topic', 'alter', self.name, '-p', '2')
+        self.produce('e', partition=1, timestamp=1)
+        self.expect_values(handler, 'e')
+
+    def test_a_late_commit_for_a_deleted_topic_is_ignored(self):
+        handler = self.handler()
+        self.produce('a')
+        self.create()
+        self.await_commit(1)
+        self.ctl('mapping', 'disable', self.uuid)
+        until(lambda: self.get()['State'] == 'Disabled', 'the poller has stopped')
+        consumer = self.consumer()
+        late = consumer.committed([confluent_kafka.TopicPartition(self.name, 0)], TIMEOUT)
+        self.recreate_topic()
+        self.produce('b', 'c')
+        consumer.commit(offsets=late, asynchronous=False)
+        self.ctl('mapping', 'enable', self.uuid)
+        self.expect_values(handler, *'abc')
 
     def test_a_command_gets_the_filtered_records_of_self_managed_kafka(self):
         events = pathlib.Path(self.enterContext(Folder()), 'events')
@@ -330,6 +369,19 @@ class Iam(MappingTest):
         allow(*(f'kafka-cluster:{action}' for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup', 'AlterGroup')))
         self.assertEqual(values_of(handler.next_event()), ['secret'])
         until(lambda: self.get()['LastProcessingResult'] == 'OK', 'the problem has ended')
+
+    def test_latest_is_estimated_and_reported_if_the_role_was_denied_at_creation(self):
+        iam = self.account.client('iam')
+        role = iam.create_role(RoleName='late', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
+        iam.attach_role_policy(RoleName='late', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
+        handler = self.handler(lambda event: (200, ''), '--role', role)
+        ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='before\n')
+        self.create(StartingPosition='LATEST')
+        ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='after\n')
+        self.await_problem('SASL authentication failed')
+        iam.put_role_policy(RoleName='late', PolicyName='own', PolicyDocument=aws.policy(('Allow', 'kafka-cluster:*', '*')))
+        self.assertEqual(values_of(handler.next_event()), ['after'])
+        self.assertIn('The latest offsets were not known', pathlib.Path(self.account.folder, 'account.json').read_text())
 
     def test_the_policy_of_a_secret_applies_to_the_role(self):
         iam, secrets = self.account.client('iam'), self.account.client('secretsmanager')

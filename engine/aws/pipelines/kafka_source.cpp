@@ -1,8 +1,10 @@
 #include "aws/pipelines/kafka_source.h"
 
 #include "aws/pipelines/kafka_handle.h"
+#include "aws/pipelines/topic_lookup.h"
 
 #include <algorithm>
+#include <cstring>
 
 namespace pipelines {
 namespace {
@@ -12,6 +14,7 @@ using SourceClock = std::chrono::steady_clock;
 /// The timeouts of the few blocking requests are short, because they delay a stop.
 constexpr int offset_lookup_timeout_ms = 1000;
 constexpr auto offset_lookup_interval = std::chrono::seconds(1);
+constexpr auto topic_check_timeout = std::chrono::milliseconds(500);
 constexpr auto group_close_timeout = std::chrono::seconds(1);
 constexpr std::size_t max_poll_bytes = 16 << 20;
 
@@ -74,10 +77,15 @@ struct PartitionProgress {
 };
 
 /// Records arrive in their own queue, so that the group can be served without taking any.
+///
+/// librdkafka fetches and commits by name, so it continues at its old position in a recreated topic. No
+/// record is skipped, because `topic_ids_` is read before the first fetch and never changes, every commit
+/// names that ID, and a commit that names another ID is ignored. A late check of the IDs can only cause
+/// duplicates.
 class GroupSource final : public KafkaSource {
 public:
     explicit GroupSource(SourceOptions options)
-        : options_(std::move(options)),
+        : options_(std::move(options)), lookup_(options_.connection, options_.client_id, options_.topics),
           consumer_(options_.connection, {.on_error = std::bind_front(&GroupSource::on_error, this),
                                           .on_rebalance = std::bind_front(&GroupSource::on_rebalance, this),
                                           .on_commit = std::bind_front(&GroupSource::on_commit, this)}),
@@ -134,6 +142,9 @@ public:
                 take_records(wait_ms, max_records, result.records);
         } while (result.records.empty() && SourceClock::now() < deadline);
         result.revoked = std::exchange(revoked_, {});
+        // After a failed check, only the periodic one runs, so that one slow broker does not stall the rest.
+        if (last_check_succeeded_ && !(result.records.empty() && result.revoked.empty())) check_topics();
+        if (topic_deleted_) return {};
         return result;
     }
 
@@ -181,8 +192,34 @@ public:
     }
 
     std::optional<SourceProblem> problem() const override { return problem_; }
+    bool is_topic_deleted() const override { return topic_deleted_; }
 
 private:
+    void check_topics() {
+        if (topic_deleted_) return;
+        const auto found = lookup_.ids(topic_check_timeout);
+        last_check_succeeded_ = found && found->has_value();
+        if (!found) return;
+        if (found->has_value()) {
+            if (!topic_ids_) topic_ids_ = **found;
+            topic_deleted_ = *topic_ids_ != **found;
+        } else if (topic_ids_) {
+            topic_deleted_ = found->error().code == kafka::ErrorCode::unknown_topic_or_partition;
+        } else {
+            problem_ = lookup_problem(found->error());
+        }
+    }
+
+    /// The metadata of a commit is this text followed by the topic's ID.
+    std::string commit_prefix() const { return "cluster=" + topic_ids_->cluster_id + " topic="; }
+
+    /// A commit without the prefix is valid: it comes from a reset, another consumer or a migration.
+    bool is_for_deleted_topic(const rd_kafka_topic_partition_t& commit) {
+        const std::string metadata = nullable_bytes(commit.metadata, commit.metadata_size).value_or("");
+        return metadata.starts_with(commit_prefix()) &&
+               metadata != commit_prefix() + topic_ids_->by_name[commit.topic];
+    }
+
     void serve_group(int wait_ms) {
         while (const KafkaPtr<rd_kafka_message_t> event{rd_kafka_consumer_poll(consumer_.get(), wait_ms)}) {
             on_error(event->err, rd_kafka_message_errstr(event.get()));
@@ -215,7 +252,8 @@ private:
 
     void do_periodic_work(bool is_paused) {
         if (SourceClock::now() < next_lookup_) return;
-        if (unstarted_) start_partitions();
+        if (topic_ids_ || (unstarted_ && !unstarted_->empty())) check_topics();
+        if (unstarted_ && !topic_deleted_ && (topic_ids_ || unstarted_->empty())) start_partitions();
         commit_failed_ = false;
         send_commit();
         // Without fetches, neither the lag nor the return of an idle cluster would be noticed.
@@ -225,38 +263,25 @@ private:
         next_lookup_ = SourceClock::now() + offset_lookup_interval;
     }
 
+    /// Returns whether every partition responded.
     bool refresh_log_ends() {
         Offsets assigned;
-        for (const auto& entry : partitions_) assigned[entry.first] = 0;
-        const auto ends = list_offsets(assigned, RD_KAFKA_OFFSET_END);
-        if (!ends || ends->empty()) return false;
-        for (const auto& [id, offset] : *ends) partitions_[id].log_end = offset;
-        return true;
+        for (const auto& entry : partitions_) assigned[entry.first] = RD_KAFKA_OFFSET_END;
+        const auto list = partition_list(assigned);
+        if (assigned.empty() ||
+            rd_kafka_offsets_for_times(consumer_.get(), list.get(), offset_lookup_timeout_ms))
+            return false;
+        const Offsets ends = offsets_of(*list);
+        for (const auto& [id, offset] : ends) partitions_[id].log_end = offset;
+        return ends.size() == assigned.size();
     }
 
-    /// Returns nullopt unless every partition responded.
-    std::optional<Offsets> list_offsets(Offsets partitions, std::int64_t timestamp) const {
-        if (partitions.empty()) return partitions;
-        for (auto& entry : partitions) entry.second = timestamp;
-        const auto list = partition_list(partitions);
-        if (rd_kafka_offsets_for_times(consumer_.get(), list.get(), offset_lookup_timeout_ms))
-            return std::nullopt;
-        Offsets found = offsets_of(*list);
-        return found.size() == partitions.size() ? std::optional(std::move(found)) : std::nullopt;
-    }
-
-    /// Returns where each partition starts. It is negative for the earliest offset.
-    std::optional<Offsets> starting_offsets(Offsets committed) const {
-        // To a broker, a negative time such as -1 means the end of the partition.
-        if (options_.start_ms <= 0) return committed;
-        Offsets uncommitted = committed;
-        std::erase_if(uncommitted, [](const auto& entry) { return entry.second >= 0; });
-        // The ends are read first, so that a record that arrives between the two requests is not skipped.
-        const auto ends = list_offsets(uncommitted, RD_KAFKA_OFFSET_END);
-        const auto by_time = ends ? list_offsets(uncommitted, options_.start_ms) : std::nullopt;
-        if (!by_time) return std::nullopt;
-        for (const auto& [id, offset] : *by_time) committed[id] = offset >= 0 ? offset : ends->at(id);
-        return committed;
+    /// Returns where a partition without a valid commit starts.
+    std::int64_t start_offset(const TopicPartition& id) {
+        const auto found = options_.start.find(topic_ids_->by_name[id.topic]);
+        const auto index = static_cast<std::size_t>(id.partition);
+        const bool is_listed = found != options_.start.end() && index < found->second.size();
+        return is_listed && found->second[index] >= 0 ? found->second[index] : RD_KAFKA_OFFSET_BEGINNING;
     }
 
     /// Accepts the assignment. After a failure, the member keeps its place and the next period tries again.
@@ -265,35 +290,44 @@ private:
         if (list->cnt > 0)
             if (const auto error = rd_kafka_committed(consumer_.get(), list.get(), offset_lookup_timeout_ms))
                 return on_error(error, rd_kafka_err2str(error));
-        const Offsets committed = offsets_of(*list);
-        const auto starts =
-            committed.size() == unstarted_->size() ? starting_offsets(committed) : std::nullopt;
-        if (!starts) {
+        for (int i = 0; i < list->cnt; ++i)
+            if (is_for_deleted_topic(list->elems[i])) list->elems[i].offset = RD_KAFKA_OFFSET_INVALID;
+        Offsets starts = offsets_of(*list);
+        if (starts.size() != unstarted_->size()) {
             problem_ = {SourceProblem::Kind::connection, "The starting offsets cannot be read."};
             return;
         }
-        for (const auto& [id, offset] : *starts) {
-            // A start by time is committed at once, so that it does not move when the pipeline restarts.
-            partitions_[id] = {.committed = committed.at(id), .processed = offset};
+        for (auto& [id, offset] : starts) {
+            const std::int64_t committed = offset;
+            if (committed < 0) offset = start_offset(id);
+            partitions_[id] = {.committed = committed, .processed = offset};
             const KafkaPtr<rd_kafka_queue_t> queue(
                 rd_kafka_queue_get_partition(consumer_.get(), id.topic.c_str(), id.partition));
             rd_kafka_queue_forward(queue.get(), records_.get());
         }
-        rd_kafka_assign(consumer_.get(), partition_list(*starts).get());
+        rd_kafka_assign(consumer_.get(), partition_list(starts).get());
         unstarted_.reset();
-        if (!starts->empty()) problem_.reset();
+        if (!starts.empty()) problem_.reset();
     }
 
     void send_commit() {
         // While the coordinator is unreachable, commits would otherwise pile up in librdkafka.
         constexpr int max_commits_in_flight = 16;
-        if (commit_failed_ || commits_in_flight_ >= max_commits_in_flight) return;
+        if (topic_deleted_ || commit_failed_ || commits_in_flight_ >= max_commits_in_flight) return;
         Offsets changed;
         for (const auto& [id, progress] : partitions_)
             if (progress.processed >= 0 && progress.processed != progress.committed)
                 changed[id] = progress.processed;
-        if (!changed.empty() && !rd_kafka_commit(consumer_.get(), partition_list(changed).get(), 1))
-            ++commits_in_flight_;
+        if (changed.empty()) return;
+        const auto list = partition_list(changed);
+        for (int i = 0; i < list->cnt; ++i) {
+            auto& entry = list->elems[i];
+            const std::string metadata = commit_prefix() + topic_ids_->by_name[entry.topic];
+            entry.metadata = ::strdup(metadata.c_str()); // The list frees it.
+            if (!entry.metadata) return;
+            entry.metadata_size = metadata.size();
+        }
+        if (!rd_kafka_commit(consumer_.get(), list.get(), 1)) ++commits_in_flight_;
     }
 
     void on_commit(rd_kafka_resp_err_t error, const Offsets& committed) {
@@ -328,6 +362,9 @@ private:
     }
 
     const SourceOptions options_;
+    TopicLookup lookup_;
+    std::optional<TopicIds> topic_ids_; ///< Set before the first partition starts.
+    bool last_check_succeeded_ = false, topic_deleted_ = false;
     std::map<TopicPartition, PartitionProgress> partitions_;
     std::optional<Offsets> unstarted_; ///< An assignment whose starting offsets are not known yet.
     std::vector<TopicPartition> revoked_;

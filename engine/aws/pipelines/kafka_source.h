@@ -2,6 +2,7 @@
 // keeps its membership while the caller is busy, and reconnects by itself. One thread, which may block.
 #pragma once
 
+#include "aws/pipelines/start_offsets.h"
 #include "base/clock.h"
 #include "base/result.h"
 
@@ -31,9 +32,7 @@ struct SourceOptions {
     SourceConnection connection;
     std::string client_id, group;
     std::vector<std::string> topics;
-    /// A partition without a committed offset starts at its first record with this timestamp or a later one,
-    /// or at its end if there is none. 0 is the earliest offset.
-    base::TimestampMs start_ms = 0;
+    StartOffsets start;
 };
 
 struct TopicPartition {
@@ -66,6 +65,10 @@ struct PollResult {
     std::vector<SourceRecord> records; ///< Committed records only, in offset order within each partition.
 };
 
+inline constexpr std::string_view topic_deleted_message =
+    "The topic was deleted, together with any records that were still waiting in it. A new topic of this "
+    "name is read from its beginning.";
+
 class KafkaSource {
 public:
     /// Does not wait for a connection. Fails only on an invalid property.
@@ -87,6 +90,9 @@ public:
     virtual std::int64_t lag() const = 0;
     /// Why records cannot be read now, if that is known.
     virtual std::optional<SourceProblem> problem() const = 0;
+    /// Whether a topic that this source has read was deleted, and perhaps recreated. The source then returns
+    /// and commits nothing more. A new one reads the new topic from its beginning.
+    virtual bool is_topic_deleted() const = 0;
 };
 
 } // namespace pipelines

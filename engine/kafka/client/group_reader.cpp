@@ -2,6 +2,7 @@
 
 #include "io/net/completion_token.h"
 #include "kafka/client/group_session.h"
+#include "kafka/client/scan/fetch_error.h"
 #include "kafka/client/scan/schema_resolver.h"
 
 #include <boost/asio/co_spawn.hpp>
@@ -34,6 +35,7 @@ struct GroupReader::State : std::enable_shared_from_this<GroupReader::State> {
     std::shared_ptr<GroupSession> session;
     boost::asio::steady_timer beat, changed; // `changed` never expires; cancelling it wakes read().
     std::map<std::int32_t, std::int64_t> uncommitted_offsets; ///< Uncommitted positions by partition.
+    std::optional<base::TopicId> topic_id;                    ///< Of the topic that the positions belong to.
     std::optional<base::Error> failure;
     bool stopping = false;
     bool reading = false, heartbeating = false; ///< Whether the scan and the heartbeat loop are running.
@@ -125,6 +127,7 @@ Awaitable<void> GroupReader::State::heartbeat_loop() {
     const std::vector<std::string> topics(1, what.query.topic);
     const auto shared_out = co_await client.state()->topic(what.query.topic);
     const std::size_t partitions = shared_out ? shared_out->partitions.size() : SIZE_MAX;
+    if (shared_out && !topic_id) topic_id = shared_out->id;
     while (!is_over()) {
         beat.expires_after(GroupSession::heartbeat_interval);
         co_await beat.async_wait(net::awaiting);
@@ -148,6 +151,13 @@ Awaitable<base::Result<>> GroupReader::State::commit() {
     const auto self = shared_from_this();
     const auto places = uncommitted_offsets;
     if (places.empty()) co_return base::Result<>();
+    // OffsetCommit names the topic, so these positions would skip the first records of a recreated one.
+    const std::vector<std::string> topics(1, what.query.topic);
+    const auto known = co_await client.state()->refresh_metadata(topics);
+    if (known && !known->topics.empty() && topic_id && known->topics[0].id != *topic_id) {
+        failure = topic_recreated_error();
+        co_return *failure;
+    }
     std::vector<GroupOffset> offsets;
     for (const auto& [partition, offset] : places) {
         GroupOffset& one = offsets.emplace_back();

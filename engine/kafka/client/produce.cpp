@@ -168,9 +168,15 @@ Awaitable<base::Result<Produced>> write_batch(std::shared_ptr<ClusterClient::Sta
     }
 }
 
+bool is_partitioned_by_key(const ProducerRecord& record) {
+    return record.key && !record.partition;
+}
+
+/// With `by_key`, the cache is refreshed: after another client has added partitions or recreated the topic, a
+/// stale count would send keys to the wrong partitions without an error.
 Awaitable<base::Result<Topic>> resolve_produce_topic(std::shared_ptr<ClusterClient::State> state,
-                                                     std::string name) {
-    if (!state->topics.contains(name)) { // Let the broker auto-create the topic.
+                                                     std::string name, bool by_key) {
+    if (by_key || !state->topics.contains(name)) { // Let the broker auto-create the topic.
         const std::vector<std::string> requested(1, name);
         const auto refreshed = co_await state->refresh_metadata(requested, true);
         if (refreshed && !refreshed->topics.empty() && refreshed->topics[0].partitions.empty())
@@ -229,7 +235,7 @@ void split_batch(const PendingBatch& batch, std::deque<PendingBatch>& waiting) {
 
 Awaitable<base::Result<Produced>> ClusterClient::produce_one(ProducerRecord record, bool* may_be_written) {
     const auto state = state_;
-    const auto topic = co_await resolve_produce_topic(state, record.topic);
+    const auto topic = co_await resolve_produce_topic(state, record.topic, is_partitioned_by_key(record));
     if (!topic) co_return topic.error();
     const std::int32_t partition = choose_partition(record, *topic, state->next_partition);
     const std::vector<const ProducerRecord*> alone(1, &record);
@@ -248,7 +254,8 @@ Awaitable<ProduceAllResult> produce_sequenced(const ClusterClient& cluster,
     const auto state = cluster.state();
     ProduceAllResult all;
     if (records.empty()) co_return all;
-    const auto topic = co_await resolve_produce_topic(state, records.front().topic);
+    const bool by_key = std::ranges::any_of(records, is_partitioned_by_key);
+    const auto topic = co_await resolve_produce_topic(state, records.front().topic, by_key);
     if (!topic) {
         all.failure = topic.error();
         co_return all;

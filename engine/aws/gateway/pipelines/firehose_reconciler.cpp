@@ -28,7 +28,6 @@ pipelines::StreamIdentity stream_identity(const AwsGateway& gateway, const std::
             .cluster_arn = text_at(stream.msk_source, "MSKClusterARN"),
             .topic = text_at(stream.msk_source, "TopicName"),
             .group = stream.msk_source.empty() ? "" : fmt::format("firehose-{}-{}", stream.name, stream.id),
-            .start_ms = number_at(stream.msk_source, "ReadFromTimestamp", stream.created),
             .spool_folder = spools_folder(gateway) / stream.id};
 }
 
@@ -97,6 +96,13 @@ void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines
 
 } // namespace
 
+StartingPositionQuery starting_position_of(const std::string& arn, const DeliveryStream& stream) {
+    return {arn,
+            {text_at(stream.msk_source, "TopicName")},
+            number_at(stream.msk_source, "ReadFromTimestamp", stream.created),
+            !stream.msk_source.contains("ReadFromTimestamp")};
+}
+
 FirehoseReconciler::FirehoseReconciler(AwsGateway& gateway) : gateway_(gateway) {}
 
 FirehoseReconciler::~FirehoseReconciler() {
@@ -137,7 +143,7 @@ pipelines::DeliveryConfig FirehoseReconciler::current_config(const DeliveryStrea
 
 void FirehoseReconciler::reconcile() {
     std::set<std::string> ids;
-    for (const auto& [arn, stream] : gateway_.store().firehose.streams) {
+    for (auto& [arn, stream] : gateway_.store().firehose.streams) {
         ids.insert(stream.id);
         Running& running = running_[stream.id];
         if (!running.worker || running.version != stream.version || !running.settings) {
@@ -147,13 +153,20 @@ void FirehoseReconciler::reconcile() {
             else
                 running.settings = settings.error();
         }
+        pipelines::DeliveryConfig config = current_config(stream, running);
+        if (!stream.msk_source.empty() && !config.cannot_read) {
+            const StartingPositionQuery query = starting_position_of(arn, stream);
+            if (const auto failure =
+                    running.start_lookup.poll(gateway_, config.connection, query, stream.start_offsets))
+                config.cannot_read = pipelines::firehose_source_problem(*failure, query.topics[0]);
+            config.start = stream.start_offsets;
+        }
         if (running.worker)
-            running.worker->configure(current_config(stream, running));
+            running.worker->configure(std::move(config));
         else
             running.worker = std::make_unique<pipelines::DeliveryWorker>(
                 stream_identity(gateway_, arn, stream),
-                gateway_.upstream().client(std::string(iam::region_of(arn))),
-                current_config(stream, running));
+                gateway_.upstream().client(std::string(iam::region_of(arn))), std::move(config));
     }
     for (auto& [id, running] : running_)
         if (!ids.contains(id)) stopping_.emplace_back(std::move(running.worker))->request_stop();

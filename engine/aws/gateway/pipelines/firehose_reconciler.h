@@ -2,6 +2,7 @@
 // engine/aws/gateway.
 #pragma once
 
+#include "aws/gateway/pipelines/starting_position.h"
 #include "aws/pipelines/status.h"
 
 #include <map>
@@ -17,6 +18,8 @@ namespace gateway {
 
 class AwsGateway;
 struct DeliveryStream;
+
+StartingPositionQuery starting_position_of(const std::string& arn, const DeliveryStream& stream);
 
 class FirehoseReconciler {
 public:
@@ -37,6 +40,7 @@ private:
         std::unique_ptr<pipelines::DeliveryWorker> worker;
         std::int64_t version = 0;
         base::Result<std::shared_ptr<const pipelines::DeliverySettings>> settings; ///< Of `version`.
+        LateStartLookup start_lookup;
     };
 
     /// Evaluates the roles' policies, and looks up the cluster and the function.

@@ -32,24 +32,6 @@ std::string cluster_lookup_denial(AwsGateway& gateway, const std::string& role,
     return denial;
 }
 
-base::Result<pipelines::SourceConnection>
-mapping_connection(AwsGateway& gateway, const MappingSettings& settings, const std::string& role) {
-    if (!settings.cluster_arn.empty()) {
-        SourceLogin login{.role_arn = role};
-        for (const SourceAccess& access : settings.source_access)
-            (access.type == "SASL_SCRAM_512_AUTH" ? login.scram_secret_arn : login.certificate_secret_arn) =
-                access.uri;
-        return msk_connection(gateway, settings.cluster_arn, login);
-    }
-    pipelines::SourceConnection connection{.bootstrap_servers = mapping_source(settings)};
-    for (const SourceAccess& access : settings.source_access)
-        if (!access.type.starts_with("VPC_"))
-            if (const auto added = add_source_secret(gateway, role, access.type, access.uri, connection);
-                !added)
-                return added.error();
-    return connection;
-}
-
 /// The broker authorizes a Kafka destination.
 std::string destination_denial(AwsGateway& gateway, const std::string& role, const std::string& destination) {
     if (destination.starts_with("arn:aws:s3:"))
@@ -90,7 +72,6 @@ std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventS
     config.connection = std::move(*connection);
     config.group = mapping.group;
     config.topics = settings.topics;
-    config.start_ms = mapping.start_ms;
     // account.json is untrusted, so the API's limits are applied again.
     config.batch_size = static_cast<std::size_t>(std::clamp(settings.batch_size, 1, 10'000));
     config.window =
@@ -106,6 +87,29 @@ std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventS
 
 } // namespace
 
+base::Result<pipelines::SourceConnection>
+mapping_connection(AwsGateway& gateway, const MappingSettings& settings, const std::string& role) {
+    if (!settings.cluster_arn.empty()) {
+        SourceLogin login{.role_arn = role};
+        for (const SourceAccess& access : settings.source_access)
+            (access.type == "SASL_SCRAM_512_AUTH" ? login.scram_secret_arn : login.certificate_secret_arn) =
+                access.uri;
+        return msk_connection(gateway, settings.cluster_arn, login);
+    }
+    pipelines::SourceConnection connection{.bootstrap_servers = mapping_source(settings)};
+    for (const SourceAccess& access : settings.source_access)
+        if (!access.type.starts_with("VPC_"))
+            if (const auto added = add_source_secret(gateway, role, access.type, access.uri, connection);
+                !added)
+                return added.error();
+    return connection;
+}
+
+StartingPositionQuery starting_position_of(const EventSourceMapping& mapping) {
+    return {mapping.arn, mapping.settings.topics, mapping.start_ms,
+            mapping.settings.starting_position == "LATEST"};
+}
+
 MappingReconciler::MappingReconciler(AwsGateway& gateway) : gateway_(gateway), started_(gateway.now()) {}
 
 MappingReconciler::~MappingReconciler() {
@@ -114,7 +118,7 @@ MappingReconciler::~MappingReconciler() {
 }
 
 void MappingReconciler::reconcile() {
-    const auto& mappings = gateway_.store().lambda.mappings;
+    auto& mappings = gateway_.store().lambda.mappings;
     for (const auto& entry : mappings) running_.try_emplace(entry.first);
     for (auto& [uuid, running] : running_) reconcile_mapping(uuid, find_in(mappings, uuid), running);
     std::erase_if(running_,
@@ -125,7 +129,7 @@ void MappingReconciler::reconcile() {
     });
 }
 
-void MappingReconciler::reconcile_mapping(const std::string& uuid, const EventSourceMapping* mapping,
+void MappingReconciler::reconcile_mapping(const std::string& uuid, EventSourceMapping* mapping,
                                           Running& running) {
     pipelines::PollerConfig config{.uuid = uuid};
     std::optional<MappingProblem> problem;
@@ -140,7 +144,12 @@ void MappingReconciler::reconcile_mapping(const std::string& uuid, const EventSo
         }
     }
     if (should_run) problem = configure_poller(gateway_, *mapping, role_of(*mapping), config);
-    should_run = should_run && !problem;
+    if (should_run && !problem)
+        if (const auto failure = running.start_lookup.poll(
+                gateway_, config.connection, starting_position_of(*mapping), mapping->start_offsets))
+            problem = pipelines::mapping_source_problem(*failure);
+    should_run = should_run && !problem && mapping->start_offsets;
+    if (should_run) config.start = *mapping->start_offsets;
     if (running.poller) {
         if (!should_run || running.poller->config() != config) running.poller->request_stop();
         // The next poller waits for this one, so that a partition's batches never overlap.

@@ -2,6 +2,7 @@
 // engine/aws/gateway. Source: decision 0079.
 #pragma once
 
+#include "aws/gateway/pipelines/starting_position.h"
 #include "aws/pipelines/function.h"
 #include "aws/pipelines/lambda/mapping_monitor.h"
 
@@ -15,6 +16,12 @@ namespace gateway {
 
 class AwsGateway;
 struct EventSourceMapping;
+struct MappingSettings;
+
+/// Returns how a mapping with this role connects to its brokers. An error has the cause and the next step.
+base::Result<pipelines::SourceConnection>
+mapping_connection(AwsGateway& gateway, const MappingSettings& settings, const std::string& role);
+StartingPositionQuery starting_position_of(const EventSourceMapping& mapping);
 
 class MappingReconciler {
 public:
@@ -37,6 +44,7 @@ private:
     struct Running {
         std::shared_ptr<pipelines::MappingMonitor> monitor = std::make_shared<pipelines::MappingMonitor>();
         std::shared_ptr<pipelines::Poller> poller;
+        LateStartLookup start_lookup;
     };
     /// What the emulator has said about a function. A configuration stays when a later lookup fails.
     struct FunctionLookup {
@@ -45,7 +53,7 @@ private:
         base::Instant due{};
     };
 
-    void reconcile_mapping(const std::string& uuid, const EventSourceMapping* mapping, Running& running);
+    void reconcile_mapping(const std::string& uuid, EventSourceMapping* mapping, Running& running);
     /// Starts a lookup in the background if one is due.
     const FunctionLookup& look_up_function(const std::string& arn);
     std::string role_of(const EventSourceMapping& mapping) const;

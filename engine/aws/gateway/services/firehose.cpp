@@ -3,6 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"
+#include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/service_topic_guard.h"
 #include "aws/pipelines/firehose/settings.h"
@@ -129,14 +130,11 @@ void apply_stream_tags(const Call& call, DeliveryStream& stream) {
                         fmt::format("A stream can have at most {} tags.", max_tags));
 }
 
-JsonObject create_delivery_stream(Call& call) {
+JsonObject store_new_stream(DeliveryStream stream, Call& call,
+                            const std::optional<pipelines::StartOffsets>& start) {
     constexpr std::size_t max_streams = 100; // Each has a thread.
     auto& streams = call.store().firehose.streams;
     const std::string arn = delivery_stream_arn(call);
-    DeliveryStream stream;
-    stream.name = call.text("DeliveryStreamName");
-    stream.id = random_uuid();
-    stream.created = call.now;
     if (streams.contains(arn))
         throw_api_error("ResourceInUseException", fmt::format("Firehose {} under accountId {} already exists",
                                                               stream.name, iam::account_id));
@@ -144,12 +142,24 @@ JsonObject create_delivery_stream(Call& call) {
         throw_api_error(
             "LimitExceededException",
             fmt::format("An account can have at most {} streams. Delete one first.", max_streams));
+    stream.start_offsets = start;
+    streams[arn] = std::move(stream);
+    return {{"DeliveryStreamARN", arn}};
+}
+
+JsonObject create_delivery_stream(Call& call) {
+    DeliveryStream stream;
+    stream.name = call.text("DeliveryStreamName");
+    stream.id = random_uuid();
+    stream.created = call.now;
     apply_source(call, stream);
     apply_destination(call, stream, "Configuration");
     apply_stream_tags(call, stream);
     if (call.in.contains("DeliveryStreamEncryptionConfigurationInput")) apply_stream_encryption(call, stream);
-    streams[arn] = std::move(stream);
-    return {{"DeliveryStreamARN", arn}};
+    if (stream.msk_source.empty()) return store_new_stream(stream, call, std::nullopt);
+    return with_start_offsets(
+        call, msk_connection(call.gateway, text_at(stream.msk_source, "MSKClusterARN"), {}),
+        starting_position_of(delivery_stream_arn(call), stream), std::bind_front(store_new_stream, stream));
 }
 
 JsonObject describe_delivery_stream(Call& call) {

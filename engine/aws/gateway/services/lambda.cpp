@@ -275,6 +275,19 @@ void add_mapping_tags(const Call& call, EventSourceMapping& mapping) {
     }
 }
 
+JsonObject store_new_mapping(const EventSourceMapping& mapping, const std::string& role, Call& call,
+                             const std::optional<pipelines::StartOffsets>& start) {
+    check_unique(call, mapping);
+    constexpr std::size_t max_mappings = 100; // Each has a Kafka client with its threads.
+    if (call.store().lambda.mappings.size() >= max_mappings)
+        throw_invalid_mapping(fmt::format(
+            "An account can have at most {} mappings for Kafka. Delete one first.", max_mappings));
+    EventSourceMapping& stored = call.store().lambda.mappings[uuid_of(mapping.arn)] = mapping;
+    stored.role_arn = role;
+    stored.start_offsets = start;
+    return describe_mapping(call, stored, "Creating");
+}
+
 JsonObject create_mapping(Call& call) {
     check_event_source(call);
     const std::string name = call.text("FunctionName");
@@ -284,18 +297,12 @@ JsonObject create_mapping(Call& call) {
                                .function_arn = full_function_arn(name, call.region)};
     apply_mapping_request(call, mapping);
     add_mapping_tags(call, mapping);
-    // Records that arrive before the poller's first fetch must not be skipped, even after a restart.
     mapping.start_ms =
         mapping.settings.starting_position == "LATEST" ? call.now : call.number("StartingPositionTimestamp");
     return with_function_role(call, mapping.function_arn, [mapping](Call& again, const std::string& role) {
-        check_unique(again, mapping);
-        constexpr std::size_t max_mappings = 100; // Each has a Kafka client with its threads.
-        if (again.store().lambda.mappings.size() >= max_mappings)
-            throw_invalid_mapping(fmt::format(
-                "An account can have at most {} mappings for Kafka. Delete one first.", max_mappings));
-        EventSourceMapping& stored = again.store().lambda.mappings[uuid_of(mapping.arn)] = mapping;
-        stored.role_arn = role;
-        return describe_mapping(again, stored, "Creating");
+        return with_start_offsets(again, mapping_connection(again.gateway, mapping.settings, role),
+                                  starting_position_of(mapping),
+                                  std::bind_front(store_new_mapping, mapping, role));
     });
 }
 

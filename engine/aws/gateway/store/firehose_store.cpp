@@ -11,6 +11,7 @@ void DeliveryStream::fields(base::JsonFields& f) {
     f.if_set("updated", updated);
     f("version", version);
     f.if_set("mskSource", msk_source);
+    f("startOffsets", start_offsets);
     f.if_set("directPut", direct_put);
     f("destination", destination);
     f.if_set("encryption", encryption);

@@ -1,6 +1,7 @@
 // The stored state of Amazon Data Firehose. Plain values; any thread. Private to engine/aws/gateway.
 #pragma once
 
+#include "aws/pipelines/start_offsets.h"
 #include "base/clock.h"
 #include "base/json_fields.h"
 
@@ -19,6 +20,8 @@ struct DeliveryStream {
     base::JsonObject direct_put;  ///< Its throughput hint, which has no effect.
     base::JsonObject destination; ///< An ExtendedS3DestinationDescription.
     base::JsonObject encryption;  ///< Empty while it is disabled.
+    /// Unset for Direct PUT, and until the brokers have reported them.
+    std::optional<pipelines::StartOffsets> start_offsets;
     /// For each role that the members above name, the result of check_service_role().
     std::map<std::string, std::string> roles;
     std::map<std::string, std::string> tags;

@@ -49,6 +49,7 @@ void EventSourceMapping::fields(base::JsonFields& f) {
     f("role", role_arn);
     f("enabled", enabled);
     f("start", start_ms);
+    f("startOffsets", start_offsets);
     f("modified", modified);
     f("settings", settings);
     f.if_set("schemaRegistry", schema_registry);

@@ -2,6 +2,7 @@
 // emulator. Plain values; any thread. Private to engine/aws/gateway.
 #pragma once
 
+#include "aws/pipelines/start_offsets.h"
 #include "base/clock.h"
 #include "base/json_fields.h"
 
@@ -68,8 +69,9 @@ struct EventSourceMapping {
     /// The function's role when the mapping was last changed. Empty for the root's permissions.
     std::string role_arn;
     bool enabled = true;
-    /// Where partitions without a committed offset start. LATEST is the time of creation; TRIM_HORIZON is 0.
+    /// The time of AT_TIMESTAMP, the time of creation for LATEST, or 0 for TRIM_HORIZON.
     base::TimestampMs start_ms = 0;
+    std::optional<pipelines::StartOffsets> start_offsets; ///< Unset until the brokers have reported them.
     base::TimestampMs modified = 0;
     MappingSettings settings;
     SchemaRegistryConfig schema_registry;

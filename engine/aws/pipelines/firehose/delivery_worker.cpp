@@ -45,16 +45,6 @@ DeliveryProblem invocation_problem(const AwsError& error) {
             "Check that the function's local target or the AWS emulator runs. Delivery resumes by itself."};
 }
 
-DeliveryProblem firehose_source_problem(const SourceProblem& problem, const std::string& topic) {
-    using Kind = SourceProblem::Kind;
-    if (problem.kind == Kind::missing_topic)
-        return {"MSK.TopicNotFound", problem.message, fmt::format("Create the topic {}.", topic)};
-    if (problem.kind == Kind::authentication || problem.kind == Kind::authorization)
-        return {"MSK.AccessDenied", problem.message,
-                "Enable IAM authentication on the cluster, and check its cluster policy and ACLs."};
-    return {"MSK.ConnectionFailed", problem.message, "Check that the cluster's brokers are running."};
-}
-
 std::string describe_offset_ranges(const std::string& topic,
                                    const std::map<std::int32_t, Flush::OffsetRange>& offsets) {
     std::string text;
@@ -70,6 +60,16 @@ std::uint64_t firehose_random() {
 }
 
 } // namespace
+
+DeliveryProblem firehose_source_problem(const SourceProblem& problem, const std::string& topic) {
+    using Kind = SourceProblem::Kind;
+    if (problem.kind == Kind::missing_topic)
+        return {"MSK.TopicNotFound", problem.message, fmt::format("Create the topic {}.", topic)};
+    if (problem.kind == Kind::authentication || problem.kind == Kind::authorization)
+        return {"MSK.AccessDenied", problem.message,
+                "Enable IAM authentication on the cluster, and check its cluster policy and ACLs."};
+    return {"MSK.ConnectionFailed", problem.message, "Check that the cluster's brokers are running."};
+}
 
 class DeliveryWorker::Impl {
 public:
@@ -128,13 +128,17 @@ private:
         if (!config_->settings->transformation) problems_.function = {};
         if (clock_.now() < retry_at_) return wait();
         if (flush_) return deliver();
-        const DeliveryBuffer::Step next = buffer_.next_step(*config_->settings, clock_.now());
+        // The buffer has the only copy of a deleted topic's records, so they are due at once.
+        const base::Instant now = is_topic_deleted() ? base::Instant::max() : clock_.now();
+        const DeliveryBuffer::Step next = buffer_.next_step(*config_->settings, now);
         if (next == DeliveryBuffer::Step::read) return read();
         if (next == DeliveryBuffer::Step::transform) return transform();
         flush_ = buffer_.take_flush();
         flush_offsets_ = describe_offset_ranges(stream_.topic, flush_->offsets);
         attempts_ = function_attempts_ = 0;
     }
+
+    bool is_topic_deleted() const { return source_ && source_->is_topic_deleted(); }
 
     void pause() {
         std::unique_lock lock(mutex_);
@@ -160,13 +164,15 @@ private:
             return wait();
         }
         if (stream_.cluster_arn.empty()) return read_spool();
-        if (!source_ || connection_ != config_->connection) {
+        if (!config_->start) return pause();
+        if (is_topic_deleted()) log(topic_deleted_message);
+        if (!source_ || is_topic_deleted() || connection_ != config_->connection) {
             // A new consumer starts at the committed offsets.
             source_.reset();
             buffer_ = {};
             connection_ = config_->connection;
             auto opened = KafkaSource::open(
-                {connection_, stream_.group, stream_.group, {stream_.topic}, stream_.start_ms});
+                {connection_, stream_.group, stream_.group, {stream_.topic}, *config_->start});
             if (!opened) {
                 problems_.read = firehose_source_problem({.message = opened.error().detail}, stream_.topic);
                 return pause();

@@ -17,7 +17,6 @@ namespace pipelines {
 struct StreamIdentity {
     std::string name, arn, region;
     std::string cluster_arn, topic, group; ///< Empty for Direct PUT.
-    base::TimestampMs start_ms = 0;        ///< As in SourceOptions.
     std::filesystem::path spool_folder;
 };
 
@@ -25,11 +24,14 @@ struct DeliveryConfig {
     std::int64_t version = 1;                         ///< Changes with `settings`.
     std::shared_ptr<const DeliverySettings> settings; ///< Null if the stored ones are invalid.
     SourceConnection connection;
+    std::optional<StartOffsets> start; ///< The topic is not read until they are known.
     FunctionTarget function;
     /// What the stream may not or cannot do now. It waits at that step.
     DeliveryProblem cannot_read, cannot_invoke;
     std::array<DeliveryProblem, std::size(all_outputs)> cannot_write;
 };
+
+DeliveryProblem firehose_source_problem(const SourceProblem& problem, const std::string& topic);
 
 class DeliveryWorker {
 public:

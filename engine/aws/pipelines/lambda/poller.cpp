@@ -31,8 +31,8 @@ std::string failure_object_key(const std::string& uuid, base::TimestampMs now) {
 class PollLoop {
 public:
     PollLoop(const PollerConfig& config, const AwsClient& aws, MappingMonitor& monitor, KafkaSource& source,
-             EventFilter filter, SchemaLookup lookup, std::stop_token stop)
-        : config_(config), aws_(aws), monitor_(monitor), source_(source), filter_(std::move(filter)),
+             const EventFilter& filter, SchemaLookup lookup, std::stop_token stop)
+        : config_(config), aws_(aws), monitor_(monitor), source_(source), filter_(filter),
           stop_(std::move(stop)), event_source_{config.cluster_arn, config.connection.bootstrap_servers},
           batcher_({config.batch_size,
                     max_payload_bytes - std::min(max_payload_bytes, build_event(event_source_, {}).size()),
@@ -40,7 +40,7 @@ public:
           plan_(config.retry), validator_(config.schemas, std::move(lookup)) {}
 
     void run() {
-        while (!stop_.stop_requested()) {
+        while (!stop_.stop_requested() && !source_.is_topic_deleted()) {
             if (plan_.is_done())
                 collect_batch();
             else if (const base::Duration wait = plan_.not_before() - clock_.now(); wait > base::Duration())
@@ -253,7 +253,7 @@ private:
     const AwsClient& aws_;
     MappingMonitor& monitor_;
     KafkaSource& source_;
-    const EventFilter filter_;
+    const EventFilter& filter_;
     const std::stop_token stop_;
     const EventSource event_source_;
     base::SystemClock clock_;
@@ -274,10 +274,14 @@ base::Result<> run_poller(const PollerConfig& config, const AwsClient& aws, cons
                           MappingMonitor& monitor, const std::stop_token& stop) try {
     auto filter = EventFilter::parse(config.filters);
     if (!filter) return filter.error();
-    const auto source = KafkaSource::open(
-        {config.connection, "lambda-" + config.uuid, config.group, config.topics, config.start_ms});
-    if (!source) return source.error();
-    PollLoop(config, aws, monitor, **source, std::move(*filter), lookup, stop).run();
+    while (!stop.stop_requested()) {
+        const auto source = KafkaSource::open(
+            {config.connection, "lambda-" + config.uuid, config.group, config.topics, config.start});
+        if (!source) return source.error();
+        PollLoop(config, aws, monitor, **source, *filter, lookup, stop).run();
+        if ((*source)->is_topic_deleted())
+            monitor.add_log(base::SystemClock().wall_ms(), topic_deleted_message);
+    }
     return {};
 } catch (const std::exception& failure) { // No memory or no thread is left.
     return base::Error(kafka::ErrorCode::unknown_server_error, failure.what());

@@ -20,7 +20,7 @@ struct PollerConfig {
     SourceConnection connection;
     std::string group;
     std::vector<std::string> topics;
-    base::TimestampMs start_ms = 0; ///< As in SourceOptions.
+    StartOffsets start;
     FunctionTarget function;
     std::size_t batch_size = 100;
     base::Duration window{};

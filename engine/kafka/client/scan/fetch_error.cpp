@@ -19,4 +19,8 @@ base::Error fetch_error(std::int16_t code, std::int32_t partition, std::int64_t 
     return error;
 }
 
+base::Error topic_recreated_error() {
+    return {kafka::ErrorCode::inconsistent_topic_id, "The topic was deleted and recreated: read again"};
+}
+
 } // namespace client

@@ -30,6 +30,12 @@ Awaitable<base::Result<>> Scan::State::read_all() {
 Awaitable<base::Result<>> Scan::State::find_ranges() {
     const auto self = shared_from_this();
     const std::int64_t now = cluster->clock.wall_ms();
+    // Another client may have added partitions or recreated the topic since it was cached.
+    const std::vector<std::string> names(1, query.topic);
+    if (cluster->topics.contains(query.topic)) (void)co_await cluster->refresh_metadata(names);
+    const auto topic = co_await cluster->topic(query.topic);
+    if (!topic) co_return topic.error();
+    topic_id = topic->id;
     // Fetch the end offsets first, so that a live scan includes records written while it waits for a leader.
     auto* const skipped_partitions = scans_all_partitions ? &offline : nullptr;
     const auto last = co_await cluster->list_offsets(query.topic, query.partitions, latest,

@@ -15,8 +15,8 @@ namespace client {
 namespace {
 
 constexpr std::size_t max_undelivered_records = 2000; // Reading pauses at this many undelivered records.
-constexpr std::int16_t last_named_fetch_version = 12; // later versions name topics by id
-constexpr std::int32_t response_bytes = 8 << 20;      // Per fetch response.
+constexpr std::int16_t fetch_by_name_version = 12, fetch_by_id_version = 13;          // KIP-516
+constexpr std::int32_t response_bytes = 8 << 20;                                      // Per fetch response.
 constexpr std::int32_t min_partition_bytes = 64 << 10, max_partition_bytes = 1 << 20; // Per partition.
 constexpr std::int32_t live_wait_ms = 500, wait_ms = 100;
 constexpr int max_fruitless_fetches = 10;
@@ -86,10 +86,8 @@ void Scan::State::look_for_new_partitions() {
     const auto on_metadata = [self = shared_from_this()](const std::exception_ptr&,
                                                          const base::Result<Metadata>& known) {
         if (self->stopping || !known || known->topics.empty()) return;
-        if (!self->topic_id) self->topic_id = known->topics[0].id; // The cached id may be stale.
         if (self->topic_id != known->topics[0].id) {
-            self->failure = base::Error(kafka::ErrorCode::inconsistent_topic_id,
-                                        "The topic was deleted and recreated: read again");
+            self->failure = topic_recreated_error();
             return self->stop_reading();
         }
         const auto reader = std::make_shared<Reader>();
@@ -194,6 +192,7 @@ wire::FetchRequest Scan::State::request_for(const Reader& reader, std::size_t gr
     request.isolation_level = uses_read_committed(reader.positions.front()) ? 1 : 0;
     wire::FetchRequest::FetchTopic topic;
     topic.topic = query.topic;
+    topic.topic_id = topic_id;
     for (std::size_t i = 0; i < group; ++i) {
         wire::FetchRequest::FetchPartition partition;
         partition.partition = reader.positions[i].partition;
@@ -216,11 +215,18 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     const auto made = co_await connection(reader);
     if (!made) co_return made.error();
     if (stopping) co_return base::Result<>(); // This reader has released the connection.
+    if (const auto known = cluster->topics.find(query.topic);
+        known != cluster->topics.end() && known->second.id != topic_id) {
+        failure = topic_recreated_error();
+        stop_reading();
+        co_return base::Result<>();
+    }
     const std::size_t group = group_by_leader(*reader, **made);
     const wire::FetchRequest request = request_for(*reader, group);
     const auto agreed = (*made)->version_for(wire::FetchRequest::api);
     if (!agreed) co_return agreed.error();
-    const std::int16_t version = std::min(*agreed, last_named_fetch_version);
+    const std::int16_t version =
+        std::min(*agreed, topic_id.is_zero() ? fetch_by_name_version : fetch_by_id_version);
     wire::FetchResponse response;
     const base::Instant sent_at = std::chrono::steady_clock::now();
     const std::uint64_t left_before = offsets_left(positions);

@@ -96,7 +96,7 @@ struct Scan::State : std::enable_shared_from_this<Scan::State> {
         query.partitions.empty(); // Captured before find_ranges() fills the list.
     OnPage on_page;
     ScanFilter filter;
-    std::optional<base::TopicId> topic_id;
+    base::TopicId topic_id; // Read before any offset. Zero before Kafka 2.8.
     boost::asio::steady_timer page_timer;
     boost::asio::steady_timer wake, all_read; // Never expire; cancelling one wakes its waiters.
     std::vector<Range> ranges;
