@@ -187,10 +187,23 @@ private:
 
     void read_spool() {
         auto records = spool_.read();
+        for (const auto& [file, count] : spool_.take_losses()) report_loss(file, count);
         if (!records)
             problems_.read = {"InternalError", records.error().detail, "Make the account's folder readable."};
         if (!records || records->empty()) return pause();
         buffer_.add(std::move(*records), clock_.now());
+    }
+
+    void report_loss(const std::filesystem::path& file, std::int64_t count) {
+        const std::string text = base::as_utf8(fmt::format(
+            "{} lost, because {} is damaged. The other records are delivered. Check the disk, and put the "
+            "missing records again.",
+            count == 1 ? "1 record was" : fmt::format("Up to {} records were", count), file.string()));
+        base::log::error("firehose", "{}: {}", stream_.name, text);
+        log(text);
+        const std::lock_guard lock(mutex_);
+        status_.failed_records += count;
+        status_.add_batch({.time = clock_.wall_ms(), .records = count, .error = text});
     }
 
     void poll_source(base::Duration timeout, std::size_t max_records) {

@@ -1,7 +1,5 @@
 #include "aws/pipelines/firehose/spool.h"
 
-#include "base/crc32c.h"
-
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
@@ -9,7 +7,6 @@
 namespace pipelines {
 namespace {
 
-constexpr std::size_t spool_header_bytes = 16;
 /// Bounds the memory for a file that Riparium did not write.
 constexpr std::uint64_t max_segment_read = 64U << 20U;
 constexpr const char* delivered_file = "delivered";
@@ -23,13 +20,16 @@ std::optional<std::int64_t> parse_spool_offset(std::string_view text) {
     return offset;
 }
 
-void append_spool_record(std::vector<base::Byte>& out, std::string_view data, base::TimestampMs arrival) {
-    const std::size_t at = out.size();
-    out.resize(at + spool_header_bytes + data.size());
-    base::store_be(&out[at + 4], static_cast<std::uint32_t>(data.size()));
-    base::store_be(&out[at + 8], arrival);
-    std::memcpy(out.data() + at + spool_header_bytes, data.data(), data.size());
-    base::store_be(&out[at], base::crc32c(base::Bytes(out).subspan(at + 4)));
+/// The offset is written twice, because a damaged digit would skip records.
+std::string delivered_text(std::int64_t offset) {
+    return fmt::format("{0} {0}.", offset);
+}
+
+/// Returns 0 for a damaged file, which only causes duplicates. Earlier versions wrote the offset once.
+std::int64_t parse_delivered(std::string_view text) {
+    const std::string_view first = text.substr(0, text.find(' '));
+    const std::int64_t offset = parse_spool_offset(first).value_or(0);
+    return text == first || text == delivered_text(offset) ? offset : 0;
 }
 
 } // namespace
@@ -49,17 +49,17 @@ base::Result<> Spool::load() {
             if (const auto first = parse_spool_offset(entry.name);
                 first && path_of(*first).filename() == entry.name)
                 segments_[*first] = entry.size;
-        if (const auto text = storage::read_file(disk_, folder_ / delivered_file, 32))
-            delivered_ = parse_spool_offset(base::as_text(*text)).value_or(0);
+        if (const auto text = storage::read_file(disk_, folder_ / delivered_file, 64))
+            delivered_ = parse_delivered(base::as_text(*text));
         end_ = delivered_;
         if (!segments_.empty()) {
             const auto [first, size] = *segments_.rbegin();
-            const auto last = read_segment(first, 0, size, first);
+            const auto last = read_segment({first, first, 0}, size, std::nullopt);
             if (!last) return last.error();
             delivered_ = std::max(delivered_, segments_.begin()->first);
-            end_ = std::max(delivered_, first + std::ssize(*last));
+            end_ = std::max(delivered_, last->end_offset);
             // The next segment may get the same name.
-            if (last->empty() && disk_.remove(path_of(first))) segments_.erase(first);
+            if (last->end_offset == first && disk_.remove(path_of(first))) segments_.erase(first);
         }
     }
     loaded_ = true;
@@ -107,46 +107,48 @@ base::Result<> Spool::append(const std::vector<std::string>& records, base::Time
     return {};
 }
 
-base::Result<std::vector<FirehoseRecord>> Spool::read_segment(std::int64_t segment, std::uint64_t position,
-                                                              std::uint64_t size, std::int64_t first_offset) {
-    const auto file = disk_.open(path_of(segment), storage::OpenMode::read);
+base::Result<SpoolRecords> Spool::read_segment(const Cursor& from, std::uint64_t size,
+                                               std::optional<std::int64_t> end_offset) {
+    const auto file = disk_.open(path_of(from.segment), storage::OpenMode::read);
     if (!file) return file.error();
-    std::vector<base::Byte> bytes(std::min(size - position, max_segment_read));
-    const auto count = (*file)->pread(bytes, position);
+    std::vector<base::Byte> bytes(std::min(size - from.position, max_segment_read));
+    const auto count = (*file)->pread(bytes, from.position);
     if (!count) return count.error();
-    std::vector<FirehoseRecord> records;
-    for (base::Bytes rest(bytes.data(), *count); rest.size() >= spool_header_bytes;) {
-        const std::size_t length = spool_header_bytes + base::load_be<std::uint32_t>(&rest[4]);
-        if (length > rest.size() ||
-            base::crc32c(rest.first(length).subspan(4)) != base::load_be<std::uint32_t>(rest.data()))
-            break;
-        constexpr base::TimestampMs year_9999 = 253'370'764'800'000;
-        records.push_back({0, first_offset++,
-                           std::clamp<base::TimestampMs>(base::load_be<std::int64_t>(&rest[8]), 0, year_9999),
-                           std::string(base::as_text(rest.first(length).subspan(spool_header_bytes)))});
-        rest = rest.subspan(length);
-    }
-    return records;
+    return parse_spool_records(base::Bytes(bytes.data(), *count), from.offset, end_offset);
+}
+
+void Spool::advance_cursor(std::int64_t offset) {
+    const std::int64_t first_lost = std::max(cursor_.offset, delivered_);
+    if (first_lost < offset && gaps_.emplace(first_lost, offset).second)
+        losses_[path_of(cursor_.segment)] += offset - first_lost;
+    cursor_.offset = offset;
 }
 
 base::Result<std::vector<FirehoseRecord>> Spool::read() {
     const std::lock_guard lock(mutex_);
     if (const auto loaded = load(); !loaded) return loaded.error();
-    for (auto it = segments_.lower_bound(cursor_.segment); it != segments_.end(); ++it) {
+    std::vector<FirehoseRecord> records;
+    for (auto it = segments_.lower_bound(cursor_.segment); it != segments_.end() && records.empty(); ++it) {
         if (it->first != cursor_.segment) cursor_ = {it->first, it->first, 0};
-        if (cursor_.position == it->second) continue;
-        auto records = read_segment(it->first, cursor_.position, it->second, cursor_.offset);
-        if (!records) return records;
-        cursor_.position = it->second;
-        cursor_.offset += std::ssize(*records);
-        // A failed append can leave records behind whose offsets the next segment has reused.
         const std::int64_t end = std::next(it) == segments_.end() ? end_ : std::next(it)->first;
-        std::erase_if(*records, [&](const FirehoseRecord& record) {
-            return record.offset < delivered_ || record.offset >= end;
-        });
-        if (!records->empty()) return records;
+        if (cursor_.offset >= end) continue;
+        auto found = read_segment(cursor_, it->second, end);
+        if (!found) return found.error();
+        for (FirehoseRecord& record : found->records) {
+            advance_cursor(record.offset);
+            ++cursor_.offset;
+            if (record.offset >= delivered_) records.push_back(std::move(record));
+        }
+        advance_cursor(end);
+        cursor_.position = it->second;
     }
-    return std::vector<FirehoseRecord>();
+    if (gaps_.contains(delivered_)) release_before(delivered_);
+    return records;
+}
+
+Spool::Losses Spool::take_losses() {
+    const std::lock_guard lock(mutex_);
+    return std::exchange(losses_, {});
 }
 
 void Spool::rewind() {
@@ -156,7 +158,13 @@ void Spool::rewind() {
 
 void Spool::commit(std::int64_t next_offset) {
     const std::lock_guard lock(mutex_);
+    release_before(next_offset);
+}
+
+void Spool::release_before(std::int64_t next_offset) {
     delivered_ = next_offset;
+    for (; !gaps_.empty() && gaps_.begin()->first <= delivered_; gaps_.erase(gaps_.begin()))
+        delivered_ = std::max(delivered_, gaps_.begin()->second);
     // Segments go first, which makes room on a full disk. Offsets are not reused below a stale `delivered`.
     while (!segments_.empty()) {
         const auto first = segments_.begin(), second = std::next(first);
@@ -165,7 +173,7 @@ void Spool::commit(std::int64_t next_offset) {
         if (!disk_.remove(path_of(first->first))) break;
         segments_.erase(first);
     }
-    (void)storage::replace_file(disk_, folder_ / delivered_file, base::as_bytes(std::to_string(delivered_)),
+    (void)storage::replace_file(disk_, folder_ / delivered_file, base::as_bytes(delivered_text(delivered_)),
                                 false);
 }
 

@@ -2,11 +2,11 @@
 // may block on the disk. There is one reader.
 //
 // The folder has segments, named after their first offset, and the file `delivered` with the next offset to
-// deliver. A record is a CRC-32C, its size, its arrival time and its data. A segment is never appended to
+// deliver. spool_format.h describes the records. A segment is never appended to
 // after a restart or an error, so a torn tail only ends its own segment.
 #pragma once
 
-#include "aws/pipelines/firehose/record.h"
+#include "aws/pipelines/firehose/spool_format.h"
 #include "kafka/storage/disk/disk.h"
 
 #include <map>
@@ -27,6 +27,10 @@ public:
     base::Result<> append(const std::vector<std::string>& records, base::TimestampMs now);
     /// Returns the next records, up to one segment of them. After a restart, it starts at the last commit.
     base::Result<std::vector<FirehoseRecord>> read();
+    /// Returns how many undelivered records read() has skipped as damaged since the last call, by file. If
+    /// several records in a row are damaged, it can be an upper bound.
+    using Losses = std::map<std::filesystem::path, std::int64_t>;
+    Losses take_losses();
     /// Makes read() start at the last commit again.
     void rewind();
     /// Releases the records before `next_offset`. A failure to write only causes duplicates after a restart.
@@ -35,18 +39,20 @@ public:
     std::int64_t lag() const;
 
 private:
-    base::Result<> load();
-    base::Result<> start_segment();
-    /// Reads a segment from `position` to `size`, or to the first damaged record.
-    base::Result<std::vector<FirehoseRecord>> read_segment(std::int64_t segment, std::uint64_t position,
-                                                           std::uint64_t size, std::int64_t first_offset);
-    std::filesystem::path path_of(std::int64_t segment) const;
-
     /// Where the reader continues.
     struct Cursor {
         std::int64_t segment = -1, offset = 0;
         std::uint64_t position = 0;
     };
+
+    base::Result<> load();
+    base::Result<> start_segment();
+    base::Result<SpoolRecords> read_segment(const Cursor& from, std::uint64_t size,
+                                            std::optional<std::int64_t> end_offset);
+    /// Records the undelivered offsets that the cursor passes as lost.
+    void advance_cursor(std::int64_t offset);
+    void release_before(std::int64_t next_offset);
+    std::filesystem::path path_of(std::int64_t segment) const;
 
     storage::Disk& disk_;
     const std::filesystem::path folder_;
@@ -57,6 +63,8 @@ private:
     std::shared_ptr<storage::File> active_;          ///< The last segment, while it takes records.
     std::int64_t delivered_ = 0, end_ = 0;
     Cursor cursor_;
+    std::map<std::int64_t, std::int64_t> gaps_; ///< The first and end offsets of lost records.
+    Losses losses_;
 };
 
 } // namespace pipelines

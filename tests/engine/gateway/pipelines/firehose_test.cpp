@@ -9,6 +9,7 @@
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
+#include <fstream>
 
 #ifndef Q_MOC_RUN
 namespace {
@@ -53,6 +54,10 @@ std::string drain_spool(pipelines::Spool& spool) {
         for (const FirehoseRecord& record : records)
             text += std::to_string(record.offset) + '=' + record.data + ' ';
     return text;
+}
+
+void overwrite_spool(const std::filesystem::path& file, int position, const std::string& bytes) {
+    std::fstream(file, std::ios::in | std::ios::out).seekp(position) << bytes;
 }
 
 struct SpoolFolder {
@@ -233,6 +238,31 @@ private slots:
             QVERIFY(spool.append({"b"}, 2));
             QCOMPARE(drain_spool(spool), size < 17 ? "0=b " : "0=a 1=b ");
         }
+    }
+    void a_damaged_byte_loses_only_its_record_and_is_reported() {
+        const char* const expected[] = {"1=b 2=c ", "0=a 2=c ", "0=a 1=b "};
+        for (int position = 0; position < 3 * 17; ++position) {
+            SpoolFolder folder;
+            QVERIFY(pipelines::Spool(folder.disk, folder.path).append({"a", "b", "c"}, 1));
+            overwrite_spool(folder.path / std::string(20, '0'), position, "\x11");
+            pipelines::Spool spool(folder.real, folder.path);
+            QCOMPARE(drain_spool(spool), expected[position / 17]);
+            QCOMPARE(spool.take_losses()[folder.path / std::string(20, '0')], 1);
+            spool.commit(position / 17 == 2 ? 2 : 3);
+            QCOMPARE(spool.lag(), 0);
+        }
+    }
+    void damage_to_delivered_records_or_to_the_commit_skips_nothing() {
+        SpoolFolder folder;
+        pipelines::Spool first(folder.real, folder.path);
+        QVERIFY(first.append({"a", "b", "c", "d"}, 1));
+        first.commit(3);
+        overwrite_spool(folder.path / std::string(20, '0'), 0, std::string(30, '\0'));
+        pipelines::Spool second(folder.real, folder.path), third(folder.real, folder.path);
+        QCOMPARE(drain_spool(second), "3=d ");
+        QVERIFY(second.take_losses().empty());
+        overwrite_spool(folder.path / "delivered", 0, "7");
+        QCOMPARE(drain_spool(third), "2=c 3=d ");
     }
     void a_full_disk_or_spool_rejects_records_until_there_is_room() {
         SpoolFolder folder;
