@@ -11,6 +11,7 @@
 #include "app/sessions.h"
 #include "app/shell.h"
 #include "base/log.h"
+#include "base/process/shutdown.h"
 #include "session/local/topology/document.h"
 #include "ui/core/models/log_source.h"
 #include "ui/core/panes/dialogs.h"
@@ -112,12 +113,12 @@ int main(int argc, char** argv) {
     sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(arguments.account, arguments.upstream);
     app::Shell shell(std::move(sessions));
+    base::start_shutdown_watchdog();
     app::quitOnSignal(&shell);
     base::log::debug("ui", "window shown {} ms after main", since.elapsed());
     if (verbose) new app::EventLoopGap(&shell);
     // Open clusters from the event loop, so that the window appears before any slow work.
-    QMetaObject::invokeMethod(
-        &shell, [&shell] { shell.window().restoreSession(); }, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(&shell, [&shell] { shell.window().restoreSession(); }, Qt::QueuedConnection);
     if (!arguments.document.isEmpty())
         QMetaObject::invokeMethod(
             &shell, [&shell, arguments] { shell.window().openDocument(arguments.document, arguments.start); },
@@ -126,5 +127,7 @@ int main(int argc, char** argv) {
         shell.window().openClusters().account().call(
             u"riparium:GetAccount"_s, {}, &shell, {},
             [&shell](const QString& why) { ui::showMessageBox(&shell.window(), u"Amazon MSK"_s, why); });
-    return QApplication::exec();
+    const int code = QApplication::exec();
+    base::begin_shutdown();
+    return code;
 }

@@ -1,6 +1,7 @@
 #include "app/quit_on_signal.h"
 
 #include "app/crash_handler.h"
+#include "base/process/shutdown.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>
@@ -15,6 +16,7 @@ int pipe_ends[2] = {-1, -1};
 
 // A signal handler may call only async-signal-safe functions, such as write(2).
 void on_quit_signal(int) {
+    base::begin_shutdown();
     const char byte = 1;
     [[maybe_unused]] const ssize_t n = ::write(pipe_ends[1], &byte, 1);
 }
@@ -29,7 +31,7 @@ void quitOnSignal(QObject* parent) {
         // Avoid quit(), which lets the windows ask for confirmation.
         QCoreApplication::exit(0);
     });
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = on_quit_signal;
     sigemptyset(&action.sa_mask);
     action.sa_flags = SA_RESTART;

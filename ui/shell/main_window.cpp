@@ -1,5 +1,6 @@
 #include "ui/shell/main_window.h"
 
+#include "base/process/shutdown.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/drafts.h"
 #include "ui/core/style/icons.h"
@@ -158,7 +159,9 @@ void MainWindow::connectParts() {
     connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, menus_, &Menus::fillSwitcherMenu);
     connect(panel_, &BottomPanel::focusReleased, this, &MainWindow::focusPage);
     connect(closing_, &Closing::aboutToStop, this, [this] {
-        if (quitting_) session_->saveAndStopRecording();
+        if (!quitting_) return;
+        base::begin_shutdown();
+        session_->saveAndStopRecording();
     });
     connect(menus_, &Menus::openRecent, this, [this](const QString& path) { openDocument(path, false); });
     connect(menus_, &Menus::resetLayout, panel_, &BottomPanel::reset);

@@ -10,6 +10,7 @@
 #include "aws/iam/sigv4.h"
 #include "base/enum_names.h"
 #include "base/log.h"
+#include "base/process/shutdown.h"
 #include "base/text.h"
 
 #include <charconv>
@@ -56,6 +57,7 @@ int aws_serve(const Invocation& call) {
     sigaddset(&ends, SIGTERM);
     if (!app::ignores_sighup()) sigaddset(&ends, SIGHUP);
     pthread_sigmask(SIG_BLOCK, &ends, nullptr);
+    base::start_shutdown_watchdog({SIGINT, SIGTERM});
     const auto opened = gateway::Account::open(std::move(options));
     if (!opened) return report_failure(opened.error().detail);
     (*opened)->call_when_started([endpoint = (*opened)->endpoint()] {
@@ -63,6 +65,7 @@ int aws_serve(const Invocation& call) {
     });
     int number = 0;
     sigwait(&ends, &number);
+    base::begin_shutdown();
     base::log::info("app", "SIG{}: stopping the AWS endpoint and its clusters", ::sigabbrev_np(number));
     return 0;
 }

@@ -10,6 +10,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/topic_spec.h"
+#include "base/process/shutdown.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/tiered/store_lifecycle.h"
@@ -49,7 +50,7 @@ constexpr std::pair<const char*, const char*> service_variables[] = {
 
 /// Returns true if the parent set the signal to be ignored (nohup, or a script's background job).
 bool is_ignored(int signal) {
-    struct sigaction now {};
+    struct sigaction now{};
     return ::sigaction(signal, nullptr, &now) == 0 && now.sa_handler == SIG_IGN;
 }
 
@@ -156,6 +157,9 @@ public:
     }
     /// The data is disposable, so kill the child without a clean shutdown and delete its folder.
     ~ClusterProcess() {
+        base::start_shutdown_watchdog({SIGTERM});
+        const auto step =
+            base::shutdown_step("the deletion of " + folder_.string() + " and its remote segments");
         if (pid_ > 0 && !exited_) {
             ::kill(pid_, SIGKILL);
             ::waitpid(pid_, nullptr, 0);
@@ -285,7 +289,13 @@ private:
         pollfd waits[] = {{signal_fd_, POLLIN, 0},
                           {cluster_process_died_ ? -1 : cluster_process_.socket(), POLLIN, 0},
                           {reads_input ? input : -1, POLLIN, 0}};
-        if (::poll(waits, std::size(waits), -1) < 0) return;
+        if (terminating_ && base::has_shutdown_reached(base::ShutdownStage::kill_helpers) &&
+            command_pid_ > 0) {
+            terminating_ = false;
+            ::kill(command_pid_, SIGKILL);
+            (void)report_failure("The command did not end after SIGTERM, and was killed.");
+        }
+        if (::poll(waits, std::size(waits), terminating_ ? 50 : -1) < 0) return;
         if (waits[0].revents != 0) on_signal();
         if (waits[1].revents != 0) read_from_host();
         if (waits[2].revents == 0) return;
@@ -308,6 +318,11 @@ private:
         if (::read(signal_fd_, &info, sizeof info) != sizeof info) return;
         const int signal = static_cast<int>(info.ssi_signo);
         if (signal == SIGCHLD) return reap_children();
+        if (signal == SIGTERM) { // An interactive command may survive the other signals on purpose.
+            terminating_ = true;
+            base::start_shutdown_watchdog();
+            base::begin_shutdown();
+        }
         if (command_pid_ < 0) {
             if (is_termination_signal(signal)) exit_code_ = signal_exit_base + signal;
         } else if (info.ssi_code != SI_KERNEL) { // The terminal signals the command directly.
@@ -330,6 +345,7 @@ private:
     std::string line_;
     pid_t command_pid_ = -1;
     bool cluster_process_died_ = false; ///< The cluster process has died.
+    bool terminating_ = false;          ///< SIGTERM has arrived, and the command has not been killed yet.
     std::optional<int> exit_code_;
 };
 

@@ -3,6 +3,7 @@
 #include "api/commands/metadata_commands.h"
 #include "app/ctl/cluster_runner.h"
 #include "app/ctl/commands/run.h"
+#include "base/process/shutdown.h"
 #include "session/local/security/approval_scan.h"
 
 #include <boost/json.hpp>
@@ -86,6 +87,8 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         ClusterRunner runner(plan.serve_options.layout, options);
         runner.start(false);
         code = run_until_peer_closes(runner, plan, socket);
+        base::start_shutdown_watchdog();
+        base::begin_shutdown();
     }
     remove_temporary_cluster(plan.folder);
     return code;

@@ -9,6 +9,7 @@
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
 #include "base/log.h"
+#include "base/process/shutdown.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"
@@ -116,6 +117,7 @@ int serve_until_stopped(ClusterRunner& runner, int signals) {
             signalfd_siginfo info{};
             if (::read(signals, &info, sizeof info) > 0 && !stopping) {
                 stopping = true;
+                base::begin_shutdown();
                 base::log::info("app", "SIG{}: stopping the cluster",
                                 ::sigabbrev_np(static_cast<int>(info.ssi_signo)));
                 runner.stop();
@@ -150,9 +152,13 @@ int serve(const Invocation& call) {
     const int signals = open_signalfd(stops);
     if (signals < 0) return report_failure("no file descriptors left; raise 'ulimit -n'.");
 
+    base::start_shutdown_watchdog({SIGINT, SIGTERM});
     ClusterRunner runner(arguments->serve_options.layout, arguments->options);
     runner.start(call.has("--new-addresses"));
-    return serve_until_stopped(runner, signals);
+    const auto step = base::shutdown_step("the cluster");
+    const int code = serve_until_stopped(runner, signals);
+    base::begin_shutdown();
+    return code;
 }
 
 } // namespace

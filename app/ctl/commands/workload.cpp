@@ -7,6 +7,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "base/process/shutdown.h"
 #include "services/workload/load_generators.h"
 #include "session/contexts/librdkafka_settings.h"
 
@@ -133,6 +134,7 @@ bool wait_for_termination_signal(int signals) {
     pollfd wait{signals, POLLIN, 0};
     if (::poll(&wait, 1, 1000) <= 0) return false;
     signalfd_siginfo info{};
+    base::begin_shutdown();
     return ::read(signals, &info, sizeof info) > 0;
 }
 
@@ -169,11 +171,11 @@ int workload(const Invocation& call) {
     sigaddset(&ends, SIGINT);
     sigaddset(&ends, SIGTERM);
     const int signals = open_signalfd(ends); // Before any thread starts that could receive them.
+    base::start_shutdown_watchdog({SIGINT, SIGTERM});
 
     api::Feed feed;
     GeneratorStats stats;
-    workload::LoadGenerators load_generators(
-        feed, [](const api::EventBody&) {}, 0);
+    workload::LoadGenerators load_generators(feed, [](const api::EventBody&) {}, 0);
     load_generators.set_security(connection->security);
     for (const api::StartLoadGenerators& plan : *plans)
         if (const auto started = load_generators.start(plan, bootstrap, schema ? &*schema : nullptr);
@@ -192,7 +194,9 @@ int workload(const Invocation& call) {
     for (const auto& [id, row] : stats.rows)
         (void)load_generators.apply_control({id, api::LoadGeneratorAction::stop}, bootstrap);
     while (!stats.has_ended()) {
-        if (wait_for_termination_signal(signals)) load_generators.kill_all();
+        if (wait_for_termination_signal(signals) ||
+            base::has_shutdown_reached(base::ShutdownStage::kill_clients))
+            load_generators.kill_all();
         stats.take(feed);
     }
     const int print_code = call.wants_json() ? report() : print(total_text(stats));

@@ -20,6 +20,7 @@
 #include "aws/iam/cluster_access.h"
 #include "base/assert.h"
 #include "base/log.h"
+#include "base/process/shutdown.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
@@ -41,16 +42,21 @@ base::Error account_open_error(std::string message) {
 AwsGateway::AwsGateway(AccountOptions options) : options_(std::move(options)) {}
 
 AwsGateway::~AwsGateway() {
+    auto step = base::shutdown_step("the AWS endpoint");
     loop_.stop();
     if (unsaved_) (void)save();
     // The pipelines stop before the clusters, so that they can commit their offsets.
+    step = base::shutdown_step("the Lambda mappings and Firehose streams");
+    if (firehose_) firehose_->request_stop();
     mappings_.reset();
     firehose_.reset();
-    // Stop all clusters in parallel.
+    // Stop all clusters and the emulator in parallel.
     for (const auto& [arn, reconciler] : reconcilers_) reconciler->request_stop();
     if (!connectors_) return; // The account was never opened.
     connectors_.reset();      // This ends the downloads of plugins.
     local::ApprovalStore().pin(connectors_approval(options_.folder), connectors_fingerprint(options_.folder));
+    step = base::shutdown_step("the AWS emulator");
+    upstream_->stop_component();
 }
 
 base::Result<> AwsGateway::open() {

@@ -1,10 +1,9 @@
 #include "aws/pipelines/kafka_handle.h"
 
+#include "base/process/shutdown.h"
 #include "io/net/peer_user.h"
 
 #include <array>
-#include <future>
-#include <thread>
 #include <unistd.h>
 
 namespace pipelines {
@@ -41,19 +40,7 @@ KafkaHandle::KafkaHandle(SourceConnection connection, Callbacks callbacks)
 KafkaHandle::~KafkaHandle() {
     if (!get()) return;
     state_->callbacks = {};
-    try {
-        std::promise<void> destroyed;
-        const std::future<void> done = destroyed.get_future();
-        std::thread thread([state = std::move(state_), promise = std::move(destroyed)]() mutable {
-            state.reset();
-            promise.set_value();
-        });
-        if (done.wait_for(std::chrono::seconds(2)) == std::future_status::ready)
-            thread.join();
-        else
-            thread.detach();
-    } catch (const std::exception&) { // No thread is left, so this one destroys the client.
-    }
+    base::run_or_abandon(std::chrono::seconds(1), [state = state_.release()] { delete state; });
 }
 
 base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std::string> properties) {

@@ -39,7 +39,7 @@ public:
     };
 
     KafkaHandle(SourceConnection connection, Callbacks callbacks);
-    /// Waits at most 2 seconds. If a broker does not respond, librdkafka needs minutes to end a client, so
+    /// Waits at most a second. If a broker does not respond, librdkafka needs minutes to end a client, so
     /// the rest happens on a detached thread. No callback runs any more.
     ~KafkaHandle();
     KafkaHandle(const KafkaHandle&) = delete;

@@ -2,6 +2,7 @@
 
 #include "aws/pipelines/kafka_handle.h"
 #include "aws/pipelines/topic_lookup.h"
+#include "services/workload/partition_queues.h"
 
 #include <algorithm>
 #include <cstring>
@@ -301,9 +302,7 @@ private:
             const std::int64_t committed = offset;
             if (committed < 0) offset = start_offset(id);
             partitions_[id] = {.committed = committed, .processed = offset};
-            const KafkaPtr<rd_kafka_queue_t> queue(
-                rd_kafka_queue_get_partition(consumer_.get(), id.topic.c_str(), id.partition));
-            rd_kafka_queue_forward(queue.get(), records_.get());
+            queues_.forward(consumer_.get(), id.topic, id.partition, records_.get());
         }
         rd_kafka_assign(consumer_.get(), partition_list(starts).get());
         unstarted_.reset();
@@ -374,7 +373,9 @@ private:
     int commits_in_flight_ = 0;
     bool commit_failed_ = false, closing_ = false;
     KafkaHandle consumer_, producer_;
-    KafkaPtr<rd_kafka_queue_t> records_; // Declared last, because it must be destroyed before its client.
+    // These are declared last, because they must be destroyed before their client.
+    KafkaPtr<rd_kafka_queue_t> records_;
+    workload::PartitionQueues queues_;
 };
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "services/components/supervisor.h"
 
 #include "base/log.h"
+#include "base/process/shutdown.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "services/components/process_group.h"
@@ -25,6 +26,11 @@ base::Instant steady_now() {
     return base::SystemClock().now();
 }
 
+/// A program also stops if the shutdown of this process hangs before it asks, so that none is left behind.
+bool should_stop_program(const std::stop_token& stop) {
+    return stop.stop_requested() || base::has_shutdown_reached(base::ShutdownStage::kill_clients);
+}
+
 } // namespace
 
 struct Supervisor::State {
@@ -47,13 +53,13 @@ struct Supervisor::State {
         pthread_setname_np(pthread_self(), "supervisor");
         for (;;) {
             const std::string cause = run_once(stop);
-            if (stop.stop_requested()) return;
+            if (should_stop_program(stop)) return;
             base::log::warn("component", "{} It will be restarted.", cause);
             std::unique_lock lock(mutex);
             status = {ProcessState::backing_off, 0, status.restarts, 0, 0, cause};
             add_line(cause);
             changed.wait_for(lock, stop, backoff, [] { return false; });
-            if (stop.stop_requested()) return;
+            if (should_stop_program(stop)) return;
             backoff = std::min(backoff * 2, max_backoff);
             status.state = ProcessState::starting;
             ++status.restarts;
@@ -72,8 +78,8 @@ struct Supervisor::State {
         publish(ProcessState::starting, group.pid());
 
         std::optional<int> exit_code;
-        for (const auto deadline = steady_now() + program.start_timeout; !stop.stop_requested() && !exit_code;
-             exit_code = poll(group, 20ms)) {
+        for (const auto deadline = steady_now() + program.start_timeout;
+             !should_stop_program(stop) && !exit_code; exit_code = poll(group, 20ms)) {
             if (!program.is_ready || program.is_ready()) {
                 exit_code = monitor(group, stop);
                 break;
@@ -100,7 +106,7 @@ struct Supervisor::State {
         ResourceUsage usage = group.usage();
         last_line.clear();
         publish(ProcessState::running, group.pid(), usage.resident_bytes);
-        while (!stop.stop_requested()) {
+        while (!should_stop_program(stop)) {
             if (const auto exit_code = poll(group, 100ms)) return exit_code;
             const base::Instant now = steady_now();
             if (now - sampled < usage_interval) continue;
@@ -114,10 +120,17 @@ struct Supervisor::State {
     }
 
     void shut_down(ProcessGroup& group) {
+        const auto last_stage =
+            program.kill_with_parent ? base::ShutdownStage::kill_clients : base::ShutdownStage::kill_helpers;
         if (!kill_requested) group.terminate();
         for (const auto deadline = steady_now() + program.stop_timeout;
-             !kill_requested && steady_now() < deadline;)
+             !kill_requested && steady_now() < deadline && !base::has_shutdown_reached(last_stage);)
             if (poll(group, 20ms)) return;
+        if (!kill_requested)
+            base::log::warn(
+                "component",
+                "{} did not stop in time, and is killed. It restarts from the state that it saved last.",
+                program.name);
     }
 
     std::optional<int> poll(ProcessGroup& group, base::Duration timeout) {

@@ -1,5 +1,6 @@
 #include "services/monitoring/actions.h"
 
+#include "base/process/shutdown.h"
 #include "io/http/client.h"
 
 #include <algorithm>
@@ -49,7 +50,9 @@ base::Result<> run_command(const std::string& command, const std::string& messag
     int status = 0;
     while (::waitpid(child, &status, WNOHANG) == 0) {
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
-        if (std::chrono::steady_clock::now() < deadline) continue;
+        if (std::chrono::steady_clock::now() < deadline &&
+            !base::has_shutdown_reached(base::ShutdownStage::kill_helpers))
+            continue;
         ::kill(-child, SIGKILL);
         ::waitpid(child, &status, 0);
         return failure("timed out after five seconds: append & to run it in the background");

@@ -1,6 +1,12 @@
 #include "services/workload/client.h"
 
+#include "base/process/shutdown.h"
+
 namespace workload {
+
+void ClientDeleter::operator()(RdKafka::Handle* client) const {
+    base::run_or_abandon(std::chrono::seconds(1), [client] { delete client; });
+}
 
 std::unique_ptr<RdKafka::Conf> configure(const GeneratorContext& context, ErrorForwarder& events,
                                          const Settings& settings) {

@@ -37,6 +37,12 @@ private:
     Report& report_;
 };
 
+/// Waits at most a second, because librdkafka can need minutes if a broker does not respond. A client that is
+/// being destroyed calls no callbacks.
+struct ClientDeleter {
+    void operator()(RdKafka::Handle* client) const;
+};
+
 using Settings = std::vector<std::pair<std::string, std::string>>;
 /// Builds the common configuration plus `settings`. Reports a rejected property and returns null.
 std::unique_ptr<RdKafka::Conf> configure(const GeneratorContext& context, ErrorForwarder& events,

@@ -16,6 +16,9 @@ Settings settings_of(const api::ConsumerPlan& plan) {
             {"max.poll.interval.ms",
              std::to_string(std::max(300'000, plan.session_ms))}, // At least the session timeout.
             {"auto.offset.reset", plan.from_beginning ? "earliest" : "latest"},
+            // Notice added partitions and changed ACLs in seconds instead of five minutes.
+            {"topic.metadata.refresh.interval.ms", "5000"},
+            {"metadata.max.age.ms", "900000"},
             // Prefetch only a fetch or two, like the Java consumer, instead of 64 MB per generator.
             {"queued.min.messages", "1000"},
             {"queued.max.messages.kbytes", "16384"}};
@@ -50,6 +53,7 @@ void Consumer::run() {
         std::string why;
         if (client_->fatal_error(why) == RdKafka::ERR_NO_ERROR) continue;
         report_.add_error(RdKafka::err2str(client_->fatal_error(why)), why);
+        queues_.clear();
         client_.reset();
         return report_.set_state(LoadGeneratorState::failed);
     }
@@ -99,6 +103,10 @@ void Consumer::on_assigned(Partitions& partitions) {
     if (error != RdKafka::ERR_NO_ERROR) report_.add_error(RdKafka::err2str(error));
     for (const RdKafka::TopicPartition* one : partitions)
         positions_[{one->topic(), one->partition()}] = std::max<std::int64_t>(-1, one->offset());
+    rd_kafka_queue_t* const records = rd_kafka_queue_get_consumer(client_->c_ptr());
+    for (const RdKafka::TopicPartition* one : partitions)
+        queues_.forward(client_->c_ptr(), one->topic(), one->partition(), records);
+    rd_kafka_queue_destroy(records);
 }
 
 void Consumer::on_revoked(const Partitions& partitions) {
@@ -165,6 +173,7 @@ void Consumer::finish() {
         while (!error && !client_->closed() && !control_.killed()) delete queue->consume(50);
     }
     const bool killed = control_.killed();
+    queues_.clear();
     client_.reset();
     positions_.clear();
     report_.row.partitions.clear();

@@ -4,6 +4,7 @@
 
 #include "services/workload/audit.h"
 #include "services/workload/client.h"
+#include "services/workload/partition_queues.h"
 
 #include <map>
 
@@ -35,7 +36,8 @@ private:
     Report& report_;
     base::SystemClock clock_;
     ErrorForwarder events_;
-    std::unique_ptr<RdKafka::KafkaConsumer> client_;
+    std::unique_ptr<RdKafka::KafkaConsumer, ClientDeleter> client_;
+    PartitionQueues queues_;
     std::map<TopicAndPartition, std::int64_t> positions_; ///< Per assigned partition; -1 if unknown.
     bool paused_ = false;
 };

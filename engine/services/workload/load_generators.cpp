@@ -2,6 +2,7 @@
 
 #include "api/commands/schema_conversions.h"
 #include "base/niceness.h"
+#include "base/process/shutdown.h"
 #include "services/workload/consumer.h"
 #include "services/workload/producer.h"
 
@@ -60,6 +61,7 @@ struct LoadGenerators::LoadGenerator {
           }) {}
     ~LoadGenerator() {
         control.set_desired_state(DesiredState::kill);
+        const auto step = base::shutdown_step("the load generator " + row.name);
         if (thread.joinable()) thread.join();
     }
 

@@ -52,7 +52,7 @@ private:
     SampleOrders orders_;
     RateLimiter rate_limiter_;
     ErrorForwarder events_;
-    std::unique_ptr<RdKafka::Producer> client_;
+    std::unique_ptr<RdKafka::Producer, ClientDeleter> client_;
     bool may_write_ = false;              ///< Transactions are initialised or not used.
     std::uint64_t run_id_ = 0;            ///< RecordNumber::run of its records.
     std::int32_t partitions_ = 0;         ///< 0 if unknown.

@@ -1,6 +1,7 @@
 #include "session/local/lifecycle.h"
 
 #include "base/log.h"
+#include "base/process/shutdown.h"
 #include "base/rng.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/topology/reconcile.h"
@@ -225,18 +226,21 @@ void Lifecycle::stop() {
 void Lifecycle::tear_down() {
     if (!cluster_.fleet) return finish_stop();
     tick_timer_.cancel();
-    drain_services(cluster_.services.size());
-}
-
-void Lifecycle::drain_services(std::size_t count) {
-    if (count == 0) return stop_nodes();
-    cluster_.services[count - 1]->drain([this, count] { drain_services(count - 1); });
+    stop_step_ = base::shutdown_step("the Connect workers and SQL servers of " + cluster_.row.name);
+    const auto draining = std::make_shared<std::size_t>(cluster_.services.size());
+    for (ClusterService* service : reversed(cluster_.services))
+        service->drain([this, draining] {
+            if (--*draining == 0) stop_nodes();
+        });
 }
 
 void Lifecycle::stop_nodes() {
+    stop_step_ = base::shutdown_step("the services of " + cluster_.row.name);
     for (ClusterService* service : reversed(cluster_.services)) service->on_stopping();
     cluster_.waits.close();
     for (ClusterService* service : reversed(cluster_.services)) service->stop();
+    stop_step_ =
+        base::shutdown_step("the brokers and controllers of " + cluster_.row.name + " to close their logs");
     // Destroy the fleet in a later loop iteration, because its last node's callback is still on the stack.
     cluster_.fleet->stop([this] { cluster_.control.post([this] { finish_stop(); }); });
 }
@@ -263,6 +267,7 @@ void Lifecycle::finish_stop() {
     for (const api::RequestId request_id : std::exchange(stop_requests_, {}))
         cluster_.responder.respond(request_id, api::Done{});
     failure_.reset();
+    stop_step_.reset();
     on_stopped_();
 }
 

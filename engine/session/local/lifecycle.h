@@ -40,9 +40,8 @@ private:
     void tick();
 
     void fail(const base::Error& error);
+    /// Drains all services at the same time, and then stops the nodes.
     void tear_down();
-    /// Drains the first `count` services, last first, and then stops the nodes.
-    void drain_services(std::size_t count);
     void stop_nodes();
     void finish_stop();
     void set_state(api::ClusterState state, std::string failure = {});
@@ -60,6 +59,7 @@ private:
     bool step_in_progress_ = false;
     bool retrying_ = false; ///< After the teardown, the start is repeated with other addresses.
     bool findings_reported_ = false;
+    std::shared_ptr<const void> stop_step_; ///< From base::shutdown_step().
     net::Timer tick_timer_;
 };
 

@@ -106,6 +106,10 @@ StartingPositionQuery starting_position_of(const std::string& arn, const Deliver
 FirehoseReconciler::FirehoseReconciler(AwsGateway& gateway) : gateway_(gateway) {}
 
 FirehoseReconciler::~FirehoseReconciler() {
+    request_stop();
+}
+
+void FirehoseReconciler::request_stop() {
     for (const auto& [id, running] : running_) running.worker->request_stop();
 }
 

@@ -26,6 +26,8 @@ public:
     explicit FirehoseReconciler(AwsGateway& gateway);
     /// Stops the workers and waits for them.
     ~FirehoseReconciler();
+    /// Lets the workers begin to stop before the destructor waits for them.
+    void request_stop();
 
     /// Starts, reconfigures and stops workers to match the store. Does not wait for them.
     void reconcile();

@@ -1,0 +1,55 @@
+#!/usr/bin/env python3
+"""After SIGTERM, a process ends within its deadline, whatever hangs (decision 0107)."""
+import os
+import signal
+import subprocess
+import unittest
+
+from server import CTL, Folder, Server
+from waiting import until
+
+DEADLINE_SECONDS = 15  # Ten, and some more for a busy machine.
+
+
+class Shutdown(unittest.TestCase):
+    def start(self, *arguments):
+        process = self.enterContext(subprocess.Popen([CTL, *arguments], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+        self.addCleanup(process.kill)
+        return process
+
+    def test_a_hanging_disk_or_command_does_not_keep_the_process_alive(self):
+        """The three processes share one wait."""
+        slow = self.enterContext(Server('--preset', 'single'))
+        slow.ctl('topic', 'create', 'orders:3')
+        slow.ctl('produce', 'orders', stdin='a')
+        slow.ctl('disk', 'slow', '1', '--delay', '10s')
+        run = self.start('run', '--preset', 'single', '--', 'sh', '-c', "trap '' TERM; echo ready; kill -STOP $$")
+        run.stdout.readline()
+        # A standard error that is full and unread blocks every thread that logs.
+        blocked = self.start('serve', '--preset', 'single', '--data-dir', self.enterContext(Folder()))
+        blocked.stdout.readline()
+        pipe = os.open(f'/proc/{blocked.pid}/fd/2', os.O_WRONLY | os.O_NONBLOCK)
+        self.addCleanup(os.close, pipe)
+        self.assertRaises(BlockingIOError, lambda: [os.write(pipe, b'x') for _ in range(2 << 20)])
+
+        for process in slow.process, run, blocked:
+            process.terminate()
+        self.assertEqual(blocked.wait(DEADLINE_SECONDS), 1)
+        self.assertEqual(slow.process.wait(DEADLINE_SECONDS), 0)
+        self.assertIn(run.wait(DEADLINE_SECONDS), (128 + signal.SIGKILL, 1))
+        self.assertIn('did not end after SIGTERM', run.stderr.read())
+
+    def test_a_load_generator_stops_after_its_consumer_was_denied(self):
+        with Server('--preset', 'single', '--config', 'group.initial.rebalance.delay.ms=0') as server:
+            server.ctl('topic', 'create', 'orders:2')
+            load = self.start('workload', 'orders', '--data-dir', server.ready['data_dir'])
+            until(lambda: 'Stable' in server.ctl('group', 'list'), 'the consumer has joined')
+            server.ctl('acl', 'allow', '--principal', 'User:alice', '--operation', 'write', '--topic', 'orders')
+            until(lambda: 'Stable' not in server.ctl('group', 'list') or 'orders' not in server.ctl('group', 'describe', 'riparium-readers'),
+                  'the consumer has lost its partitions')
+            load.terminate()
+            self.assertNotIn('did not stop in time', load.communicate(timeout=DEADLINE_SECONDS)[1])
+
+
+if __name__ == '__main__':
+    unittest.main()
