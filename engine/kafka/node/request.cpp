@@ -56,9 +56,11 @@ const security::Caller& Request::caller() const {
 net::PeerKind Request::peer() const {
     // Without ACLs anybody may send an Envelope, so its claim counts only if a broker sent it.
     if (envelope_ && envelope_->peer() != net::PeerKind::owner) return net::PeerKind::stranger;
-    if (const net::Connection& from = connection(); !peer_)
-        peer_ = from.az() != net::outside ? net::PeerKind::owner
-                                          : net::identify_peer(from.local(), from.remote());
+    if (peer_) return *peer_;
+    const net::Connection& from = connection();
+    // Where peers cannot be identified, no helper works, so only the cluster's own clients count as nodes.
+    const bool is_own = from.az() != net::outside || (from.caller.node && !net::can_identify_peers());
+    peer_ = is_own ? net::PeerKind::owner : net::identify_peer(from.local(), from.remote());
     return *peer_;
 }
 
