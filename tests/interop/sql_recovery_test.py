@@ -79,6 +79,13 @@ class SqlRecovery(unittest.TestCase):
         self.insert('wide', 2)
         self.assertEqual(self.cluster.rows('SELECT t FROM wide;'), [[2]])
 
+    def test_print_reads_an_added_partition(self):
+        self.cluster.ctl('topic', 'create', 'grown:1')
+        with self.cluster.query("PRINT 'grown';") as rows:
+            self.cluster.ctl('topic', 'alter', 'grown', '--partitions', '2')
+            self.cluster.ctl('produce', 'grown', '--partition', '1', stdin='added')
+            self.assertIn('added', next(rows))
+
     def test_a_property_without_effect_gives_a_warning(self):
         warnings = self.cluster.execute('SHOW STREAMS;', {'ksql.suppress.enabled': 'true', 'ksql.streams.linger.ms': '1'})[0]['warnings']
         self.assertEqual(warnings, [{'message': "The property 'ksql.suppress.enabled' has no effect. Remove it."}])

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads a topic without a consumer group, for PRINT, pull queries on streams and inference. One thread only. */
@@ -38,9 +39,15 @@ public final class TopicScanner implements AutoCloseable {
         consumer.endOffsets(partitions).forEach((partition, end) -> consumer.seek(partition, Math.max(0, end - count)));
     }
 
+    /** Partitions that are added meanwhile are read from their beginning. */
     public void follow(BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
+        String topic = partitions.get(0).topic();
         while (!done.getAsBoolean()) {
             poll().forEach(callback);
+            List<PartitionInfo> known = consumer.partitionsFor(topic);
+            if (known.size() > consumer.assignment().size()) {
+                consumer.assign(known.stream().map(info -> new TopicPartition(topic, info.partition())).toList());
+            }
         }
     }
 
