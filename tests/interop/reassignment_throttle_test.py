@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """An interrupted reassignment leaves no throttle behind."""
 import json
+import pathlib
 import signal
 import subprocess
 import unittest
@@ -39,7 +40,10 @@ class InterruptedReassignments(unittest.TestCase):
         self.start_move('--data-dir', self.server.ready['data_dir'])
         self.server.kill()
         self.server.start()
-        self.assertNotIn('throttled', self.server.ctl('dump'))
+        document = pathlib.Path(self.enterContext(Folder()), 'dump.yaml')
+        document.write_text(self.server.ctl('dump'))
+        self.assertNotIn('throttled', document.read_text())
+        self.assertIn('No changes', self.server.ctl('apply', '-f', document, '--prune', '--yes'))
         self.assertTrue(self.is_throttled())
         self.server.ctl('reassign', 'moved', '0', '1')
         until(lambda: not self.is_throttled(), 'the throttle is removed')

@@ -48,6 +48,7 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
         topic.partitions = shape.partitions;
         topic.replication_factor = shape.replication_factor;
         topic.config = std::move(overrides->by_topic[name]);
+        hide_own_throttle(topic.config);
         if (shape.has_offline_partition) snapshot.offline_topics.insert(name);
     }
     co_return base::Result<>();
@@ -187,7 +188,6 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
     if (!snapshot) co_return snapshot.error();
     api::ResourcesResponse dump;
     dump.resources = std::move(snapshot->resources);
-    for (api::TopicSpec& topic : *dump.resources.topics) hide_own_throttle(topic.config);
     dump.azs = brokers_by_rack(brokers->nodes);
     dump.warnings = std::move(snapshot->warnings);
     for (const auto& [type, error] : snapshot->unavailable)
