@@ -24,8 +24,8 @@ class InterruptedReassignments(unittest.TestCase):
         configs = self.server.ctl('config', 'describe', 'broker', '1') + self.server.ctl('config', 'describe', 'topic', 'moved')
         return any('throttled' in line and ('12345' in line or '0:2' in line) for line in configs.splitlines())
 
-    def start_move(self, *cluster):
-        process = subprocess.Popen([CTL, 'reassign', 'moved', '0', '2', '--throttle', '12345B/s', *cluster], preexec_fn=die_with_parent)
+    def start_move(self, *cluster, **options):
+        process = subprocess.Popen([CTL, 'reassign', 'moved', '0', '2', '--throttle', '12345B/s', *cluster], preexec_fn=die_with_parent, **options)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
         until(lambda: len(self.replicas()) == 2 and self.is_throttled(), 'the reassignment runs')
@@ -35,6 +35,13 @@ class InterruptedReassignments(unittest.TestCase):
         for number in signal.SIGKILL, signal.SIGINT:
             self.start_move('-b', self.server.bootstrap).send_signal(number)
             until(lambda: self.replicas() == [1] and not self.is_throttled(), 'the reassignment and its throttle are gone')
+
+    def test_a_throttle_that_cannot_be_removed_in_time_is_reported(self):
+        process = self.start_move('-b', self.server.bootstrap, stderr=subprocess.PIPE, text=True)
+        self.server.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(self.server.process.send_signal, signal.SIGCONT)
+        process.terminate()
+        self.assertIn('may keep a throttle', process.communicate(timeout=60)[1])
 
     def test_a_restarted_cluster_removes_the_throttle_when_the_reassignment_ends(self):
         self.start_move('--data-dir', self.server.ready['data_dir'])

@@ -201,7 +201,7 @@ Commands node_commands() {
          "  ripariumctl elect-leaders"},
         {section::nodes, "reassign", "TOPIC PARTITION ID,ID,ID", "Reassign a partition's replicas and wait for completion (any Kafka cluster)", Target::any_cluster, reassign_partition,
          {throttle_option},
-         "On an external cluster, the throttle replaces any existing one, and stays if this command is interrupted. Run it again to remove the throttle.\n  ripariumctl reassign orders 0 2,3,1"},
+         "On an external cluster, a throttle is refused while another tool's is set. Interrupting the command there cancels a throttled reassignment, and removes its throttle.\n  ripariumctl reassign orders 0 2,3,1"},
     };
 }
 // clang-format on
