@@ -123,6 +123,8 @@ void start_at_newest(TopicCopy& topic, std::int64_t records) {
             std::max(copy.checkpoint.start.source, copy.end - shares[i]);
         copy.checkpoint.positions[0] = copy.checkpoint.start;
         copy.checkpoint.run = -1; // The new start is not saved yet.
+        // A concurrent run may have chosen another start. The first batch shows whose records were stored.
+        copy.contested_end = std::max(copy.contested_end, copy.checkpoint.start.target + 1);
     }
 }
 
