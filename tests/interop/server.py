@@ -60,8 +60,15 @@ class ClusterTestResult(unittest.TextTestResult):
 
     def stopTest(self, test):
         super().stopTest(test)
-        if len(self.failures) + len(self.errors) == self.earlier_problems:
-            return
+        if len(self.failures) + len(self.errors) > self.earlier_problems:
+            self.report_and_heal(test)
+
+    def addError(self, test, error):
+        super().addError(test, error)
+        if not isinstance(test, unittest.TestCase):  # A fixture such as setUpClass(), which stopTest() does not follow.
+            self.report_and_heal(test)
+
+    def report_and_heal(self, test):
         for each in self.servers:
             self.stream.writeln(f'\n{test.id()} failed. The log of {each.arguments[1:]} ends with:\n{each.stderr()[-8000:]}')
             if each.command == 'serve' and each.ready and each.process.poll() is None:
