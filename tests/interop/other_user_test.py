@@ -100,6 +100,16 @@ class OtherUser(unittest.TestCase):
                             is_own = ('sql' in helper) == ('sql' in topic)
                             self.assertEqual(denied(0, server.bootstrap, topic.encode()) - {'delete'}, set() if is_own else everything - {'delete'})
 
+    def test_another_user_cannot_act_as_a_node(self):
+        cluster_authorization_failed = 31
+        with Folder() as folder, Server('--preset', 'single', '--data-dir', folder) as server:
+            controller = server.address()[0].rpartition('.')[0] + '.101:9093'
+            for uid in 0, OTHER_UID:
+                with RawConnection(self.relay(uid, controller)) as connection:
+                    for api in 'BrokerRegistration', 'Vote', 'Envelope':
+                        error = connection.response_fields(api, 0, 'error_code', broker_id=9, cluster_id='other')[0]
+                        self.assertEqual(error == cluster_authorization_failed, uid == OTHER_UID, (api, uid, error))
+
     def test_the_aws_endpoint_accepts_unknown_keys_only_from_the_owner(self):
         def list_clusters(uid, keys):
             with mock.patch.object(self.account, 'endpoint', 'http://' + self.relay(uid, self.account.endpoint.removeprefix('http://'))):

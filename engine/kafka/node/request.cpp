@@ -54,7 +54,7 @@ const security::Caller& Request::caller() const {
 }
 
 net::PeerKind Request::peer() const {
-    // Without ACLs anybody may send an Envelope, so its claim counts only if a broker sent it.
+    // A helper with a node certificate may send an Envelope, so its claim counts only if a broker sent it.
     if (envelope_ && envelope_->peer() != net::PeerKind::owner) return net::PeerKind::stranger;
     if (peer_) return *peer_;
     const net::Connection& from = connection();

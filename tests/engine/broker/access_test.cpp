@@ -236,8 +236,10 @@ void add_acls_for_row(AclCheckFixture& rig, const AccessRow& row, const Principa
     }
 }
 
+/// `with_permission` is the result for a remote client that has the required ACLs.
 template <class Ask>
-void check_row(const AccessRow& row, const Principals& principals, std::int16_t version, Ask send_request) {
+void check_row(const AccessRow& row, const Principals& principals, std::int16_t version,
+               ErrorCode with_permission, Ask send_request) {
     const auto send_as = [&](const std::string& principal, bool is_node = false) {
         const std::string reply = send_request(row.key, version, row.json, principal, is_node);
         const bool understood = !reply.starts_with("no ") && !reply.starts_with("an answer");
@@ -256,8 +258,8 @@ void check_row(const AccessRow& row, const Principals& principals, std::int16_t 
         expect(principals.denied(k), row.required_acls[k].denial_code);
     }
     expect("no-acls", row.required_acls.empty() ? ErrorCode::none : row.required_acls.front().denial_code);
-    expect(principals.allowed(), ErrorCode::none);
-    expect("ANONYMOUS", ErrorCode::none);     // A super user.
+    expect(principals.allowed(), with_permission);
+    expect("ANONYMOUS", with_permission);     // A super user.
     expect("no-acls", ErrorCode::none, true); // Connected as a cluster node.
 }
 
@@ -302,11 +304,16 @@ private slots:
         each(controller_rows(), "c", grant);
         rig.write_acls();
         each(broker_rows, "b", [&](const AccessRow& row, const Principals& principals, std::int16_t version) {
-            check_row(row, principals, version, [&](auto&&... args) { return rig.call_broker(args...); });
+            check_row(row, principals, version, ErrorCode::none,
+                      [&](auto&&... args) { return rig.call_broker(args...); });
         });
         each(controller_rows(), "c",
              [&](const AccessRow& row, const Principals& principals, std::int16_t version) {
+                 // No ACL lets a stranger act as a node.
+                 const bool is_for_nodes =
+                     std::ranges::count(row.required_acls, Op::cluster_action, &RequiredAcl::operation) > 0;
                  check_row(row, principals, version,
+                           is_for_nodes ? ErrorCode::cluster_authorization_failed : ErrorCode::none,
                            [&](auto&&... args) { return rig.call_controller(args...); });
              });
     }

@@ -161,6 +161,10 @@ bool may_delete(Controller& controller, const node::Request& request, const std:
 } // namespace
 
 ErrorCode authorize_cluster(Controller& controller, const node::Request& request, Operation operation) {
+    // Whoever can register a broker can lead a service topic, and an Envelope can name any principal.
+    if (operation == Operation::cluster_action && !request.caller().node &&
+        request.peer() != net::PeerKind::owner)
+        return ErrorCode::cluster_authorization_failed;
     return controller.access().authorize_cluster(request, operation);
 }
 
