@@ -173,6 +173,8 @@ class Plaintext(MappingTest):
         for wrong in ({'FunctionName': 'missing'}, {'Topics': None}, {'StartingPosition': 'AT_TIMESTAMP'}, {'MaximumRecordAgeInSeconds': 5},
                       {'EventSourceArn': self.arn + 'x'}, {'FilterCriteria': {'Filters': [{'Pattern': '{"value": 1}'}]}},
                       {'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::mine/x:other'}}},
+                      {'Topics': ['^_.riparium_connect_configs']},
+                      {'AmazonManagedKafkaEventSourceConfig': {'ConsumerGroupId': '_confluent-ksql-default_query_A'}},
                       {'Topics': ['__riparium_connect_configs']}, {'DestinationConfig': {'OnFailure': {'Destination': 'kafka://_schemas'}}},
                       {'DestinationConfig': {'OnFailure': {'Destination': f'kafka://{self.name}'}}}):
             self.assertEqual(aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong)

@@ -206,14 +206,16 @@ class Replicator(unittest.TestCase):
             until(lambda: '"syncs"' in pathlib.Path(folder, 'account.json').read_text(), 'the offset syncs are saved')
             account.kill()
             with self.account(folder) as account:
-                for group in 'apart', 'billing':
+                left_out = 'apart', '_confluent-ksql-default_query_A'
+                for group in *left_out, 'billing':
                     consumer = self.consumer(source_brokers, group)
                     with_retries(lambda: consumer.commit(offsets=[TopicPartition('orders', 0, 4)], asynchronous=False))  # "d" is next
                 committed = lambda consumer: with_retries(lambda: consumer.committed([TopicPartition(copy, 0)], 60))[0].offset
                 until(lambda: committed(reader) >= 0, 'the group is copied')
                 reader.assign([TopicPartition(copy, 0, committed(reader))])
                 self.assertEqual(reader.poll(60).value(), b'd')
-                self.assertLess(committed(self.consumer(target_brokers, 'apart')), 0)
+                for group in left_out:
+                    self.assertLess(committed(self.consumer(target_brokers, group)), 0)
 
                 account.kafka.update_topic(ClusterArn=source, TopicName='orders', Configs=base64.b64encode(b'retention.ms=7654321').decode())
                 for principal, operation in ('writer', 'write'), ('reader', 'read'):

@@ -6,6 +6,7 @@
 #include "api/acl_text.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
+#include "base/topics/service_topics.h"
 #include "kafka/metadata/kafka_release.h"
 #include "services/replication/selection.h"
 
@@ -146,7 +147,8 @@ void Replicator::copy_acls(const ClusterPair& both) {
 
 bool Replicator::is_copied(const api::GroupRow& group) const {
     const GroupReplication& how = entry().replication.groups;
-    return how.sync_offsets &&
+    // The target's own SQL query can have the same group ID, and would skip records.
+    return how.sync_offsets && !base::is_service_topic(group.id) &&
            denial_reason(Side::source, wire::ResourceType::group, wire::AclOperation::describe, group.id)
                .empty() &&
            (how.detect_new || std::ranges::count(entry().initial_groups, group.id) > 0) &&

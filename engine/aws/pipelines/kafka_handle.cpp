@@ -57,8 +57,8 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
             return base::Error(kafka::ErrorCode::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
     install_callbacks(conf.get(), type);
-    // The creator of a mapping chooses its failure topic, which must not be written with the owner's rights.
-    if (type == RD_KAFKA_PRODUCER) rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
+    // The creator of a mapping chooses its topics and its group, so the client must not be the owner.
+    rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
     if (!get())
         return base::Error(kafka::ErrorCode::invalid_config,

@@ -110,8 +110,11 @@ void check_error_handling(const Call& call, const MappingSettings& settings) {
     for (const std::string& topic : settings.topics)
         if (destination == "kafka://" + topic)
             throw_invalid_mapping("The on-failure destination cannot be the source topic.");
-    for (const std::string& topic : settings.topics)
+    for (const std::string& topic : settings.topics) {
+        // AWS's model allows this character, and librdkafka would take the name for a regular expression.
+        if (topic.starts_with('^')) throw_invalid_mapping("Topics must have a topic's name, not a pattern.");
         reject_service_topic(topic, "InvalidParameterValueException");
+    }
     if (to_kafka)
         reject_service_topic(destination.substr(destination.find("//") + 2),
                              "InvalidParameterValueException");
@@ -180,6 +183,9 @@ void apply_mapping_request(const Call& call, EventSourceMapping& mapping) {
     if (const Json* registry = config.if_contains("SchemaRegistryConfig"))
         apply_registry_config(call, *registry, mapping);
     if (mapping.group.empty()) mapping.group = text_at(config, "ConsumerGroupId", uuid_of(mapping.arn));
+    if (base::is_service_topic(mapping.group))
+        throw_invalid_mapping(
+            "The ConsumerGroupId is reserved for one of Riparium's services. Choose another.");
     if (text_at(config, "ConsumerGroupId", mapping.group) != mapping.group)
         throw_invalid_mapping("The ConsumerGroupId cannot be changed. Create another mapping.");
     if (!text_at(call.in, "DestinationConfig.OnSuccess.Destination").empty())
