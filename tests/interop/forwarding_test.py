@@ -122,6 +122,15 @@ class Forwarding(unittest.TestCase):
         iam.put_user_policy(UserName=name, PolicyName='p', PolicyDocument=aws.policy(*statements))
         return aws.keys_of(iam.create_access_key(UserName=name)['AccessKey'])
 
+    def test_unfinished_bodies_share_the_memory_budget(self):
+        headers, uploads = {**self.sign('sqs', 'POST', '/'), 'Content-Length': 16 * MIB}, []
+        for _ in range(20):
+            uploads.append(http.client.HTTPConnection(self.account.endpoint.removeprefix('http://'), timeout=30))
+            self.addCleanup(uploads[-1].close)
+            uploads[-1].request('POST', '/', bytes(15 * MIB), headers)
+        self.assertEqual(uploads[0].getresponse().status, 503)
+        self.account.client('sqs').send_message(QueueUrl=self.account.endpoint + '/0/queue', MessageBody='a' * MIB)
+
     def test_objects_pass_unchanged_and_the_callers_credentials_stay_behind(self):
         session = aws.keys_of(self.account.client('sts').get_session_token()['Credentials'])
         s3, key = self.account.client('s3', session), 'a b/year=2026/ü+%41'

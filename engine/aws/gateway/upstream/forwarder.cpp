@@ -16,6 +16,7 @@
 #include "base/log.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "io/http/buffer_budget.h"
 #include "io/net/peer_user.h"
 
 #include <charconv>
@@ -172,7 +173,13 @@ private:
                            fmt::format("Request must be smaller than {} bytes.", limit),
                            {}};
         if (length_ == request_.body.size()) return route();
+        if (!partial_body_)
+            partial_body_.emplace(call_.gateway.loop(), [weak = weak_from_this()] {
+                if (const auto self = weak.lock(); self && self->partial_body_) self->drop_body();
+            });
+        partial_body_->resize(request_.body.size());
         request_.stream([self = shared_from_this()](const base::Result<std::string>& chunk) {
+            if (!self->partial_body_) return; // The body was dropped.
             if (!chunk) return self->fail({400, "IncompleteBody", chunk.error().detail, {}});
             self->request_.body += *chunk;
             self->body_hash_.add(base::as_bytes(*chunk));
@@ -180,8 +187,17 @@ private:
         });
     }
 
+    void drop_body() {
+        partial_body_.reset();
+        std::string().swap(request_.body);
+        fail_as_unavailable("Too many large requests are waiting. Try again later.");
+    }
+
     void route() {
         request_.stream = nullptr;
+        partial_body_.reset();
+        complete_body_ = http::reserve_for_handler(request_.body.size());
+        if (!complete_body_) return drop_body();
         if (verifier_) {
             if (!verifier_->add(request_.body, true)) throw verifier_->error();
             return forward();
@@ -350,6 +366,9 @@ private:
     Signature signature_;
     std::optional<bool>
         is_owners_user_; ///< Whether the caller is the operating-system user who runs the gateway.
+    // A buffered body's share of the HTTP budget, while it arrives and afterwards.
+    std::optional<http::BufferReservation> partial_body_;
+    std::shared_ptr<void> complete_body_;
     std::string payload_hash_;
     net::Sha256Stream body_hash_;             ///< For a buffered body.
     std::optional<PayloadVerifier> verifier_; ///< This member and the following ones are for S3.
