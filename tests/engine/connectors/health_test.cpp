@@ -1,4 +1,5 @@
 #ifndef Q_MOC_RUN
+#include "base/secrets/secrets.h"
 #include "session/connectors/analysis/health_tracker.h"
 #endif
 #include "support/test_program.h"
@@ -22,13 +23,11 @@ struct WatchedConnector {
 
     api::ConnectorStatus now() {
         seen.sink = position_of(
-            report,
-            {[&](const auto& id) {
-                 return api::GroupRow{id, {}, 1, {{"orders", 0, committed}}};
-             },
-             [&](const api::PartitionKey& key) {
-                 return key == api::PartitionKey{"orders", 0} ? std::optional(partition) : std::nullopt;
-             }});
+            report, {[&](const auto& id) { return api::GroupRow{id, {}, 1, {{"orders", 0, committed}}}; },
+                     [&](const api::PartitionKey& key) {
+                         return key == api::PartitionKey{"orders", 0} ? std::optional(partition)
+                                                                      : std::nullopt;
+                     }});
         return tracker.update(report, seen);
     }
     api::ConnectorStatus after(int seconds) {
@@ -61,6 +60,14 @@ private slots:
         QVERIFY(it.now().notices.at(0).ends_with("Out of memory."));
         it.seen.group->workers.clear();
         QCOMPARE(it.now().tasks.at(0).health, Health::worker_down);
+    }
+
+    void the_logs_of_msk_connect_workers_mask_the_secrets_of_their_connector() {
+        WatchedConnector it;
+        it.seen.deployment = connectors::Deployment::msk_connect;
+        it.report.config["splunk.hec.token"] = "token-of-msk-connect";
+        it.now();
+        QCOMPARE(base::mask_secrets("Rejected token-of-msk-connect"), "Rejected ********");
     }
 
     void lag_without_progress_is_a_stall() {

@@ -91,7 +91,8 @@ struct HealthTracker::Evaluation {
     void describe() {
         status.ref = {report.name, seen.group ? seen.group->name : ""};
         status.arn = seen.group ? seen.group->connector_arn : report.arn;
-        if (seen.deployment == Deployment::local) secrets.register_all();
+        // Only local workers, including those of MSK Connect, have a group.
+        if (seen.deployment == Deployment::local || seen.group) secrets.register_all();
         status.config = secrets.masked_config();
         status.connector_class = setting(status.config, "connector.class");
         status.type = report.type;

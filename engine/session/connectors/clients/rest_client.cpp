@@ -192,7 +192,7 @@ base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnecto
                            "A connector name cannot contain /, % or \\, or start or end with a space.");
     const auto request = config_request(name, command.config, stop);
     if (!request) return request.error();
-    if (deployment() == Deployment::local) request->secrets.register_all();
+    if (deployment() != Deployment::external) request->secrets.register_all();
     const auto response =
         command.replace
             ? call_connector(name, {"PUT", "/config", request->body, request->secrets}, stop)
