@@ -43,6 +43,15 @@ class InterruptedReassignments(unittest.TestCase):
         process.terminate()
         self.assertIn('may keep a throttle', process.communicate(timeout=60)[1])
 
+    def test_a_removed_broker_is_no_failure(self):
+        self.server.ctl('broker', 'add', 'a')
+        self.server.ctl('topic', 'create', 'empty:1:1')
+        self.server.ctl('reassign', 'empty', '0', '4')
+        self.server.ctl('broker', 'remove', '4', '--throttle', '12345B/s', '--yes')
+        until(lambda: 'throttled' not in self.server.ctl('config', 'describe', 'topic', 'empty'), 'the throttle is removed')
+        self.assertFalse(self.is_throttled())
+        self.assertNotIn('could not be removed', self.server.stderr())
+
     def test_a_restarted_cluster_removes_the_throttle_when_the_reassignment_ends(self):
         self.start_move('--data-dir', self.server.ready['data_dir'])
         self.server.kill()

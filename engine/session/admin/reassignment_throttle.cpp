@@ -171,7 +171,7 @@ client::Awaitable<base::Result<>> remove_throttles_when_idle(client::ClusterClie
         const auto done = co_await client.alter_broker_config(broker, rates);
         if (!done && kafka::retriable(done.error().code))
             co_return done; // The marks stay for a later attempt.
-        if (first) first = done;
+        if (first && !done && done.error().code != kafka::ErrorCode::broker_id_not_registered) first = done;
     }
     for (const std::string& topic : own.topics) {
         const auto done = co_await client.alter_topic_config(topic, replicas);
