@@ -82,6 +82,13 @@ private slots:
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
         QTRY_VERIFY(!f.window().isVisible());
     }
+    void quitting_works_while_a_cluster_is_being_closed() {
+        support::WindowFixture f;
+        f.window().closeCluster(f.openRunning());
+        answer(f, QMessageBox::AcceptRole);
+        emit f.window().background().quitRequested();
+        QTRY_VERIFY(!f.window().isVisible());
+    }
     void the_prompt_does_not_promise_durability_during_a_power_loss() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.openRunning();

@@ -119,8 +119,17 @@ void Closing::stopNow(const std::vector<ClusterContext*>& clusters, std::functio
     stopPendingClusters();
 }
 
+void Closing::setQuitting(bool quitting) {
+    if (quitting && !quitting_ && !pendingClusters_.empty()) {
+        pendingClusters_.clear();
+        onStopped_ = {};
+        updateProgress();
+    }
+    if (!isInProgress()) quitting_ = quitting;
+}
+
 void Closing::stopPendingClusters() {
-    emit aboutToStop();
+    if (quitting_) emit aboutToQuit();
     for (const auto& cluster : pendingClusters_) {
         if (!cluster) continue;
         connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, &Closing::updateProgress);

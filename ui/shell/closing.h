@@ -45,10 +45,13 @@ public:
     /// The same without confirmation.
     void stopNow(const std::vector<ClusterContext*>& clusters, std::function<void()> onDone);
     bool isInProgress() const { return promptOpen_ || !pendingClusters_.empty(); }
+    /// Says whether the next request stops the clusters in order to quit. Quitting takes over from the
+    /// closing of a single cluster, which may be slow.
+    void setQuitting(bool quitting);
 
 signals:
     /// The user has confirmed, and the clusters are about to be stopped by confirmAndStop() or stopNow().
-    void aboutToStop();
+    void aboutToQuit();
 
 private:
     QMessageBox* makeConfirmationBox(const QString& prompt, const QString& consequences,
@@ -61,6 +64,7 @@ private:
     std::vector<QPointer<ClusterContext>> pendingClusters_;
     std::function<void()> onStopped_;
     QTimer stopTimeout_;
+    bool quitting_ = false;
     bool promptOpen_ = false;
 };
 

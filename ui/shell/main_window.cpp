@@ -158,15 +158,14 @@ void MainWindow::connectParts() {
             [this] { runAction(u"cluster.what_if"_s, currentCluster()); });
     connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, menus_, &Menus::fillSwitcherMenu);
     connect(panel_, &BottomPanel::focusReleased, this, &MainWindow::focusPage);
-    connect(closing_, &Closing::aboutToStop, this, [this] {
-        if (!quitting_) return;
+    connect(closing_, &Closing::aboutToQuit, this, [this] {
         base::begin_shutdown();
         session_->saveAndStopRecording();
     });
     connect(menus_, &Menus::openRecent, this, [this](const QString& path) { openDocument(path, false); });
     connect(menus_, &Menus::resetLayout, panel_, &BottomPanel::reset);
     connect(background_, &Background::quitRequested, this, [this] {
-        if (!closing_->isInProgress()) quitting_ = true;
+        closing_->setQuitting(true);
         closing_->stopNow(allClusters(), [this] { forceClose(); });
     });
     connect(status_, &StatusLine::problemsRequested, panel_, [this] { panel_->reveal(u"problems"_s); });
@@ -225,7 +224,7 @@ void MainWindow::stopCluster(ClusterContext& cluster) {
 }
 
 void MainWindow::closeCluster(ClusterContext& cluster) {
-    if (!closing_->isInProgress()) quitting_ = false;
+    closing_->setQuitting(false);
     closing_->confirmAndStop({&cluster}, tr("%1 is running. Stop it and close it?").arg(cluster.name()),
                              tr("Stop and close"), [this, key = cluster.key()] {
                                  if (ClusterContext* open = openClusters_->find(key))
@@ -354,7 +353,7 @@ void MainWindow::forceClose() {
 }
 
 void MainWindow::closeWithRunningClusters() {
-    if (!closing_->isInProgress()) quitting_ = true;
+    closing_->setQuitting(true);
     const auto close = [this] { forceClose(); };
     if (whenClosed() == WhenClosed::keep_running) return background_->hideWindow();
     if (whenClosed() == WhenClosed::stop) return closing_->stopNow(allClusters(), close);
@@ -365,7 +364,7 @@ void MainWindow::closeWithRunningClusters() {
 }
 
 void MainWindow::quit() {
-    if (!closing_->isInProgress()) quitting_ = true;
+    closing_->setQuitting(true);
     closing_->confirmAndStop(allClusters(),
                              tr("Still running: %1. Stop and quit?").arg(openClusters_->activeClusterNames()),
                              tr("Stop and quit"), [this] { forceClose(); });

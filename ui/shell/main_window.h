@@ -106,7 +106,6 @@ private:
     Closing* closing_ = nullptr;
     Background* background_ = nullptr;
     bool closeConfirmed_ = false;
-    bool quitting_ = false; ///< Whether the last request to stop clusters was made in order to quit.
 };
 
 } // namespace ui
