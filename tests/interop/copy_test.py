@@ -84,7 +84,7 @@ class CopyTest(unittest.TestCase):
             producer.flush(60)
             (producer.abort_transaction if number % 10 == 3 else producer.commit_transaction)(60)
         offsets = [item.offset() for item in copying.records(self.source.bootstrap, topic, 1, 'read_committed')]
-        groups = {'early': 31, 'aborted': 10, 'late': 295, 'done': 300, 'active': 6}
+        groups = {'early': 31, 'aborted': 10, 'late': 295, 'done': 300, 'active': 6, '_confluent-ksql-query': 6}
         for group, offset in groups.items():
             commit(self.source.bootstrap, group, topic, {0: offset})
         self.copy(topic)
@@ -94,7 +94,7 @@ class CopyTest(unittest.TestCase):
             self.assertRegex(' '.join(self.copy(topic, '--groups')['warnings']), 'Group active has members')
         self.assert_copied(topic, 180)
         for group, offset in groups.items():
-            expected = {} if group == 'active' else {0: sum(item < offset for item in offsets)}
+            expected = {} if group in ('active', '_confluent-ksql-query') else {0: sum(item < offset for item in offsets)}
             self.assertEqual(committed(self.target.bootstrap, group, topic, 1), expected, group)
         self.assertNotIn('__riparium', ctl_output(self.folders[0], 'topic', 'list', '--internal'))
         self.assertNotIn('too early', ' '.join(self.copy(topic, '--groups')['warnings']))

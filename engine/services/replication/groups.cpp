@@ -1,5 +1,6 @@
 // Copies consumer group offsets and ACLs.
 
+#include "base/topics/service_topics.h"
 #include "kafka/client/admin/groups.h"
 #include "kafka/client/admin/acls.h"
 #include "services/replication/selection.h"
@@ -19,6 +20,8 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
     const auto groups =
         value_or_throw(state_.loop().wait(client::list_groups(source)), "list the groups of the source");
     for (const client::GroupRow& group : groups) {
+        // A service's offsets belong to its state, which is not copied.
+        if (base::is_service_topic(group.id)) continue;
         if (group.type == "share" || group.protocol == "share") {
             state_.warn("The offsets of share groups are not copied.");
             continue;
