@@ -71,7 +71,6 @@ QString attemptedAccessText(const api::AccessRefused& denial) {
     return SecurityText::tr("send %1").arg(qt(denial.api));
 }
 
-/// The message for a missing or rejected client certificate.
 QString denyAclRemedy(const api::AccessRefused& denial) {
     if (!denial.acl)
         return SecurityText::tr("Riparium reserves this name for one of its services, so no ACL can "
@@ -79,6 +78,7 @@ QString denyAclRemedy(const api::AccessRefused& denial) {
     return SecurityText::tr("Remove that ACL. A Deny ACL overrides every Allow.");
 }
 
+/// The message for a missing or rejected client certificate.
 QString certificateDenialMessage(const api::AccessRefused& denial, const QString& subjectText) {
     switch (denial.cause) {
     case api::RefusalCause::certificate_missing:
