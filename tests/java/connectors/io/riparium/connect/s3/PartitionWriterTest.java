@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ class PartitionWriterTest implements ObjectStore {
     /** Writes the values with timestamps one second apart, and returns the keys of the objects. */
     private List<String> write(String config, String start, Object... values) throws IOException {
         objects.clear();
+        metadata.clear();
         try (PartitionWriter writer = writer(config)) {
             for (int i = 0; i < values.length; i++) {
                 writer.append(Fixtures.sinkRecord(i, Instant.parse(start).toEpochMilli() + 1000L * i, values[i]), 0);
@@ -99,10 +101,13 @@ class PartitionWriterTest implements ObjectStore {
     }
 
     @Test
-    void aRecreatedTopicDoesNotWaitForTheOldBatch() throws IOException {
-        write("flush.size=3", "2020-01-01T00:00:00Z", 1, 2, 3);
-        assertEquals(List.of("topics/t/partition=0/t+0+0000000000.json"),
-            write("flush.size=1", "2021-01-01T00:00:00Z", 1));
+    void aRecreatedTopicDoesNotOverwriteTheOldRecords() throws IOException {
+        try (PartitionWriter running = writer("flush.size=2"); PartitionWriter restarted = writer("flush.size=1")) {
+            for (int offset = 0; offset < 3; offset++) running.append(Fixtures.sinkRecord(offset, 1000L, offset), 0);
+            assertThrows(ConnectException.class, () -> running.append(Fixtures.sinkRecord(0, 2000L, 9), 0));
+            assertThrows(ConnectException.class, () -> restarted.append(Fixtures.sinkRecord(0, 2000L, 9), 0));
+        }
+        assertEquals("[[0, 1], [2]]", objects.values().toString());
     }
 
     @Test

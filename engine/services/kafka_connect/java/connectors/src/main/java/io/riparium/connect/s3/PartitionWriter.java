@@ -3,6 +3,7 @@ package io.riparium.connect.s3;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -13,6 +14,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * and replaces the same objects, even if a timer ended the batch. One thread.
  */
 final class PartitionWriter implements Closeable {
+    private static final String FIRST_OFFSET = "batch-first-offset";
     private static final String LAST_OFFSET = "batch-last-offset";
     /** Distinguishes the objects of an earlier topic with the same name. */
     private static final String FIRST_TIMESTAMP = "batch-first-timestamp";
@@ -35,7 +37,6 @@ final class PartitionWriter implements Closeable {
     private final Runnable onUpload;
     private final Spool spool = new Spool();
     private Batch batch;
-    private boolean isRecovering = true;
     private long position; // The offset after the last record that was consumed.
 
     PartitionWriter(RecordEncoder encoder, Rotation rotation, ObjectStore store, Runnable onUpload) {
@@ -48,6 +49,8 @@ final class PartitionWriter implements Closeable {
     /** If this throws, the record was not added. */
     void append(SinkRecord record, long nowMs) throws IOException {
         long offset = record.originalKafkaOffset();
+        // If the topic was re-created, the open batch has the only copy of its records.
+        if (batch != null && offset <= batch.lastOffset) upload();
         position = offset;
         uploadIfDue(nowMs);
         RecordEncoder.Encoded encoded = encoder.encode(record, nowMs, spool::schema);
@@ -102,19 +105,25 @@ final class PartitionWriter implements Closeable {
         next.timeMs = encoded.timeMs();
         next.timeFolder = encoded.timeFolder();
         next.deadlineMs = rotation.deadline(nowMs);
-        if (isRecovering) {
-            Map<String, String> earlier = store.metadata(encoded.entries().get(0).objectKey());
-            isRecovering = next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP))
-                && earlier.getOrDefault(LAST_OFFSET, "").matches("\\d{1,18}");
-            if (isRecovering) next.replayEnd = Long.valueOf(earlier.get(LAST_OFFSET));
+        String key = encoded.entries().get(0).objectKey();
+        Map<String, String> earlier = store.metadata(key);
+        // An object that is not the first of its batch has another record's timestamp.
+        if (Long.toString(next.firstOffset).equals(earlier.get(FIRST_OFFSET))
+            && !next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP))) {
+            throw new ConnectException("The object " + key + " has the records of an earlier topic with this name, and "
+                + "would be overwritten. Move the old objects or set another topics.dir, and restart the task.");
+        }
+        if (next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP))
+            && earlier.getOrDefault(LAST_OFFSET, "").matches("\\d{1,18}")) {
+            next.replayEnd = Long.valueOf(earlier.get(LAST_OFFSET));
         }
         return next;
     }
 
     private void upload() throws IOException {
         batch.isSealed = true;
-        spool.upload(store,
-            Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
+        spool.upload(store, Map.of(FIRST_OFFSET, Long.toString(batch.firstOffset),
+            LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
         batch = null;
         onUpload.run();
     }
