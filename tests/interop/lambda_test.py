@@ -14,6 +14,7 @@ import unittest
 
 import aws
 import confluent_kafka
+import kafka
 from raw_client import TIMEOUT, ctl_output, until
 from server import CTL, Folder, temporary_state_dir
 
@@ -226,11 +227,13 @@ class Plaintext(MappingTest):
         self.await_commit(1)
         self.ctl('mapping', 'disable', self.uuid)
         until(lambda: self.get()['State'] == 'Disabled', 'the poller has stopped')
-        consumer = self.consumer()
-        late = consumer.committed([confluent_kafka.TopicPartition(self.name, 0)], TIMEOUT)
+        consumer = kafka.KafkaConsumer(bootstrap_servers=self.brokers, group_id=self.name, enable_auto_commit=False, api_version=(2, 5, 0))
+        self.addCleanup(consumer.close)
+        partition = kafka.TopicPartition(self.name, 0)
+        late = consumer.committed(partition, metadata=True)
         self.recreate_topic()
         self.produce('b', 'c')
-        consumer.commit(offsets=late, asynchronous=False)
+        consumer.commit({partition: late})
         self.ctl('mapping', 'enable', self.uuid)
         self.expect_values(handler, *'abc')
 
@@ -353,7 +356,15 @@ class Iam(MappingTest):
     @classmethod
     def setUpClass(cls):
         aws.serve(cls)
-        cls.arn = create_cluster(cls.account, 'guarded', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}})
+        cls.arn = create_cluster(cls.account, 'guarded', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}, 'Scram': {'Enabled': True}}})
+
+    def test_the_poller_logs_in_with_a_scram_secret(self):
+        secret = self.account.secret('AmazonMSK_poller', 'poller', 'password')
+        self.kafka.batch_associate_scram_secret(ClusterArn=self.arn, SecretArnList=[secret])
+        handler = self.handler()
+        self.create(StartingPosition='LATEST', SourceAccessConfigurations=[{'Type': 'SASL_SCRAM_512_AUTH', 'URI': secret}])
+        ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='a\n')
+        self.assertEqual(values_of(handler.next_event()), ['a'])
 
     def test_the_poller_has_the_permissions_of_the_role(self):
         iam = self.account.client('iam')

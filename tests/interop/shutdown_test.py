@@ -6,7 +6,6 @@ import subprocess
 import unittest
 
 from server import CTL, Folder, Server
-from waiting import until
 
 DEADLINE_SECONDS = 15  # Ten, and some more for a busy machine.
 
@@ -38,17 +37,6 @@ class Shutdown(unittest.TestCase):
         self.assertEqual(slow.process.wait(DEADLINE_SECONDS), 0)
         self.assertIn(run.wait(DEADLINE_SECONDS), (128 + signal.SIGKILL, 1))
         self.assertIn('did not end after SIGTERM', run.stderr.read())
-
-    def test_a_load_generator_stops_after_its_consumer_was_denied(self):
-        with Server('--preset', 'single', '--config', 'group.initial.rebalance.delay.ms=0') as server:
-            server.ctl('topic', 'create', 'orders:2')
-            load = self.start('workload', 'orders', '--data-dir', server.ready['data_dir'])
-            until(lambda: 'Stable' in server.ctl('group', 'list'), 'the consumer has joined')
-            server.ctl('acl', 'allow', '--principal', 'User:alice', '--operation', 'write', '--topic', 'orders')
-            until(lambda: 'Stable' not in server.ctl('group', 'list') or 'orders' not in server.ctl('group', 'describe', 'riparium-readers'),
-                  'the consumer has lost its partitions')
-            load.terminate()
-            self.assertNotIn('did not stop in time', load.communicate(timeout=DEADLINE_SECONDS)[1])
 
 
 if __name__ == '__main__':

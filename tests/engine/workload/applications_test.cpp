@@ -7,6 +7,7 @@
 #include "support/test_program.h"
 
 #include <algorithm>
+#include <librdkafka/rdkafka.h>
 
 using namespace cluster_test;
 using api::LoadGeneratorAction;
@@ -63,7 +64,7 @@ class ApplicationsTest : public QObject {
         }
         /// Waits up to 30 s for the coordinator to report this many group members.
         bool wait_for_members(std::size_t wanted) {
-return QTest::qWaitFor([&] { return members() == wanted; }, 30'000);
+            return QTest::qWaitFor([&] { return members() == wanted; }, 30'000);
         }
         std::size_t members() {
             const auto response = watch.ask(api::DescribeGroups{"billing"});
@@ -81,6 +82,16 @@ private slots:
         QSKIP("librdkafka starts its threads with thrd_create, which the thread sanitizer does not see.");
 #endif
     }
+    void a_consumer_whose_topic_has_disappeared_leaves_no_threads_behind() {
+        Shop shop("single");
+        shop.consume("billing");
+        QVERIFY(shop.wait_until("billing", [](const auto& row) { return !row.partitions.empty(); }));
+        shop.ok(api::DeleteTopic{"orders"});
+        QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.partitions.empty(); }));
+        shop.control("billing", LoadGeneratorAction::kill);
+        QVERIFY(shop.wait_for_state("billing", LoadGeneratorState::killed));
+        QTRY_COMPARE_WITH_TIMEOUT(rd_kafka_thread_cnt(), 0, 30'000);
+    }
     void a_group_consumes_every_produced_record_once() {
         Shop shop;
         shop.produce("shop", 500);
@@ -97,7 +108,7 @@ private slots:
         const api::LoadGeneratorRow producer = shop.at("shop");
         QCOMPARE(producer.failed, 0);
         QCOMPARE(producer.sent, producer.acknowledged);
-        const auto sum = [&](std::int64_t api::LoadGeneratorRow::*count) {
+        const auto sum = [&](std::int64_t api::LoadGeneratorRow::* count) {
             return shop.at("billing-1").*count + shop.at("billing-2").*count;
         };
         QVERIFY(shop.watch.wait_for([&] { return sum(&api::LoadGeneratorRow::read) >= producer.sent; }));
