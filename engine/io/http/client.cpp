@@ -74,7 +74,7 @@ public:
     CURL* handle() const { return handle_.get(); }
     Pipe* pipe() const { return pipe_.get(); }
 
-    base::Result<> prepare() {
+    base::Result<> prepare(bool shares_connections) {
         const std::string scheme = scheme_and_authority(request_.url).first;
         if (scheme != "http" && scheme != "https")
             return base::Error(kafka::ErrorCode::network_exception,
@@ -101,7 +101,7 @@ public:
         set(CURLOPT_TIMEOUT_MS, std::max(1L, timeout_ms)); // 0 would mean no timeout.
         set(CURLOPT_NOSIGNAL, 1L);
         set(CURLOPT_QUICK_EXIT, 1L); // A timeout or cancellation does not wait for a hanging name lookup.
-        set_authority();
+        set_authority(shares_connections);
         set(CURLOPT_HEADERFUNCTION, &on_header);
         set(CURLOPT_HEADERDATA, this);
         set(CURLOPT_WRITEFUNCTION, &on_body);
@@ -143,16 +143,11 @@ private:
         if (option_error_ == CURLE_OK) option_error_ = curl_easy_setopt(handle(), option, value);
     }
 
-    void set_authority() {
+    void set_authority(bool shares_connections) {
         set(CURLOPT_OPENSOCKETFUNCTION, &open_socket);
         set(CURLOPT_OPENSOCKETDATA, this);
-        // A proxied request must not reuse a connection of the owner's. libcurl reuses one only for the same
-        // CONNECT_TO port, so the owner's requests name the port of their URL.
-        if (request_.authority == Authority::proxy) return;
-        const std::string server = host_and_port(request_.url);
-        connect_to_.reset(
-            curl_slist_append(nullptr, (server + ':' + server.substr(server.rfind(':'))).c_str()));
-        if (request_.proxy.empty()) set(CURLOPT_CONNECT_TO, connect_to_.get());
+        set(CURLOPT_FRESH_CONNECT, long{!shares_connections});
+        set(CURLOPT_FORBID_REUSE, long{!shares_connections});
         if (request_.authority == Authority::owner_to_helper) set(CURLOPT_PREREQFUNCTION, &check_server);
     }
 
@@ -286,7 +281,6 @@ private:
     bool too_large_ = false;
     CURLcode option_error_ = CURLE_OK;
     std::unique_ptr<curl_slist, void (*)(curl_slist*)> headers_{nullptr, curl_slist_free_all};
-    std::unique_ptr<curl_slist, void (*)(curl_slist*)> connect_to_{nullptr, curl_slist_free_all};
     std::unique_ptr<CURL, void (*)(CURL*)> handle_{curl_easy_init(), curl_easy_cleanup};
 };
 
@@ -309,9 +303,12 @@ public:
     TransferSet& operator=(const TransferSet&) = delete;
 
     void add(Id id, ClientRequest request, std::shared_ptr<Pipe> pipe = nullptr) {
+        if (!pool_authority_) pool_authority_ = request.authority;
+        const bool shares_connections = request.authority == pool_authority_;
         Transfer& transfer =
             *(transfers_[id] = std::make_unique<Transfer>(std::move(request), std::move(pipe)));
-        if (const auto prepared = transfer.prepare(); !prepared) return finish(id, prepared.error());
+        if (const auto prepared = transfer.prepare(shares_connections); !prepared)
+            return finish(id, prepared.error());
         if (const CURLMcode code = curl_multi_add_handle(multi_, transfer.handle()); code != CURLM_OK)
             finish(id, transfer.failure(fmt::format("could not be called: {}", curl_multi_strerror(code))));
     }
@@ -358,6 +355,8 @@ private:
 
     Finished finished_;
     CURLM* multi_;
+    /// Servers identify a connection, not a request, so only requests like the first one share connections.
+    std::optional<Authority> pool_authority_;
     std::map<Id, std::unique_ptr<Transfer>> transfers_;
 };
 
