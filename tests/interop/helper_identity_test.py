@@ -12,6 +12,7 @@ import urllib.parse
 import streaming_sql
 from kafka_connect import ConnectServer
 from server import Folder, temporary_state_dir
+from waiting import until
 
 OTHER_UID = 65534
 STATUS = """
@@ -87,7 +88,7 @@ class HelperIdentity(unittest.TestCase):
             self.assertEqual(run_python(IMPOSTOR, *self.cluster.address(), 30, OTHER_UID), b'')
         finally:
             self.cluster.ctl('broker', 'start', '1')
-        worker = self.cluster.workers()[0]
+        [worker] = until(lambda: [it for it in self.cluster.workers() if it['pid']], 'the worker has a process')
         os.kill(worker['pid'], signal.SIGKILL)
         self.assertEqual(run_python(IMPOSTOR, *address_of(worker['url']), 1, OTHER_UID), b'')
 

@@ -403,8 +403,8 @@ std::string host_and_port(const std::string& url) {
 
 base::Result<ClientResponse> fetch(const ClientRequest& request, const std::stop_token& stop) {
     if (!request.keep_connection) return BlockingClient().run(request, stop);
-    thread_local BlockingClient of_thread;
-    return of_thread.run(request, stop);
+    thread_local std::map<Authority, BlockingClient> of_thread;
+    return of_thread[request.authority].run(request, stop);
 }
 
 class Client::Worker {
