@@ -21,8 +21,8 @@ import aws
 import aws_emulator
 import confluent_kafka
 import copying
-from raw_client import until
 from server import CTL, Folder
+from waiting import until
 
 ROLE = 'arn:aws:iam::000000000000:role/bench'
 RECORDS, RECORD_BYTES, CALLS = 300_000, 1000, 1000

@@ -14,8 +14,9 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'interop'))
 import abuse_test
 import apache_kafka
 import confluent_kafka
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import Folder, Server, die_with_parent
+from waiting import until
 
 GIGABYTES = 0.4
 TURNS = 3

@@ -9,8 +9,9 @@ import subprocess
 import threading
 import unittest
 
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import CTL, Folder, Server
+from waiting import until
 
 ALWAYS_IN_ALARM = ('--metric', 'ActiveControllerCount', '--at-least', '0', '--period', '1s')
 

@@ -6,8 +6,8 @@ import sys
 import time
 
 import registries
-from raw_client import until
 from server import USERS_CACHE_HOME, Folder, Server, temporary_state_dir
+from waiting import until
 
 try:
     WHEELS = registries.toolchain('aws')

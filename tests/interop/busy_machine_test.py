@@ -5,9 +5,10 @@ import unittest
 
 import aws
 from busy_machine import TLS, active_controller, cluster, disruptions, is_overloaded, starved, suspend
-from raw_client import RawConnection, until
+from raw_client import RawConnection
 from control_test import ctl, status
 from server import Folder, Server
+from waiting import until
 
 REQUEST_TIMED_OUT = 7
 TOPIC_ALREADY_EXISTS = 36

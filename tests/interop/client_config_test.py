@@ -13,7 +13,7 @@ import confluent_kafka
 import kafka
 import registries
 import server
-from raw_client import until
+from waiting import until
 
 TOPIC = 'configured'
 MAIN = '''package main

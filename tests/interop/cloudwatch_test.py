@@ -7,7 +7,8 @@ import unittest.mock
 
 import aws
 from aws import expect_error
-from raw_client import ctl_output, until
+from raw_client import ctl_output
+from waiting import until
 
 ABOVE = {'ComparisonOperator': 'GreaterThanThreshold', 'EvaluationPeriods': 1}
 

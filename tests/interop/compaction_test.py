@@ -9,8 +9,9 @@ import confluent_kafka
 import kafka
 import segments
 import server
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from confluent_kafka.admin import NewTopic
+from waiting import until
 
 KEYS = 50
 

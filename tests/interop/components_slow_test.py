@@ -12,8 +12,8 @@ import zipfile
 
 import aws_emulator
 from aws import Account, check_response, expect_error, policy
-from raw_client import until
 from server import CTL, Folder
+from waiting import until
 
 HANDLER = '''
 import os, subprocess, boto3

@@ -14,8 +14,9 @@ import confluent_kafka
 import copying
 from copying import Consumer, Copy, commit, committed, total_end_offset
 from kafka.record.util import calc_crc32c
-from raw_client import RawConnection, ctl_output, encode_string, until
+from raw_client import RawConnection, ctl_output, encode_string
 from server import CTL, Folder, Server
+from waiting import until
 
 
 class CopyTest(unittest.TestCase):

@@ -9,9 +9,10 @@ import unittest
 
 import confluent_kafka
 
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from control_test import ctl, status
 from server import CTL, Folder, Server
+from waiting import until
 
 
 class Damage(unittest.TestCase):

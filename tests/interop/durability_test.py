@@ -8,9 +8,10 @@ import subprocess
 import unittest
 
 import schema
-from raw_client import RawConnection, ctl_output, encode_string, until
+from raw_client import RawConnection, ctl_output, encode_string
 from control_test import status
 from server import CTL, Folder, Server
+from waiting import until
 
 PARTITIONS = 3
 RECORD_LIST_TOO_LARGE = 18

@@ -8,8 +8,9 @@ import subprocess
 import tempfile
 import unittest
 
-from raw_client import TIMEOUT, ctl_output, until
+from raw_client import TIMEOUT, ctl_output
 from server import CTL, die_with_parent, serve
+from waiting import until
 
 RATE = 200
 

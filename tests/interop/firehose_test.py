@@ -19,8 +19,9 @@ import confluent_kafka
 import kafka.record.util
 import snappy
 from aws import Account, expect_error, policy
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import CTL, Folder
+from waiting import until
 
 ROLE = 'arn:aws:iam::000000000000:role/only-on-aws'
 snappy.snappy._crc32c = kafka.record.util.calc_crc32c  # Debian 12's own fails with Python 3.10 and later.

@@ -15,8 +15,8 @@ import aws_emulator
 import forwarding_test
 import guide
 import guide_test
-from raw_client import until
 from server import CTL, Folder
+from waiting import until
 
 
 def setUpModule():

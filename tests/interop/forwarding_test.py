@@ -19,8 +19,8 @@ import aws
 from aws import expect_error
 from botocore import auth, awsrequest, credentials
 from other_user_test import MADE_UP_KEYS, OTHER_UID, RELAY
-from raw_client import until
 from server import CTL, Folder
+from waiting import until
 
 SUBNET_AZS = {'subnet-east': 'use1-az4', 'subnet-west': 'use1-az2', 'subnet-west2': 'use1-az2'}
 MIB = 1 << 20

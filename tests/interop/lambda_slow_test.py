@@ -10,7 +10,7 @@ import aws
 import aws_emulator
 import lambda_test
 from lambda_test import PROVISIONED, TRUST, values_of
-from raw_client import until
+from waiting import until
 
 CODE = '''import base64, threading
 def handler(event, context):

@@ -15,8 +15,9 @@ import unittest
 import aws
 import confluent_kafka
 import kafka
-from raw_client import TIMEOUT, ctl_output, until
+from raw_client import TIMEOUT, ctl_output
 from server import CTL, Folder, temporary_state_dir
+from waiting import until
 
 os.environ['XDG_CACHE_HOME'] = temporary_state_dir()
 PROVISIONED = {'ProvisionedPollerConfig': {'MinimumPollers': 1}}

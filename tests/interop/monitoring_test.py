@@ -15,10 +15,11 @@ import unittest
 
 import confluent_kafka
 import kafka
-from raw_client import TIMEOUT, RawConnection, ctl_output, encode_string, until
+from raw_client import TIMEOUT, RawConnection, ctl_output, encode_string
 from control_test import ctl
 from kafka.record.default_records import DefaultRecordBatchBuilder
 from server import CTL, Folder, Server, serve
+from waiting import until
 
 
 def json_lines(folder, *args):

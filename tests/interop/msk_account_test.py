@@ -17,8 +17,9 @@ from unittest import mock
 import aws
 import confluent_kafka
 from aws import Account, provisioned, expect_error
-from raw_client import RawConnection, ctl_output, until
+from raw_client import RawConnection, ctl_output
 from server import CTL, Folder, Server
+from waiting import until
 
 
 class BadInput(unittest.TestCase):

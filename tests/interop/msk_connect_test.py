@@ -13,8 +13,8 @@ import zipfile
 import aws
 from msk_connect import (CONVERTERS, FILE_SINK, IAM_CLUSTER, connector_request, create_plugin, create_role, delete_connector, encoded, fixed,
                          location, scaling, settled)
-from raw_client import until
 from server import CTL, Folder, temporary_state_dir
+from waiting import until
 
 
 def archive(name, content):

@@ -6,7 +6,7 @@ import aws
 import clients
 import confluent_kafka
 from aws import SUBNETS
-from raw_client import until
+from waiting import until
 
 
 def text_of(blob):

@@ -10,8 +10,9 @@ import unittest
 
 import aws
 import registries
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import Folder
+from waiting import until
 
 SPECIAL_CHARACTERS = "it's \"$(odd)\" ${x} `y`"
 

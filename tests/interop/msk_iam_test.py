@@ -16,7 +16,8 @@ import registries
 import schema
 from aws import policy
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
-from raw_client import RawConnection, ctl_output, until
+from raw_client import RawConnection, ctl_output
+from waiting import until
 
 KAFKAJS = """const admin = new (require('kafkajs').Kafka)({ ...require(process.argv[1]), logLevel: 0 }).admin()
 admin.connect().then(() => admin.listTopics()).then(console.log, error => console.log(error.message)).finally(process.exit)"""

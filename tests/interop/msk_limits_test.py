@@ -7,9 +7,9 @@ import unittest
 import aws
 import confluent_kafka
 from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
-from raw_client import until
 from confluent_kafka.admin import AdminClient, ConfigResource, NewPartitions, NewTopic
 from msk_iam_test import WithIam
+from waiting import until
 
 INVALID_REQUEST, THROTTLING_QUOTA_EXCEEDED = 42, 89
 

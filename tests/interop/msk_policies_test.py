@@ -3,8 +3,8 @@
 import unittest
 
 import schema
-from raw_client import until
 from msk_iam_test import WithIam
+from waiting import until
 
 NOT_AUTHORIZED = {29, 30, 31, 53}
 # Every request is about the topic, the group and the transactional id "t".

@@ -11,8 +11,9 @@ import unittest
 import aws
 import confluent_kafka
 from aws import expect_error
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import CTL
+from waiting import until
 
 
 class RelatedServices(unittest.TestCase):

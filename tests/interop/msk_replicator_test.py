@@ -12,9 +12,10 @@ import aws
 import clients
 import confluent_kafka
 from aws import Account
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from confluent_kafka import TopicPartition
 from server import Folder
+from waiting import until
 
 
 def with_retries(action):

@@ -6,10 +6,11 @@ import unittest
 
 import aws
 import schema
-from raw_client import RawConnection, ctl_output, first_address, until
+from raw_client import RawConnection, ctl_output, first_address
 from server import CTL, Folder
 
 import confluent_kafka.admin  # After aws, which selects the current client.
+from waiting import until
 
 PRODUCE, FETCH, DESCRIBE_QUORUM, CONSUMER_GROUP_HEARTBEAT, SHARE_FETCH = 0, 1, 55, 68, 78
 DIFFERENCE = 'message.timestamp.difference.max.ms'

@@ -7,8 +7,9 @@ import time
 import unittest
 
 import aws
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import ROOT, Folder, Server
+from waiting import until
 
 RECORDS = [f'record {number}' for number in range(30)]
 

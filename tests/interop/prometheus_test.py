@@ -12,8 +12,9 @@ import unittest
 import urllib.parse
 import urllib.request
 
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import BIN, Folder, die_with_parent, serve
+from waiting import until
 
 HOME = BIN.parent / 'interop/prometheus'
 WEB = urllib.request.build_opener(urllib.request.ProxyHandler({}))

@@ -3,8 +3,9 @@
 import pathlib
 import unittest
 
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import Folder, Server
+from waiting import until
 
 
 class Recovery(unittest.TestCase):

@@ -13,8 +13,8 @@ import threading
 import unittest
 import urllib.parse
 
-from raw_client import until
 from server import CTL, Folder, Server
+from waiting import until
 
 
 class Registry:

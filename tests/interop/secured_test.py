@@ -13,10 +13,11 @@ import threading
 import time
 import unittest
 
-from raw_client import RawConnection, await_audit_entry, first_address, ctl_output, encode_string, until
+from raw_client import RawConnection, await_audit_entry, first_address, ctl_output, encode_string
 from control_test import ctl, status
 from server import CTL, Folder, Server
 from tls_test import openssl
+from waiting import until
 
 MECHANISMS = ('--config', 'sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN,OAUTHBEARER')
 

@@ -16,8 +16,9 @@ import aws
 import aws_emulator
 import kafka_connect
 import registries
-from raw_client import ctl_output, until
+from raw_client import ctl_output
 from server import Folder
+from waiting import until
 
 try:
     TOOLS = registries.opentofu()

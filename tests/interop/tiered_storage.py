@@ -11,8 +11,8 @@ import pathlib
 import random
 
 from clients import Confluent
-from raw_client import until
 from server import Server
+from waiting import until
 
 SEGMENT_BYTES = 1024 * 1024  # Kafka's minimum.
 
