@@ -19,10 +19,7 @@ void ComponentInstalls::start(const components::Component& component) {
     threads_[component.name] = std::jthread([this, &component, publish](const std::stop_token& stop) {
         pthread_setname_np(pthread_self(), "installer");
         const auto installed = components::install(
-            component, cache,
-            [&](const components::InstallProgress& step) {
-                publish({true, step, {}});
-            },
+            component, cache, [&](const components::InstallProgress& step) { publish({true, step, {}}); },
             stop);
         publish({false, {}, installed || stop.stop_requested() ? "" : installed.error().detail});
     });
@@ -64,7 +61,8 @@ std::shared_ptr<const components::Supervisor> supervisor_of(const Call& call,
 }
 
 JsonObject describe_process(const components::ProcessStatus& process) {
-    constexpr std::string_view states[] = {"STARTING", "RUNNING", "BACKING_OFF"};
+    constexpr std::string_view states[] = {"STARTING", "RUNNING", "BACKING_OFF", "STOPPED"};
+    static_assert(std::size(states) == static_cast<std::size_t>(components::ProcessState::stopped) + 1);
     return {{"state", states[static_cast<std::size_t>(process.state)]},
             {"pid", process.pid},
             {"restarts", process.restarts},
