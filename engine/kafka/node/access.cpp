@@ -3,6 +3,7 @@
 #include "aws/iam/cluster_access.h"
 #include "base/topics/service_topics.h"
 #include "kafka/metadata/configs/configs.h"
+#include "kafka/metadata/topic_names.h"
 #include "kafka/wire/api_table.h"
 
 #include <fmt/format.h>
@@ -166,7 +167,10 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
 
 kafka::ErrorCode AccessControl::check_reserved_name(const Request& request, Operation operation,
                                                     wire::ResourceType type, std::string_view name) {
-    const base::ServiceTopic* entry = base::find_service_topic(name);
+    // A topic such as ".schemas" would collide with the service's, which then could not be created.
+    const base::ServiceTopic* entry =
+        operation == Operation::create ? base::find_service_topic(metadata::unify_collision_characters(name))
+                                       : base::find_service_topic(name);
     if (!entry || !is_restricted(*entry, operation, type) ||
         is_owner_or_service(request.peer(), entry->service))
         return kafka::ErrorCode::none;
