@@ -133,6 +133,7 @@ class FeaturePairs(unittest.TestCase):
         self.shop.produce()
         self.assertEqual(self.shop.account.stop(), 0)
         self.shop.start()
+        self.assertIn('sink', self.shop.ctl('connector', 'list'), 'the listing waits for the worker')
 
     def kill(self):
         self.shop.produce()

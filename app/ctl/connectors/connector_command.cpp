@@ -16,9 +16,21 @@ namespace {
 
 using ConnectorAction = api::ControlConnector::Action;
 
+/// No connectors are known until the workers have started, so an empty list is confirmed by a request that
+/// waits for them.
+std::optional<api::ConnectorsResponse> list_connectors(BlockingSession& session) {
+    auto listed = session.send_request<api::ConnectorsResponse>(api::ListConnectors{});
+    if (!listed || !listed->connectors.empty()) return listed;
+    const auto started = session.request<api::ConnectPluginsResponse>(api::ListConnectPlugins{});
+    if (started) return session.send_request<api::ConnectorsResponse>(api::ListConnectors{});
+    if (started.error().code != kafka::ErrorCode::unsupported_version)
+        report_done("Warning: connectors may be missing. " + started.error().detail);
+    return listed;
+}
+
 /// Returns the connector that the first argument names, or nullopt after printing an error.
 std::optional<api::ConnectorStatus> select_connector(const Invocation& call, BlockingSession& session) {
-    auto listed = session.send_request<api::ConnectorsResponse>(api::ListConnectors{});
+    auto listed = list_connectors(session);
     if (!listed) return std::nullopt;
     const std::string& name = call.arguments[0];
     const auto group = call.value("--worker-group");
@@ -37,7 +49,7 @@ std::optional<api::ConnectorStatus> select_connector(const Invocation& call, Blo
 
 int connector_list(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
-    const auto listed = session.send_request<api::ConnectorsResponse>(api::ListConnectors{});
+    const auto listed = list_connectors(session);
     if (!listed) return session.exit_code();
     if (!call.wants_json())
         return listed->connectors.empty() ? report_done("No connectors.")
