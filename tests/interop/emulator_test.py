@@ -122,6 +122,8 @@ class Emulator(unittest.TestCase):
         s3.create_bucket(**bucket)
         s3.put_bucket_tagging(**bucket, Tagging={'TagSet': TAGS})
         s3.put_bucket_versioning(**bucket, VersioningConfiguration={'Status': 'Enabled'})
+        self.assertIn('EventBridge', expect_error(s3.put_bucket_notification_configuration, **bucket,
+                                                  NotificationConfiguration={'EventBridgeConfiguration': {}})[2])
         s3.put_bucket_notification_configuration(**bucket, NotificationConfiguration={
             'QueueConfigurations': [{'QueueArn': arn_of('sqs', 'uploads'), 'Events': ['s3:ObjectCreated:*']}]})
         upload = {**item, 'UploadId': s3.create_multipart_upload(**item)['UploadId']}

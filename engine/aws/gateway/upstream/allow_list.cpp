@@ -125,6 +125,9 @@ std::string check_allow_list(const http::Request& request, const std::string& se
     });
     if (row == std::end(allowed_operations))
         refuse_unlisted(service, fmt::format("the {} operation {}", service, operation));
+    if (operation == "bucket?notification" &&
+        request.body.find("<EventBridgeConfiguration") != std::string::npos)
+        refuse_unlisted(service, "bucket notifications to EventBridge");
     if (service == "sns") check_sns_destination(forwarded_parameters(request));
     const std::string policy = resource_policy_of(request, operation);
     refuse_denying_policy(policy);

@@ -479,7 +479,8 @@ bool is_listed(std::string_view list, std::string_view word) {
 
 bool is_s3_body_inspected(const http::Request& request) {
     const iam::Pairs query = query_of(request);
-    return has_parameter(query, "delete") || has_parameter(query, "policy");
+    return has_parameter(query, "delete") || has_parameter(query, "policy") ||
+           has_parameter(query, "notification");
 }
 
 std::string forwarded_operation(const http::Request& request, const std::string& service) {
