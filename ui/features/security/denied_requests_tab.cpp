@@ -216,8 +216,11 @@ void DeniedRequestsTab::refreshDetail() {
     const api::AccessRefused& event = it->event;
     messageLabel_->setText(it->key + u'.');
     fixLabel_->setText(denialRemedy(event));
-    QStringList summaryParts{tr("broker %1").arg(event.broker), listenerTitle(event.listener),
-                             tr("from %1").arg(qt(event.host))};
+    QStringList summaryParts;
+    // A controller does not know the broker and the listener through which a forwarded request came.
+    if (!cluster_.bridge().controllers().contains({event.broker}))
+        summaryParts << tr("broker %1").arg(event.broker) << listenerTitle(event.listener);
+    summaryParts << tr("from %1").arg(qt(event.host));
     if (!event.client_id.empty()) summaryParts << tr("client.id %1").arg(qt(event.client_id));
     if (!event.principal.empty()) summaryParts << qt(event.principal);
     if (!event.api.empty()) summaryParts << qt(event.api);
