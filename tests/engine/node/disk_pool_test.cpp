@@ -88,8 +88,8 @@ private slots:
                     order.push_back(i);
                     --running;
                 });
-            for (int i = 0; i < 20; ++i)
-                share.run([&, i] {
+            for (int i = 0; i < 20; ++i) // A share would hold some back, and leave a thread for idle jobs.
+                pool.run([&, i] {
                     const std::lock_guard lock(mutex);
                     order.push_back(-1 - i);
                 });
@@ -105,8 +105,8 @@ private slots:
         std::ranges::copy_if(order, std::back_inserter(idle), [](int job) { return job >= 0; });
         QVERIFY(std::ranges::is_sorted(idle));
         const auto first_idle = std::ranges::find(order, 0);
-        // The last few normal jobs may still be running.
-        QVERIFY(std::distance(order.begin(), first_idle) >= 17);
+        // Each of the other two threads may still be running a normal job.
+        QVERIFY(std::distance(order.begin(), first_idle) >= 18);
     }
     void a_delayed_job_runs_at_the_latest_when_the_pool_is_destroyed() {
         std::atomic<int> run = 0;
