@@ -85,10 +85,11 @@ void Consumer::rebalance_cb(RdKafka::KafkaConsumer* client, RdKafka::ErrorCode w
             delete client->incremental_assign(partitions);
         else
             client->assign(partitions);
-        paused_ = false; // Newly assigned partitions are not paused.
+        if (paused_) client->pause(partitions);
         if (control_.desired_state() == DesiredState::run) report_.set_state(LoadGeneratorState::running);
     } else {
         on_revoked(partitions);
+        if (paused_) client->resume(partitions); // Otherwise librdkafka keeps them paused when they return.
         if (cooperative && what == RdKafka::ERR__REVOKE_PARTITIONS)
             delete client->incremental_unassign(partitions);
         else

@@ -163,6 +163,26 @@ private slots:
         QVERIFY(shop.wait_until("billing", [&](const auto& row) { return row.read >= all; }));
         QCOMPARE(shop.at("billing").read_again, 0);
     }
+    void a_consumer_that_is_resumed_during_a_rebalance_reads_again() {
+        Shop shop("single");
+        shop.consume("billing", 2);
+        QVERIFY(shop.wait_until("billing-1", [](const auto& row) { return row.partitions.size() == 3; }));
+        shop.control("billing-1", LoadGeneratorAction::pause);
+        QVERIFY(shop.wait_for_state("billing-1", LoadGeneratorState::paused));
+        // The next rebalance lasts until the killed member's session expires.
+        shop.consume("slow", 1, "range", 12'000);
+        QVERIFY(shop.wait_until("slow", [](const auto& row) { return row.partitions.size() == 2; }));
+        QVERIFY(shop.wait_until("billing-1", [](const auto& row) { return row.partitions.size() == 2; }));
+        shop.control("slow", LoadGeneratorAction::kill);
+        QVERIFY(shop.wait_for_state("slow", LoadGeneratorState::killed));
+        shop.control("billing-2", LoadGeneratorAction::stop);
+        QVERIFY(shop.wait_until("billing-1", [](const auto& row) { return row.partitions.size() != 2; }));
+        shop.control("billing-1", LoadGeneratorAction::resume);
+        shop.produce("shop", 200);
+        QVERIFY(shop.wait_until("billing-1", [](const auto& row) {
+            return std::ranges::count_if(row.partitions, [](const auto& it) { return it.position > 0; }) == 6;
+        }));
+    }
     void a_producer_reports_failed_records_and_their_error_during_an_az_cut() {
         Shop shop("dev");
         shop.produce("shop", 100, api::Delivery::plain, 1'000);
