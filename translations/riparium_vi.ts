@@ -16022,8 +16022,8 @@ phút vừa qua</translation>
         <translation>%1 sẽ xóa</translation>
     </message>
     <message>
-        <source>%1 undeclared and kept</source>
-        <translation>%1 không khai báo và được giữ lại</translation>
+        <source>%1 kept</source>
+        <translation>%1 được giữ lại</translation>
     </message>
     <message>
         <source>%1 not possible</source>

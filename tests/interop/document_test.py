@@ -262,8 +262,14 @@ class Applying(DocumentTest):
         self.ctl('produce', 'half', '--json', *self.cluster, stdin=''.join(lines[:11]))  # What an interrupted apply leaves.
         self.ctl('produce', 'used', *self.cluster, stdin='old\nnew\n')
         self.write('s.jsonl', ''.join(lines))
-        self.assertEqual(self.apply(document)[0], ['update topic'])
-        self.assertEqual(self.apply(document)[0], [])
+        self.assertEqual(self.apply(document)[0], ['update topic', 'keep topic'])
+        self.ctl('topic', 'alter', 'used', '--config', 'retention.ms=-1', *self.cluster)
+        self.assertIn('update topic', self.apply(document, '--prune', '--yes')[0])
+        for count in 30, 1:
+            self.write('s.jsonl', ''.join(lines[:count]))
+            done = self.ctl('apply', '-f', self.write('a.json', document), *self.cluster)
+            self.assertIn('No changes.\n', done.stdout)
+            self.assertRegex(done.stderr, r'^Warning: The seed of topic used is not written.*\n$')
         self.assertEqual(self.values('half', *self.cluster), [f'v{i:02}' for i in range(30)])
         self.assertEqual(self.values('used', *self.cluster), ['new', 'old'])
 

@@ -39,6 +39,10 @@ std::int64_t count_changes(const ChangeList& changes, ChangeKind kind) {
     return std::ranges::count(changes, kind, &api::ResourceChange::action);
 }
 
+bool is_plan_warning(const api::ResourceChange& change) {
+    return change.action == ChangeKind::keep && !change.note.empty();
+}
+
 std::string fields_text(const std::vector<api::FieldChange>& changed) {
     std::string out;
     for (const api::FieldChange& field : changed) {
@@ -81,7 +85,7 @@ boost::json::array changes_json(const ChangeList& changes, bool is_plan) {
             {"type", api::resource_type_name(change.type)},
             {"name", change.name},
             {"fields", fields_json(change.fields, is_plan)}};
-        if (!change.note.empty()) entry["error"] = change.note;
+        if (!change.note.empty()) entry[is_plan_warning(change) ? "warning" : "error"] = change.note;
         list.push_back(std::move(entry));
     }
     return list;
@@ -92,13 +96,14 @@ bool has_work(const ChangeList& changes) {
 }
 
 std::string plan_text(const ChangeList& changes) {
-    std::string out = "No changes. The cluster matches the file.\n";
+    const std::int64_t warnings = std::ranges::count_if(changes, is_plan_warning);
+    std::string out = warnings > 0 ? "No changes.\n" : "No changes. The cluster matches the file.\n";
     if (has_work(changes))
         out = fmt::format("{}\nPlan: {} to create, {} to update, {} to delete.\n", changes_text(changes),
                           count_changes(changes, ChangeKind::create),
                           count_changes(changes, ChangeKind::update),
                           count_changes(changes, ChangeKind::remove));
-    if (const std::int64_t kept = count_changes(changes, ChangeKind::keep); kept > 0)
+    if (const std::int64_t kept = count_changes(changes, ChangeKind::keep) - warnings; kept > 0)
         out += fmt::format("Kept: {} that the file does not declare. To list them, add --prune --dry-run.\n",
                            pluralize(kept, "resource"));
     return out;
@@ -168,8 +173,12 @@ int apply_document(const Invocation& call) {
         plan = session.send_request<api::PlanResponse>(
             api::ApplyResources{document->resources, prune, plan->changes});
         if (!plan) return session.exit_code();
-        report_done(fmt::format("Applied {}.", pluralize(std::ssize(plan->changes), "change")));
+        const std::int64_t applied =
+            std::ssize(plan->changes) - count_changes(plan->changes, ChangeKind::keep);
+        report_done(fmt::format("Applied {}.", pluralize(applied, "change")));
     }
+    for (const api::ResourceChange& change : plan->changes)
+        if (is_plan_warning(change)) std::cerr << "Warning: " << printable(change.note) << '\n';
     if (call.wants_json() && print_json(boost::json::object{
                                  {"applied", applies}, {"changes", changes_json(plan->changes, true)}}) != 0)
         return exit_failed;

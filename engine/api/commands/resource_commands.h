@@ -95,7 +95,7 @@ struct ResourceChange {
         create,
         update,
         remove,
-        keep,      ///< The resource is not declared, and stays because pruning is off.
+        keep,      ///< It is not declared and pruning is off, or `note` warns of a difference that stays.
         impossible ///< Such as fewer partitions. `note` says why, and nothing is applied.
     };
     Action action = Action::create;
@@ -115,7 +115,8 @@ struct PlanResources {
     ClusterResources resources;
     bool prune = false; ///< Also delete the resources that are not declared.
 };
-/// Makes the cluster match `resources`. Response: PlanResponse with the steps that were carried out.
+/// Makes the cluster match `resources`. Response: PlanResponse with the steps that were carried out,
+/// and the warnings.
 struct ApplyResources {
     ClusterResources resources;
     bool prune = false;

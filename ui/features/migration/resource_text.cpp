@@ -127,7 +127,7 @@ QString changeCountsText(const std::vector<api::ResourceChange>& changes, Change
         add(ChangeAction::create, ResourceText::tr("%1 to create"));
         add(ChangeAction::update, ResourceText::tr("%1 to update"));
         add(ChangeAction::remove, ResourceText::tr("%1 to delete"));
-        add(ChangeAction::keep, ResourceText::tr("%1 undeclared and kept"));
+        add(ChangeAction::keep, ResourceText::tr("%1 kept"));
         add(ChangeAction::impossible, ResourceText::tr("%1 not possible"));
     }
     return parts.join(u", "_s);
@@ -144,8 +144,8 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
     std::vector<Line> lines;
     for (std::size_t index = 0; index < changes.size(); ++index) {
         const api::ResourceChange& change = changes[index];
-        const bool isBad = mode == ChangeMode::plan && (change.action == ChangeAction::remove ||
-                                                        change.action == ChangeAction::impossible);
+        const bool isBad =
+            mode == ChangeMode::plan && (change.action == ChangeAction::remove || !change.note.empty());
         const auto add = [&](const QString& setting, const QString& before, const QString& after) {
             const auto row = static_cast<qint64>(lines.size());
             lines.push_back({u"%1.%2"_s.arg(index).arg(row),
@@ -163,7 +163,7 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
         }
         const QString present = change.fields.empty() ? ResourceText::tr("exists") : fieldsText(change);
         const QString absent(format::none);
-        if (change.action == ChangeAction::impossible)
+        if (!change.note.empty())
             add({}, {}, qt(change.note));
         else
             add({}, change.action == ChangeAction::create ? absent : present,

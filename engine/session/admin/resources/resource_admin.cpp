@@ -21,6 +21,16 @@ namespace {
 
 using PlanAction = api::ResourceChange::Action;
 
+api::ResourceChange unseeded_warning(const std::string& topic) {
+    return {PlanAction::keep,
+            api::ResourceType::topic,
+            topic,
+            {},
+            fmt::format("The seed of topic {} is not written, because the topic has other records, or has "
+                        "gained partitions since it was seeded. To seed it anew, delete it and apply again.",
+                        topic)};
+}
+
 bool is_kept(const api::ResourceChange& step) {
     return step.action == PlanAction::keep;
 }
@@ -70,6 +80,7 @@ private:
     const std::function<bool()> is_cancelled_;
     ResourceSnapshot current_;
     bool lost_race_ = false;
+    std::vector<std::string> unseeded_topics_;
     std::vector<api::ResourceChange> changes_;
     std::map<std::pair<api::ResourceType, std::string>, api::ResourceChange*> steps_;
 };
@@ -117,12 +128,13 @@ Awaitable<base::Result<>> ResourceReconciler::inspect_existing_topics() {
             if (current_.offline_topics.contains(topic.name)) topic.seed.clear();
         }
         if (topic.seed.empty()) continue;
-        const auto missing = co_await missing_seed_records(client_, topic);
+        const auto missing = co_await missing_seed_records(client_, topic, !command_.tolerate_drift);
         if (!missing)
             co_return base::Error(missing.error().code,
                                   api::located_message(desired_, api::ResourceType::topic, topic.name, "seed",
                                                        missing.error().detail));
         if (missing->records.empty()) found->seed = topic.seed;
+        if (missing->has_other_records) unseeded_topics_.push_back(topic.name);
     }
     co_return base::Result<>();
 }
@@ -195,7 +207,8 @@ Awaitable<base::Result<>> ResourceReconciler::plan() {
     if (done && desired_.topics) done = co_await inspect_existing_topics();
     if (!done) co_return done;
     changes_ = api::plan_changes(current_.resources, desired_, command_.prune);
-    for (api::ResourceChange& step : changes_) steps_[std::pair(step.type, step.name)] = &step;
+    for (const std::string& name : unseeded_topics_) changes_.push_back(unseeded_warning(name));
+    for (api::ResourceChange& step : changes_) steps_.emplace(std::pair(step.type, step.name), &step);
     const ResourceRequests requests = requests_for(changes_, current_.resources, desired_);
     check_seeds_and_passwords(requests);
     done = co_await send_validatable(requests, true);
@@ -212,7 +225,8 @@ base::Result<> ResourceReconciler::check_applicable() const {
     if (const auto possible = first_impossible(); !possible) return possible;
     if (!command_.confirmed) return {};
     std::map<std::pair<api::ResourceType, std::string>, const api::ResourceChange*> confirmed;
-    for (const api::ResourceChange& step : *command_.confirmed) confirmed[{step.type, step.name}] = &step;
+    for (const api::ResourceChange& step : *command_.confirmed)
+        if (!is_kept(step)) confirmed[{step.type, step.name}] = &step;
     for (const api::ResourceChange& step : changes_) {
         const auto found = confirmed.find({step.type, step.name});
         if (api::deletes_something(step) && (found == confirmed.end() || *found->second != step))
@@ -324,7 +338,9 @@ Awaitable<base::Result<api::PlanResponse>> reconcile_resources(client::ClusterCl
         if (!done) co_return done.error();
         api::PlanResponse response;
         response.changes = std::move(reconciler.changes());
-        if (applies) std::erase_if(response.changes, is_kept);
+        if (applies)
+            std::erase_if(response.changes,
+                          [](const auto& step) { return is_kept(step) && step.note.empty(); });
         co_return response;
     }
 }

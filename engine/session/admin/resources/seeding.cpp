@@ -19,9 +19,12 @@ bool same_payload(const std::optional<base::Buffer>& stored, const serde::Payloa
     return stored && seeded ? std::ranges::equal(stored->bytes(), *seeded) : !stored && !seeded;
 }
 
-/// Whether the record at `offset` of the expected record's partition has its key and value.
-Awaitable<base::Result<bool>> holds_record(client::ClusterClient& client, const std::string& topic,
-                                           std::int64_t offset, const serde::RecordDraft& expected) {
+enum class StoredRecord { same, different, deleted };
+
+/// Compares the key and the value with those at `offset` of the expected record's partition.
+Awaitable<base::Result<StoredRecord>> compare_record(client::ClusterClient& client, const std::string& topic,
+                                                     std::int64_t offset,
+                                                     const serde::RecordDraft& expected) {
     client::ScanQuery query;
     query.topic = topic;
     query.partitions.push_back(*expected.partition);
@@ -30,8 +33,10 @@ Awaitable<base::Result<bool>> holds_record(client::ClusterClient& client, const 
     query.limit = 1;
     const auto found = co_await collect_records(client, std::move(query));
     if (!found) co_return found.error();
-    co_return !found->empty() && found->front().offset == offset &&
+    if (found->empty() || found->front().offset != offset) co_return StoredRecord::deleted;
+    const bool is_same =
         same_payload(found->front().key, expected.key) && same_payload(found->front().value, expected.value);
+    co_return is_same ? StoredRecord::same : StoredRecord::different;
 }
 
 client::ProducerRecord seed_record(const std::string& topic, serde::RecordDraft& draft) {
@@ -52,7 +57,7 @@ client::ProducerRecord seed_record(const std::string& topic, serde::RecordDraft&
 } // namespace
 
 Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient& client,
-                                                          const api::TopicSpec& topic) {
+                                                          const api::TopicSpec& topic, bool always_compare) {
     MissingSeed missing;
     missing.sequences.producer_id = seed_producer_id;
     auto records = read_seed_file(topic.seed);
@@ -63,22 +68,29 @@ Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient&
     if (ends->empty()) co_return base::Error(kafka::ErrorCode::leader_not_available);
     auto seed = assign_seed(std::move(*records), static_cast<std::int32_t>(ends->size()));
     std::vector<std::size_t> written(seed.size());
-    bool complete = true;
+    bool complete = true, is_longer = false;
     for (const client::PartitionOffset& end : *ends) {
         const auto index = static_cast<std::size_t>(end.partition);
-        if (index >= seed.size() || end.offset < 0 || end.offset > std::ssize(seed[index])) co_return missing;
-        written[index] = static_cast<std::size_t>(end.offset);
-        missing.sequences.next[end.partition] = static_cast<std::int32_t>(end.offset);
+        if (index >= seed.size() || end.offset < 0)
+            co_return base::Error(kafka::ErrorCode::leader_not_available);
+        written[index] = std::min(static_cast<std::size_t>(end.offset), seed[index].size());
+        missing.sequences.next[end.partition] = static_cast<std::int32_t>(written[index]);
         complete = complete && written[index] == seed[index].size();
+        is_longer = is_longer || end.offset > std::ssize(seed[index]);
     }
-    if (complete) co_return missing;
-    for (std::size_t index = 0; index < seed.size(); ++index) {
+    if (complete && !always_compare) co_return missing;
+    missing.has_other_records = is_longer && !complete;
+    for (std::size_t index = 0; index < seed.size() && !missing.has_other_records; ++index) {
         if (written[index] == 0) continue;
         const auto last = static_cast<std::int64_t>(written[index] - 1);
-        const auto is_seed = co_await holds_record(client, topic.name, last, seed[index][written[index] - 1]);
-        if (!is_seed) co_return is_seed.error();
-        if (!*is_seed) co_return missing;
+        const auto stored =
+            co_await compare_record(client, topic.name, last, seed[index][written[index] - 1]);
+        if (!stored && complete) break; // Nothing will be written, so the right to read is not required.
+        if (!stored) co_return stored.error();
+        missing.has_other_records =
+            complete ? *stored == StoredRecord::different : *stored != StoredRecord::same;
     }
+    if (missing.has_other_records) co_return missing;
     for (std::size_t index = 0; index < seed.size(); ++index)
         for (std::size_t i = written[index]; i < seed[index].size(); ++i)
             missing.records.push_back(seed_record(topic.name, seed[index][i]));
@@ -86,8 +98,9 @@ Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient&
 }
 
 Awaitable<base::Result<>> write_seed(client::ClusterClient& client, const api::TopicSpec& topic) {
-    auto missing = co_await missing_seed_records(client, topic);
+    auto missing = co_await missing_seed_records(client, topic, true);
     if (!missing) co_return missing.error();
+    if (missing->has_other_records) co_return base::Error(kafka::ErrorCode::out_of_order_sequence_number);
     const auto done =
         co_await client::produce_sequenced(client, std::move(missing->records), missing->sequences);
     if (done.failure) co_return *done.failure;

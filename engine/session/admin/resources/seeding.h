@@ -10,16 +10,18 @@ namespace admin {
 struct MissingSeed {
     std::vector<client::ProducerRecord> records;
     client::ProducerSequences sequences;
+    bool has_other_records = false; ///< The topic lacks the seed or a part of it, and will not get it.
 
     MissingSeed() = default;
 };
 
 /// Returns the records of the seed that the existing topic still lacks: all if nothing was ever written to
-/// it, the rest if it holds the beginning of the seed, and none if it holds anything else.
-client::Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient& client,
-                                                                  const api::TopicSpec& topic);
+/// it, the rest if it holds the beginning of the seed, and none if it holds anything else. A topic that
+/// is at least as long as its seed is read only with `always_compare`.
+client::Awaitable<base::Result<MissingSeed>>
+missing_seed_records(client::ClusterClient& client, const api::TopicSpec& topic, bool always_compare);
 
-/// Writes the missing records. Fails with OUT_OF_ORDER_SEQUENCE_NUMBER if another apply is ahead.
+/// Writes the missing records. Fails with OUT_OF_ORDER_SEQUENCE_NUMBER if another apply or producer is ahead.
 client::Awaitable<base::Result<>> write_seed(client::ClusterClient& client, const api::TopicSpec& topic);
 
 } // namespace admin

@@ -8,6 +8,21 @@
 
 namespace local {
 
+namespace {
+
+void log_applied_plan(const api::PlanResponse& plan, const std::filesystem::path& document) {
+    int applied = 0;
+    for (const api::ResourceChange& change : plan.changes)
+        if (change.action == api::ResourceChange::Action::keep)
+            base::log::warn("cluster", "{}", change.note);
+        else
+            ++applied;
+    if (applied > 0)
+        base::log::info("cluster", "resources created or updated from {}: {}", document.string(), applied);
+}
+
+} // namespace
+
 void DocumentService::register_commands(router::CommandRouter& router) {
     router.decorate<api::DumpResources>({}, [this](api::RequestId request_id, api::DumpResources command,
                                                    const router::CommandRouter::Handler& next) {
@@ -62,9 +77,8 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
         base::Result<> result;
         if (const auto* failed = body.get_if<api::Failed>())
             result = base::Error(failed->code, failed->detail);
-        if (const auto* plan = body.get_if<api::PlanResponse>(); plan && !plan->changes.empty())
-            base::log::info("cluster", "resources created or updated from {}: {}",
-                            cluster_.options.document.string(), plan->changes.size());
+        if (const auto* plan = body.get_if<api::PlanResponse>())
+            log_applied_plan(*plan, cluster_.options.document);
         // A failure closes the admin connection, whose callback this is.
         cluster_.control.post([done, result] { done(result); });
     };
