@@ -75,8 +75,9 @@ base::Result<> AwsGateway::open() {
                         "to. Stop the other process, or choose another folder.",
                         options_.folder.string()));
     lock_ = std::move(*lock);
-    local::ApprovalStore().check_pin(connectors_approval(options_.folder),
-                                     connectors_fingerprint(options_.folder));
+    connectors_use_ = local::ApprovalStore().begin_use(
+        connectors_approval(options_.folder), connectors_fingerprint(options_.folder),
+        {options_.folder / local::account_store_file, plugins_folder(options_.folder)});
     if (const auto read = load_store(); !read) return read;
     if (const auto ready = local::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
     component_installs_ = std::make_unique<ComponentInstalls>();

@@ -10,6 +10,7 @@
 #include "kafka/storage/disk/posix_disk.h"
 
 #include <map>
+#include <thread>
 
 namespace gateway {
 
@@ -84,6 +85,7 @@ private:
     base::SystemClock clock_;
     storage::PosixDisk disk_;
     std::unique_ptr<storage::Lock> lock_;
+    std::jthread connectors_use_; ///< See local::ApprovalStore::begin_use().
     AccountStore store_;
     iam::IdentityStore identity_store_;
     std::map<std::string, std::shared_ptr<const iam::ClusterAccess>>

@@ -117,7 +117,6 @@ private:
 
     base::Result<> approve_state() const {
         const local::ApprovalStore approvals;
-        approvals.check_pin(emulator_approval(account_), local::files_fingerprint(emulator_folder(account_)));
         if (std::error_code error; !exists(emulator_folder(account_), error))
             approvals.grant(emulator_approval(account_));
         if (approvals.contains(emulator_approval(account_))) return {};
@@ -133,12 +132,15 @@ private:
         if (supervisor()) return {};
         if (!is_emulator_installed(cache))
             return upstream_error(fmt::format("No AWS emulator is available. {}", upstream_next_step));
+        const auto folder = emulator_folder(account_);
+        const auto use = std::make_shared<std::jthread>(local::ApprovalStore().begin_use(
+            emulator_approval(account_), local::files_fingerprint(folder), {folder}));
         if (const auto approved = approve_state(); !approved) return approved;
         Run run;
         std::unique_lock lock(mutex_);
         run.gateway_url = gateway_url_;
         lock.unlock();
-        auto launch = components::prepare_aws_emulator({cache, emulator_folder(account_), run.gateway_url});
+        auto launch = components::prepare_aws_emulator({cache, folder, run.gateway_url});
         if (!launch) return launch.error();
         // The launcher signs riparium:GetFunctionCredentials with the root's key.
         launch->program.command.environment["RIPARIUM_CREDENTIALS_FILE"] = account_ / "credentials";
@@ -147,7 +149,7 @@ private:
         run.stopping = std::stop_source();
         run.ended = ended->get_future();
         run.supervisor.reset(new components::Supervisor(std::move(launch->program)),
-                             [ended, account = account_](const components::Supervisor* it) {
+                             [ended, use, account = account_](const components::Supervisor* it) {
                                  delete it;
                                  local::ApprovalStore().pin(
                                      emulator_approval(account),

@@ -6,6 +6,7 @@
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/topology/address_registry.h"
 
+#include <condition_variable>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <mutex>
@@ -48,6 +49,37 @@ FolderIdentity identity_of_folder(const fs::path& folder) {
     return {info.stx_ino, (info.stx_mask & STATX_BTIME) != 0 ? info.stx_btime : statx_timestamp()};
 }
 
+/// The modification time of an approval's file is the time of its grant or its last use.
+void record_use(const fs::path& file) {
+    ::utimensat(AT_FDCWD, file.c_str(), nullptr, 0);
+}
+
+/// Returns the status of each regular file at or below `path`.
+std::vector<struct stat> stat_files(const fs::path& path, std::error_code& error) {
+    std::vector<struct stat> files;
+    const auto add = [&](const fs::path& file) {
+        if (struct stat info{}; ::stat(file.c_str(), &info) == 0 && S_ISREG(info.st_mode))
+            files.push_back(info);
+    };
+    add(path);
+    for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error))
+        add(at->path());
+    return files;
+}
+
+bool changed_since_last_use(const fs::path& approval_file, const std::vector<fs::path>& paths) {
+    constexpr int margin_seconds = 40; // Helpers save their state after Riparium has crashed.
+    struct stat approval{};
+    if (::stat(approval_file.c_str(), &approval) != 0) return true;
+    for (const fs::path& path : paths) {
+        std::error_code error;
+        for (const struct stat& file : stat_files(path, error))
+            if (file.st_ctime > approval.st_mtime + margin_seconds) return true;
+        if (error == std::errc::permission_denied) return true;
+    }
+    return false;
+}
+
 /// Earlier versions stored approvals without the folder's identity. One is renamed to `file` unless the
 /// folder was created later. `serve` granted its options just before it created the folder.
 void upgrade_approval(const api::Approval& approval, const fs::path& file) {
@@ -55,8 +87,10 @@ void upgrade_approval(const api::Approval& approval, const fs::path& file) {
     struct stat granted{};
     if (::stat(old.c_str(), &granted) != 0) return;
     const FolderIdentity folder = identity_of_folder(approval.folder);
-    if (std::error_code ignored; folder.inode != 0 && folder.created.tv_sec <= granted.st_mtime + 2)
-        fs::rename(old, file, ignored);
+    if (folder.inode == 0 || folder.created.tv_sec > granted.st_mtime + 2) return;
+    std::error_code ignored;
+    fs::rename(old, file, ignored);
+    record_use(file);
 }
 
 /// Approvals that could not be stored, by digest. The control, watch and gateway threads share them.
@@ -70,10 +104,8 @@ ApprovalStore::ApprovalStore() : root_(AddressRegistry::default_path().parent_pa
 }
 
 fs::path ApprovalStore::file_of(const api::Approval& approval) const {
-    const auto [inode, created] = identity_of_folder(approval.folder);
-    const fs::path file =
-        root_ / folder_digest(approval.folder) /
-        fmt::format("{}-{}-{}.{}", digest_of(approval), inode, created.tv_sec, created.tv_nsec);
+    const fs::path file = root_ / folder_digest(approval.folder) /
+                          (digest_of(approval) + '-' + folder_identity(approval.folder));
     if (!root_.empty()) upgrade_approval(approval, file);
     return file;
 }
@@ -134,16 +166,29 @@ void ApprovalStore::pin(const api::Approval& approval, std::string_view fingerpr
     const fs::path file = file_of(approval);
     std::error_code error;
     if (root_.empty() || !fs::exists(file, error)) return;
+    record_use(file);
     if (fingerprint.empty()) return fs::resize_file(file, 0, error); // This works on a full disk.
     if (const auto saved = storage::write_private_file(file, fingerprint); !saved)
         base::log::warn("cluster", "a change of the code in {} will not need a new approval: {}",
                         approval.folder, saved.error().detail);
 }
 
-void ApprovalStore::check_pin(const api::Approval& approval, std::string_view fingerprint) const {
-    const auto pinned = storage::read_private_file(file_of(approval));
-    if (pinned && fingerprint.starts_with(*pinned)) return pin(approval, {});
-    (void)set(approval, false);
+std::jthread ApprovalStore::begin_use(const api::Approval& approval, std::string_view fingerprint,
+                                      const std::vector<fs::path>& paths) const {
+    const fs::path file = file_of(approval);
+    const auto pinned = storage::read_private_file(file);
+    if (pinned && fingerprint.starts_with(*pinned) &&
+        (fingerprint == *pinned || !changed_since_last_use(file, paths)))
+        pin(approval, {});
+    else
+        (void)set(approval, false);
+    return std::jthread([file](const std::stop_token& stop) {
+        std::mutex mutex;
+        std::unique_lock lock(mutex);
+        std::condition_variable_any wake;
+        while (!wake.wait_for(lock, stop, std::chrono::seconds(2), [&] { return stop.stop_requested(); }))
+            record_use(file);
+    });
 }
 
 void ApprovalStore::revoke_all(const fs::path& folder) const {
@@ -152,16 +197,16 @@ void ApprovalStore::revoke_all(const fs::path& folder) const {
 
 std::string files_fingerprint(const fs::path& path) {
     std::set<std::string> files;
-    const auto add = [&](const fs::path& file) {
-        if (struct stat info{}; ::stat(file.c_str(), &info) == 0 && S_ISREG(info.st_mode))
-            files.insert(fmt::format("{} {} {}.{}", info.st_ino, info.st_size, info.st_ctim.tv_sec,
-                                     info.st_ctim.tv_nsec));
-    };
-    add(path);
     std::error_code error;
-    for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error))
-        add(at->path());
+    for (const struct stat& info : stat_files(path, error))
+        files.insert(
+            fmt::format("{} {} {}.{}", info.st_ino, info.st_size, info.st_ctim.tv_sec, info.st_ctim.tv_nsec));
     return approval_digest(fmt::format("{} {}", error.value(), fmt::join(files, "\n")));
+}
+
+std::string folder_identity(const fs::path& folder) {
+    const auto [inode, created] = identity_of_folder(folder);
+    return fmt::format("{}-{}.{}", inode, created.tv_sec, created.tv_nsec);
 }
 
 } // namespace local

@@ -8,6 +8,7 @@
 #include "base/result.h"
 
 #include <filesystem>
+#include <thread>
 
 namespace local {
 
@@ -30,10 +31,13 @@ public:
     // Stored code, such as connectors, changes while it is in use, so the approval's value cannot name it.
 
     /// Limits a granted approval to content whose fingerprint starts with `fingerprint`, until the next
-    /// grant or check_pin(). Call it when Riparium stops using the content.
+    /// grant or begin_use(). Call it when Riparium stops using the content.
     void pin(const api::Approval& approval, std::string_view fingerprint) const;
-    /// Revokes the approval if it is pinned to other content. Call it before Riparium uses the content.
-    void check_pin(const api::Approval& approval, std::string_view fingerprint) const;
+    /// Revokes the approval if it is pinned to other content. After a crash there is no complete pin, and it
+    /// is revoked if a file at or below `paths` has changed since the last use. Keep the returned thread,
+    /// which records the time of use, until Riparium stops using the content.
+    [[nodiscard]] std::jthread begin_use(const api::Approval& approval, std::string_view fingerprint,
+                                         const std::vector<std::filesystem::path>& paths) const;
 
     /// A short identifier that changes with the folder, the kind and the value.
     static std::string id_of(const api::Approval& approval);
@@ -47,5 +51,8 @@ private:
 /// A digest that changes when a file at or below `path` is added, removed, replaced or written. It uses the
 /// kernel's change times, which an archive cannot set, and reads no content.
 std::string files_fingerprint(const std::filesystem::path& path);
+
+/// Differs between a folder and each of its copies, even at the same path.
+std::string folder_identity(const std::filesystem::path& folder);
 
 } // namespace local

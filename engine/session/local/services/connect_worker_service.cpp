@@ -20,14 +20,20 @@ bool has_config_topic_files(const std::filesystem::path& data_dir) {
     return static_cast<bool>(error);
 }
 
+std::vector<std::filesystem::path> config_topic_folders(ClusterContext& cluster) {
+    std::vector<std::filesystem::path> folders;
+    for (const std::int32_t broker : broker_folders(cluster.posix_disk, cluster.data_dir.path()))
+        folders.push_back(cluster.data_dir.path() /
+                          fmt::format("broker-{}/{}-0", broker, kafka_connect::default_config_topic));
+    return folders;
+}
+
 /// The cluster ID, and a digest of each distinct segment of the config topic. Encryption does not change it.
 /// REQUIRES: no node runs.
 std::string connectors_fingerprint(ClusterContext& cluster) {
     storage::Disk& disk = cluster.encrypted_disk;
     std::set<std::string> digests;
-    for (const std::int32_t broker : broker_folders(cluster.posix_disk, cluster.data_dir.path())) {
-        const auto folder = cluster.data_dir.path() /
-                            fmt::format("broker-{}/{}-0", broker, kafka_connect::default_config_topic);
+    for (const auto& folder : config_topic_folders(cluster)) {
         const auto files = disk.list(folder);
         if (!files) continue;
         for (const storage::DirectoryEntry& file : *files) {
@@ -115,9 +121,9 @@ void ConnectWorkerService::delete_group(api::RequestId request_id, const api::De
 // ---- Starting and stopping
 
 base::Result<> ConnectWorkerService::prepare() {
-    ApprovalStore().check_pin(connectors_approval(cluster_.data_dir.path()),
-                              connectors_fingerprint(cluster_));
-    pin_checked_ = true;
+    connectors_use_ =
+        ApprovalStore().begin_use(connectors_approval(cluster_.data_dir.path()),
+                                  connectors_fingerprint(cluster_), config_topic_folders(cluster_));
     if (!choice_for_next_start_) return {};
     cluster_.layout.connect_workers = *choice_for_next_start_;
     cluster_.refresh_row();
@@ -149,7 +155,7 @@ void ConnectWorkerService::drain(std::function<void()> done) {
 
 void ConnectWorkerService::on_stopped() {
     pool_.reset();
-    if (std::exchange(pin_checked_, false))
+    if (std::exchange(connectors_use_, {}).joinable())
         ApprovalStore().pin(connectors_approval(cluster_.data_dir.path()), connectors_fingerprint(cluster_));
     access_.clear();
     status_ = {};

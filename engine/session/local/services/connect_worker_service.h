@@ -8,6 +8,8 @@
 #include "session/local/services/declared_connector_service.h"
 #include "session/local/services/schema_registry_service.h"
 
+#include <thread>
+
 namespace local {
 
 class ConnectWorkerService final : public ClusterService {
@@ -51,7 +53,8 @@ private:
     std::optional<std::int32_t> choice_for_next_start_;
     bool active_ = false; ///< From start() until drain().
     bool approved_ = false;
-    bool pin_checked_ = false; ///< Only then may a stop pin the approval to the stored connectors.
+    std::jthread
+        connectors_use_; ///< Only while it runs may a stop pin the approval to the stored connectors.
     std::map<std::string, api::WorkerGroupSpec> named_groups_;
     WorkerAccess access_{cluster_, "connect-worker"};
     RestRelay rest_;
