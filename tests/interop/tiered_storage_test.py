@@ -125,6 +125,18 @@ class TieredStorage(unittest.TestCase):
         with Server('--data-dir', self.data) as server:
             self.assertEqual(read(server, 'events', len(records)), records)
 
+    def test_a_copy_with_the_last_generation_of_a_crashed_cluster_is_fenced(self):
+        with tiered_server('--remote-store', self.store, '--data-dir', self.data, *FAST) as server:
+            until(lambda: list(self.store.rglob('generation')), 'the generation is stored')
+            server.kill()
+        crashed = self.data.rename(self.folder / 'crashed')
+        shutil.copytree(crashed, self.data, ignore=shutil.ignore_patterns('*.sock'))
+        run('approval', 'grant', self.data, '--yes')
+        self.assert_refused('outdated backup', 'serve', '-d', self.data)
+        shutil.rmtree(self.data)
+        with Server('--data-dir', crashed.rename(self.data)):
+            pass
+
     def test_a_temporary_cluster_empties_its_store(self):
         with tiered_server('--remote-store', self.store, *FAST) as server:
             offload(server)

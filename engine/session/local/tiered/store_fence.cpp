@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "kafka/remote_storage/stores/store_helpers.h"
 #include "kafka/storage/disk/posix_disk.h"
+#include "session/local/security/approval_store.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -21,6 +22,11 @@ namespace {
 constexpr const char* generation_key = "generation";
 /// Earlier generations are kept because a write that timed out can still arrive.
 constexpr std::size_t kept_generations = 100;
+
+/// A generation with this suffix is not valid for copies of the folder.
+std::string holder_suffix(const fs::path& data_dir) {
+    return '@' + folder_identity(data_dir);
+}
 
 Result<std::vector<std::string>> listed_generations(const fs::path& data_dir) {
     storage::PosixDisk disk;
@@ -86,7 +92,7 @@ StoreFence::StoreFence(const RemoteStoreSpec& spec, std::shared_ptr<ObjectStore>
 
 Result<std::string> StoreFence::own_generation(const std::stop_token& stop) const {
     if (!is_shared_) return std::string();
-    std::array<base::Byte, 64> bytes{};
+    std::array<base::Byte, 128> bytes{};
     const auto size = raw_->read(generation_key, bytes, 0, stop);
     if (!size && size.error().code == ErrorCode::resource_not_found) return std::string();
     if (!size) return size.error();
@@ -94,7 +100,9 @@ Result<std::string> StoreFence::own_generation(const std::stop_token& stop) cons
     // The list is read second, so that it includes what a concurrent advance() has stored.
     const auto listed = listed_generations(data_dir_);
     if (!listed) return listed.error();
-    if (std::ranges::count(*listed, stored) > 0) return stored;
+    const bool is_held_elsewhere =
+        stored.find('@') != std::string::npos && !stored.ends_with(holder_suffix(data_dir_));
+    if (!is_held_elsewhere && std::ranges::count(*listed, stored) > 0) return stored;
     return base::Error(
         ErrorCode::policy_violation,
         fmt::format("Another copy of this cluster has used the remote store (see {0}), so {1} is an outdated "
@@ -105,10 +113,11 @@ Result<std::string> StoreFence::own_generation(const std::stop_token& stop) cons
 }
 
 /// The folder lists both generations before the store changes, so no crash can fence the owner.
-Result<> StoreFence::replace_generation(const std::string& current, const std::stop_token& stop) const {
+Result<> StoreFence::replace_generation(const std::string& current, const std::string& suffix,
+                                        const std::stop_token& stop) const {
     if (!is_shared_) return {};
     auto rng = base::Rng::from_system();
-    const std::string next = base::Uuid::random(rng).text();
+    const std::string next = base::Uuid::random(rng).text() + suffix;
     if (auto listed = list_generation(data_dir_, current, next); !listed) return listed;
     return raw_->put(generation_key, remote_storage::memory_source(base::as_bytes(next)), stop);
 }
@@ -120,11 +129,16 @@ Result<> StoreFence::check(const std::stop_token& stop) const {
 
 Result<> StoreFence::advance(const std::stop_token& stop) const {
     const auto current = own_generation(stop);
-    return current ? replace_generation(*current, stop) : current.error();
+    return current ? replace_generation(*current, {}, stop) : current.error();
+}
+
+Result<> StoreFence::hold(const std::stop_token& stop) const {
+    const auto current = own_generation(stop);
+    return current ? replace_generation(*current, holder_suffix(data_dir_), stop) : current.error();
 }
 
 Result<> StoreFence::take_over(const std::stop_token& stop) const {
-    return replace_generation({}, stop);
+    return replace_generation({}, {}, stop);
 }
 
 Result<> StoreFence::release(const std::stop_token& stop) const {

@@ -22,6 +22,8 @@ public:
     base::Result<> check(const std::stop_token& stop) const;
     /// Checks, and then writes a new generation. That fences every existing copy of the data folder.
     base::Result<> advance(const std::stop_token& stop) const;
+    /// Like advance(), for a running cluster. Later copies are fenced too, until the next advance().
+    base::Result<> hold(const std::stop_token& stop) const;
     /// Writes a new generation without the check.
     base::Result<> take_over(const std::stop_token& stop) const;
     /// Checks, and then removes the generation of a store that has been emptied.
@@ -36,7 +38,8 @@ public:
 private:
     /// Returns the store's generation after checking it, or an empty string if there is none.
     base::Result<std::string> own_generation(const std::stop_token& stop) const;
-    base::Result<> replace_generation(const std::string& current, const std::stop_token& stop) const;
+    base::Result<> replace_generation(const std::string& current, const std::string& suffix,
+                                      const std::stop_token& stop) const;
 
     std::filesystem::path data_dir_;
     std::shared_ptr<remote_storage::ObjectStore> raw_;

@@ -78,7 +78,7 @@ void TieredStorageService::tick() {
         fence_.emplace(spec, *raw);
     }
     next_generation_ = base::Instant::max();
-    jobs_.run([fence = *fence_](const std::stop_token& stop) { return fence.advance(stop); },
+    jobs_.run([fence = *fence_](const std::stop_token& stop) { return fence.hold(stop); },
               [this, starts = starts_](const Result<>& advanced) {
                   if (starts != starts_) return;
                   if (is_fenced(advanced)) return base::log::error("cluster", "{}", advanced.error().detail);
