@@ -15,6 +15,7 @@ import unittest
 import aws
 import confluent_kafka
 import kafka
+from helper_identity_test import IMPOSTOR, OTHER_UID, run_python
 from raw_client import TIMEOUT, ctl_output
 from server import CTL, Folder, temporary_state_dir
 from waiting import until
@@ -320,6 +321,21 @@ class Plaintext(MappingTest):
             until(lambda: self.status()['deliveredRecords'], 'the commit is sent')
             self.account.process.terminate()
             self.assertEqual(self.account.process.wait(9), 0)  # Less than the session timeout.
+
+    @unittest.skipUnless(os.geteuid() == 0, 'only root can run a process as another user')
+    def test_nothing_is_sent_to_another_user_at_the_address_of_a_dead_broker(self):
+        with Folder() as folder, aws.Account(folder) as self.account:
+            self.kafka, self.arn = self.account.kafka, create_cluster(self.account, 'victim', **aws.PLAIN)
+            self.brokers = self.account.brokers(self.arn)
+            self.setUp()
+            handler = self.handler()
+            self.create()
+            self.produce('a')
+            handler.next_event()
+            data = next(pathlib.Path(folder).rglob('broker-1')).parent
+            for broker in data.glob('broker-[0-9]'):
+                ctl_output(data, 'broker', 'kill', broker.name[-1])
+            self.assertEqual(run_python(IMPOSTOR, *self.brokers.split(',')[0].split(':'), 12, OTHER_UID), b'')
 
     def test_a_record_over_6_mb_blocks_until_there_is_a_destination(self):
         handler = self.handler()

@@ -4,6 +4,7 @@
 #include "io/net/peer_user.h"
 
 #include <array>
+#include <poll.h>
 #include <unistd.h>
 
 namespace pipelines {
@@ -14,6 +15,14 @@ int open_proxy_socket(int domain, int type, int protocol, void*) {
     if (socket < 0 || net::mark_as_proxy(socket)) return socket;
     ::close(socket);
     return -1;
+}
+
+/// Returns 0 or an errno. It blocks only the thread that librdkafka has for this broker.
+int connect_to_own_server(int socket, const sockaddr* address, int size, const char*, void*) {
+    constexpr int timeout_ms = 500;
+    if (::connect(socket, address, static_cast<socklen_t>(size)) != 0 && errno != EINPROGRESS) return errno;
+    if (pollfd connected{socket, POLLOUT, 0}; ::poll(&connected, 1, timeout_ms) != 1) return ETIMEDOUT;
+    return net::reaches_own_server(socket) ? 0 : ECONNREFUSED;
 }
 
 } // namespace
@@ -59,6 +68,8 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
     install_callbacks(conf.get(), type);
     // The creator of a mapping chooses its topics and its group, so the client must not be the owner.
     rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
+    if (state_->connection.requires_own_server)
+        rd_kafka_conf_set_connect_cb(conf.get(), connect_to_own_server);
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
     if (!get())
         return base::Error(kafka::ErrorCode::invalid_config,

@@ -20,7 +20,8 @@ struct SourceConnection {
     std::map<std::string, std::string> properties; ///< librdkafka's. They can contain secrets.
     /// For IAM authentication: returns a new OAUTHBEARER token that is valid for 15 minutes. Any thread.
     std::function<std::string()> iam_token;
-    std::string principal; ///< For whom `iam_token` signs.
+    std::string principal;            ///< For whom `iam_token` signs.
+    bool requires_own_server = false; ///< A local broker without TLS must run as this user (decision 0111).
 
     bool operator==(const SourceConnection& other) const {
         return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&

@@ -1,5 +1,7 @@
 #include "io/net/peer_user.h"
 
+#include "io/net/socket_endpoint.h"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <filesystem>
@@ -171,6 +173,12 @@ bool is_own_server(const Endpoint& local, const Endpoint& remote) {
     const bool is_queued = socket && socket->idiag_inode == 0 &&
                            (socket->idiag_state == TCP_ESTABLISHED || socket->idiag_state == TCP_SYN_RECV);
     return is_open_by_this_user(is_queued ? listener : socket);
+}
+
+bool reaches_own_server(int socket) {
+    const auto local = socket_endpoint(socket, ::getsockname),
+               remote = socket_endpoint(socket, ::getpeername);
+    return !can_identify_peers() || (local && remote && is_own_server(*local, *remote));
 }
 
 bool can_identify_peers() {

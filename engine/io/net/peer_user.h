@@ -30,6 +30,10 @@ PeerKind identify_peer(const Endpoint& local, const Endpoint& remote);
 /// The server need not have accepted the connection yet. It does not block.
 bool is_own_server(const Endpoint& local, const Endpoint& remote);
 
+/// The same for a connected socket. It is true where can_identify_peers() is false, so that clusters work
+/// there.
+bool reaches_own_server(int socket);
+
 /// The client's address for network rules and IAM policies. They must not depend on how it resolves
 /// localhost.
 inline std::string source_address(const Endpoint& remote) {

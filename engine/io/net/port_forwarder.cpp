@@ -49,7 +49,7 @@ public:
         target_.async_connect(to, [self = shared_from_this(), index](const error_code& failed) {
             self->timeout_.cancel();
             if (failed) return self->connect(index + 1);
-            if (!self->is_target_authentic(self->targets_[index])) return self->connect(index + 1);
+            if (!reaches_own_server(self->target_.native_handle())) return self->connect(index + 1);
             self->connected_ = true;
             self->pump(self->client_, self->target_, self->requests_);
             self->pump(self->target_, self->client_, self->responses_);
@@ -64,13 +64,6 @@ public:
 
 private:
     using Chunk = std::array<char, 16384>;
-
-    /// Another user can listen on the address of a target that has just died.
-    bool is_target_authentic(const Endpoint& target) const {
-        error_code error;
-        const tcp::endpoint source = target_.local_endpoint(error);
-        return !can_identify_peers() || is_own_server({source.address().to_string(), source.port()}, target);
-    }
 
     bool open_target_socket() {
         error_code error;

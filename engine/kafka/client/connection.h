@@ -47,6 +47,8 @@ struct ConnectionOptions {
     /// immediately if the peer is frozen or its AZ is isolated, and the client is trusted like a node. May be
     /// null.
     std::shared_ptr<net::Links> observed_links;
+    /// Without TLS, the broker must run as this user (decision 0111). A link table implies this.
+    bool requires_own_server = false;
     /// The TLS configuration; null for plaintext. With a link table, TLS is used only if the listener uses
     /// it. connect() completes the handshake.
     std::shared_ptr<const net::TlsContext> tls;

@@ -14,14 +14,6 @@ using std::chrono::steady_clock;
 
 constexpr std::size_t handshake_packet_bytes = 64;
 
-bool reaches_own_server(const tcp::socket& socket) {
-    boost::system::error_code error;
-    const tcp::endpoint local = socket.local_endpoint(error), remote = socket.remote_endpoint(error);
-    return !net::can_identify_peers() ||
-           (!error && net::is_own_server({local.address().to_string(), local.port()},
-                                         {remote.address().to_string(), remote.port()}));
-}
-
 /// Keeps a closed connection's socket open until the link heals, so that the peer sees the close only then.
 class DeferredClose : public std::enable_shared_from_this<DeferredClose> {
 public:
@@ -145,7 +137,8 @@ Awaitable<base::Result<>> Connection::State::run_connect_stages(base::Instant de
     boost::system::error_code ignored;
     socket.set_option(tcp::no_delay(true), ignored);
     // Another user can listen on the address of a dead node, and would supply records or metadata.
-    if ((links || options.observed_links) && !wants_tls() && !reaches_own_server(socket))
+    if ((links || options.observed_links || options.requires_own_server) && !wants_tls() &&
+        !net::reaches_own_server(socket.native_handle()))
         co_return setup_error(SetupProblem::closed, "it closed the connection, or is another user's program");
     if (options.socks_proxy) {
         enter_stage(SetupStage::proxy);

@@ -65,6 +65,7 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
                                         "secret. Enable that method on "
                                         "the cluster, or remove the secret.");
     pipelines::SourceConnection connection{.bootstrap_servers = listener->bootstrap};
+    connection.requires_own_server = kind == api::ListenerKind::plaintext;
     if (kind == api::ListenerKind::plaintext) return connection;
     connection.properties = {{"security.protocol", "SSL"}, {"ssl.ca.location", security.authority_file}};
     base::Result<> added;

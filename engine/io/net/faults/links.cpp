@@ -1,7 +1,8 @@
 #include "io/net/faults/links.h"
 
+#include "io/net/socket_endpoint.h"
+
 #include <algorithm>
-#include <boost/asio/ip/tcp.hpp>
 #include <cmath>
 
 namespace net {
@@ -17,16 +18,6 @@ LinkState clamped(LinkState state) {
     state.latency = std::max(state.latency, base::Duration{});
     state.loss = std::isfinite(state.loss) ? std::clamp(state.loss, 0.0, 1.0) : 0.0;
     return state;
-}
-
-/// One end of a socket. `query` is getsockname or getpeername; the latter fails unless it is connected.
-std::optional<Endpoint> socket_endpoint(int socket, int (*query)(int, sockaddr*, socklen_t*)) {
-    boost::asio::ip::tcp::endpoint endpoint;
-    auto size = static_cast<socklen_t>(endpoint.capacity());
-    if (query(socket, endpoint.data(), &size) != 0) return std::nullopt;
-    const auto family = endpoint.data()->sa_family;
-    if (family != AF_INET && family != AF_INET6) return std::nullopt;
-    return Endpoint(endpoint.address().to_string(), endpoint.port());
 }
 
 } // namespace
