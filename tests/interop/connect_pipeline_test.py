@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """One real Kafka Connect worker runs a pipeline from a cluster file, and `ripariumctl connector` operates it."""
+import contextlib
 import json
 import os
 import pathlib
@@ -7,6 +8,7 @@ import signal
 import subprocess
 import unittest
 
+import kafka
 import kafka_connect
 from server import CTL, Folder, Server
 from waiting import until
@@ -50,7 +52,7 @@ class PipelineTest(unittest.TestCase):
 
     def test_a_pipeline_is_approved_repaired_and_pruned(self):
         self.source.write_text('poison\n{"id":1}\npoison\n{"id":2}\n')
-        with Server(str(self.document), environment=self.environment):
+        with Server(str(self.document), environment=self.environment) as server:
             self.until(lambda: 'It is not approved' in self.ctl('status', '-o', 'json'))
             self.assertEqual(self.connectors(), {})
             self.ctl('approval', 'grant', self.document, '--yes')
@@ -71,6 +73,7 @@ class PipelineTest(unittest.TestCase):
             self.ctl('connector', 'resume', 'out')
             self.await_ids(1, 2, 2)
             self.check_that_a_recreated_topic_is_read_from_its_beginning()
+            self.check_that_a_late_commit_for_a_deleted_topic_is_ignored(server)
             self.assertIn('CONNECTOR_IN_DATABASE_PASSWORD', self.ctl('dump'))
             self.assertIn('${cluster:bootstrap.servers}', self.ctl('dump'))
             self.assertRegex(self.connectors()['in']['config']['history.servers'], r'^127\.')
@@ -82,12 +85,28 @@ class PipelineTest(unittest.TestCase):
         pid = json.loads(self.ctl('connect', 'workers', '-o', 'json'))[0]['workers'][0]['pid']
         os.kill(pid, signal.SIGSTOP)  # The consumer must see neither a missing topic nor an offset out of range.
         try:
-            self.ctl('topic', 'delete', 'lines', '--yes')
-            self.ctl('topic', 'create', 'lines', '--partitions', 1)
-            self.ctl('produce', 'lines', text=''.join(f'{{"id":{number}}}\n' for number in range(3, 9)))
+            self.recreate_topic(range(3, 9))
         finally:
             os.kill(pid, signal.SIGCONT)
         self.await_ids(1, 2, 2, *range(3, 9))
+
+    def check_that_a_late_commit_for_a_deleted_topic_is_ignored(self, server):
+        admin = self.enterContext(contextlib.closing(kafka.KafkaAdminClient(bootstrap_servers=server.bootstrap)))
+        self.ctl('connector', 'stop', 'out')
+        self.until(lambda: admin.describe_consumer_groups(['connect-out'])[0].state == 'Empty')
+        committed = admin.list_consumer_group_offsets('connect-out')
+        self.assertEqual([it.offset for it in committed.values()], [6])
+        self.recreate_topic(range(9, 17))
+        self.until(lambda: not admin.list_consumer_group_offsets('connect-out'))
+        with contextlib.closing(kafka.KafkaConsumer(bootstrap_servers=server.bootstrap, group_id='connect-out')) as late:
+            late.commit(committed)
+        self.ctl('connector', 'resume', 'out')
+        self.await_ids(1, 2, 2, *range(3, 17))
+
+    def recreate_topic(self, ids):
+        self.ctl('topic', 'delete', 'lines', '--yes')
+        self.ctl('topic', 'create', 'lines', '--partitions', 1)
+        self.ctl('produce', 'lines', text=''.join(f'{{"id":{number}}}\n' for number in ids))
 
     def test_a_changed_connector_needs_a_new_approval(self):
         self.ctl('approval', 'grant', self.document, '--yes')

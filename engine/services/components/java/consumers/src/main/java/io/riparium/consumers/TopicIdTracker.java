@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -42,6 +43,24 @@ public final class TopicIdTracker {
     /** Whether the topic that the consumer has read no longer exists, even if another one has its name. */
     public boolean isDeleted(String topic) {
         return known.containsKey(topic) && !known.get(topic).equals(metadata.topicIds().get(topic));
+    }
+
+    /** Returns the metadata for an offset commit, which names the topic's ID as in decision 0106. It is empty without an ID. */
+    public String commitMetadata(String topic) {
+        return known.containsKey(topic) ? commitPrefix() + known.get(topic) : "";
+    }
+
+    /** Makes the topic count as re-created if the commit is for another ID. Other metadata, as from a reset, is ignored. */
+    public void resumeFrom(String topic, String commitMetadata) {
+        if (commitMetadata.matches(Pattern.quote(commitPrefix()) + "[\\w-]{22}")) {
+            Uuid id = Uuid.fromString(commitMetadata.substring(commitPrefix().length()));
+            // Of two different IDs, one is outdated. No topic has ZERO_UUID.
+            known.merge(topic, id, (first, second) -> first.equals(second) ? first : Uuid.ZERO_UUID);
+        }
+    }
+
+    private String commitPrefix() {
+        return "cluster=" + metadata.fetch().clusterResource().clusterId() + " topic=";
     }
 
     private static Object read(Class<?> type, String name, Object owner) {

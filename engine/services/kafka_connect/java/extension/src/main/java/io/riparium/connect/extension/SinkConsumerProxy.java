@@ -38,9 +38,14 @@ final class SinkConsumerProxy implements InvocationHandler {
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         // Offsets are committed by topic name, so those of a deleted topic would apply to its successor.
         if (method.getName().matches("commit(Sync|Async)") && arguments != null && arguments[0] instanceof Map<?, ?> offsets) {
-            Map<?, ?> valid = new HashMap<>(offsets);
-            valid.keySet().removeIf(partition -> topicIds.isDeleted(((TopicPartition) partition).topic()));
-            arguments[0] = valid;
+            arguments[0] = withTopicIds(offsets);
+        }
+        // WorkerSinkTask asks for the position once, when it is assigned a partition.
+        if (method.getName().equals("position") && arguments[0] instanceof TopicPartition partition) {
+            OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
+            if (committed != null) {
+                topicIds.resumeFrom(partition.topic(), committed.metadata());
+            }
         }
         try {
             Object result = method.invoke(consumer, arguments);
@@ -48,6 +53,18 @@ final class SinkConsumerProxy implements InvocationHandler {
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
+    }
+
+    /** Leaves out deleted topics, and keeps the metadata that a connector has set. */
+    private Map<TopicPartition, OffsetAndMetadata> withTopicIds(Map<?, ?> offsets) {
+        Map<TopicPartition, OffsetAndMetadata> valid = new HashMap<>();
+        offsets.forEach((key, value) -> {
+            if (key instanceof TopicPartition partition && value instanceof OffsetAndMetadata offset && !topicIds.isDeleted(partition.topic())) {
+                String metadata = offset.metadata().isEmpty() ? topicIds.commitMetadata(partition.topic()) : offset.metadata();
+                valid.put(partition, new OffsetAndMetadata(offset.offset(), offset.leaderEpoch(), metadata));
+            }
+        });
+        return valid;
     }
 
     /** Returns the records of the other topics. */
