@@ -310,6 +310,22 @@ class OwnConnectors(unittest.TestCase):
             self.assertEqual(self.consume(f'{method}-dead', 1), [{'n': 'text'}])
             self.eventually(lambda: 'd' in documents())
             self.assertEqual(documents(), {'a': first, 'd': {'n': 4}})
+        self.check_that_opensearch_gets_a_recreated_topic(search)
+
+    def check_that_opensearch_gets_a_recreated_topic(self, search):
+        def numbers(index):
+            return sorted(hit['_source']['n'] for hit in search.request('POST', f'/{index}*/_search', {})['hits']['hits'])
+
+        for topic in 'keyed', 'unkeyed':
+            self.produce(topic, [{'n': 1}, {'n': 2}], 'aa')
+        self.create('recreated', 'io.confluent.connect.elasticsearch.ElasticsearchSinkConnector', {
+            'topics': 'keyed,unkeyed', 'topic.key.ignore': 'unkeyed', 'connection.url': search.url})
+        self.eventually(lambda: (numbers('keyed'), numbers('unkeyed')) == ([2], [1, 2]))
+        for topic in 'keyed', 'unkeyed':
+            self.server.ctl('topic', 'delete', topic, '--yes')
+            self.server.ctl('topic', 'create', topic)
+            self.produce(topic, [{'n': 3}], 'a')
+        self.eventually(lambda: (numbers('keyed'), numbers('unkeyed')) == ([3], [1, 2, 3]))
 
     def test_kinesis_source_follows_a_split(self):
         def put(*numbers):

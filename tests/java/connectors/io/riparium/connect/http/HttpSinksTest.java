@@ -104,15 +104,22 @@ class HttpSinksTest {
 
     @Test
     void aBulkRequestIsRepeatedFromItsFirstThrottledItem() {
-        start(new OpenSearchSinkTask(), "connection.url=URL", "200 {'items':[{'index':{'status':409,'error':{}}},"
+        start(new OpenSearchSinkTask(), "connection.url=URL", "200 {'items':[{'index':{'status':201}},"
             + "{'index':{'status':400,'error':{}}},{'index':{'status':429,'error':{}}}]}",
             "200 {'items':[{'index':{'status':201}}]}");
         List<SinkRecord> records = records("{}", "{}", "{\n}", "{}\n{\"delete\":{}}");
         assertThrows(RetriableException.class, () -> task.put(records));
         task.put(records);
-        assertEquals("POST /_bulk {'index':{'_index':'t','_id':'k/2','version':2,'version_type':'external'}}\n{ }\n",
+        assertEquals("POST /_bulk {'index':{'_index':'t','_id':'k/2'}}\n{ }\n",
             requests.get(1));
         assertEquals(List.of(3L, 1L), rejected);
+    }
+
+    @Test
+    void aDocumentWithoutAKeyHasTheTimestampInItsId() {
+        start(new OpenSearchSinkTask(), "connection.url=URL key.ignore=true", "200 {'items':[{'index':{'status':201}}]}");
+        task.put(records("{}"));
+        assertEquals(List.of("POST /_bulk {'index':{'_index':'t','_id':'t+0+0+1500'}}\n{}\n"), requests);
     }
 
     @Test

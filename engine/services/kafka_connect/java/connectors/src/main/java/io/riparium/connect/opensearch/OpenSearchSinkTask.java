@@ -18,7 +18,10 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
-/** Writes each topic to the index of its name. Every document has an ID, so a retry creates no duplicates. */
+/**
+ * Writes each topic to the index of its name. Every document has an ID, so a retry creates no duplicates. An offset alone
+ * is neither an ID nor a version, because offsets start again in a re-created topic or an added partition.
+ */
 public final class OpenSearchSinkTask extends BatchingSinkTask {
     private static final String NULL_VALUES = "behavior.on.null.values";
     private static final int MAX_ID_BYTES = 512;
@@ -82,7 +85,6 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
 
     private void handleError(SinkRecord record, HttpSender.Response error) {
         if (error.status() == 409) {
-            if (hasVersion(record)) return; // The index already has this record or a later one.
             throw new RetriableException(error.describe() + " Check for other writers to the index.");
         }
         if (error.status() == 404 && record.value() == null) return;
@@ -96,7 +98,6 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     private String operation(SinkRecord record) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode()
             .put("_index", record.topic().toLowerCase(Locale.ROOT)).put("_id", id(record));
-        if (hasVersion(record)) metadata.put("version", record.originalKafkaOffset()).put("version_type", "external");
         if (record.value() == null) return "{\"delete\":" + metadata + "}";
         String document = json.embeddable(record.valueSchema(), record.value());
         if (!document.startsWith("{")) {
@@ -108,7 +109,8 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
 
     private String id(SinkRecord record) {
         if (ignoresKey(record)) {
-            return record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset();
+            return record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
+                + "+" + record.timestamp();
         }
         String id = record.key() instanceof String || record.key() instanceof Number ? record.key().toString() : "";
         if (id.isEmpty() || id.getBytes(UTF_8).length > MAX_ID_BYTES) {
@@ -116,10 +118,6 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
                 + "use the ExtractField$Key transform.");
         }
         return id;
-    }
-
-    private boolean hasVersion(SinkRecord record) {
-        return !ignoresKey(record) && settings.is("write.method", "insert");
     }
 
     private boolean ignoresKey(SinkRecord record) {
