@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -42,41 +43,55 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
             client.headBucket(request -> request.bucket(bucket()));
         } catch (SdkException e) {
             ConnectException error = S3Options.AWS.explain("find the bucket " + bucket(), e);
-            boolean isDenied = e instanceof S3Exception response && response.statusCode() == 403;
-            if (!isDenied && !(error instanceof RetriableException)) throw error; // Uploads need no s3:ListBucket.
+            if (!hasStatus(e, 403) && !(error instanceof RetriableException)) throw error; // Uploads need no s3:ListBucket.
         }
     }
 
     @Override
     public Map<String, String> metadata(String key) {
+        return readMetadata(key).orElse(Map.of());
+    }
+
+    /** Returns nothing if access is denied. Without s3:ListBucket, that is also the response for a missing object. */
+    private Optional<Map<String, String>> readMetadata(String key) {
         try {
-            return client.headObject(request -> request.bucket(bucket()).key(key)).metadata();
+            return Optional.of(client.headObject(request -> request.bucket(bucket()).key(key)).metadata());
         } catch (SdkException e) {
-            int status = e instanceof S3Exception response ? response.statusCode() : 0;
-            if (status == 403) LOG.info("Cannot read {}. To avoid duplicates after a crash, allow s3:GetObject.", key);
-            if (status == 403 || status == 404) return Map.of();
+            if (hasStatus(e, 403)) return Optional.empty();
+            if (hasStatus(e, 404)) return Optional.of(Map.of());
             throw S3Options.AWS.explain("read the bucket " + bucket(), e);
         }
+    }
+
+    private static boolean hasStatus(SdkException error, int status) {
+        return error instanceof S3Exception response && response.statusCode() == status;
     }
 
     @Override
     public void put(Upload upload) throws IOException {
         long size = upload.content().channel().size();
+        // An object that cannot be read may hold the records of an earlier topic, so it must not be replaced.
+        String ifNoneMatch = readMetadata(upload.key()).isEmpty() ? "*" : null;
         try {
             if (size > settings.getInt("s3.part.size")) {
-                putInParts(upload, size);
+                putInParts(upload, size, ifNoneMatch);
             } else {
                 client.putObject(request -> request.bucket(bucket()).key(upload.key()).metadata(upload.metadata())
                     .acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
-                    .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload)), body(upload, 0, size));
+                    .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload)).ifNoneMatch(ifNoneMatch),
+                    body(upload, 0, size));
             }
         } catch (SdkException e) {
+            if (hasStatus(e, 412)) {
+                throw new RetriableException("The object " + upload.key() + " exists, and could have other records. Allow "
+                    + "s3:GetObject, so that the connector can check that, or move the object.");
+            }
             throw S3Options.AWS.explain("write to the bucket " + bucket(), e);
         }
         LOG.info("Uploaded {} records to s3://{}/{}", upload.records(), bucket(), upload.key());
     }
 
-    private void putInParts(Upload upload, long size) {
+    private void putInParts(Upload upload, long size, String ifNoneMatch) {
         String key = upload.key();
         String id = client.createMultipartUpload(request -> request.bucket(bucket()).key(key)
             .metadata(upload.metadata()).acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
@@ -90,8 +105,8 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
                     body(upload, start, Math.min(partSize, size - start))).eTag();
                 parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
             }
-            client.completeMultipartUpload(
-                request -> request.bucket(bucket()).key(key).uploadId(id).multipartUpload(all -> all.parts(parts)));
+            client.completeMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id)
+                .ifNoneMatch(ifNoneMatch).multipartUpload(all -> all.parts(parts)));
         } catch (SdkException e) {
             try {
                 client.abortMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id));
