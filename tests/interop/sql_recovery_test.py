@@ -50,10 +50,12 @@ class SqlRecovery(unittest.TestCase):
         for command, states in ('disable', []), ('enable', ['running']):
             self.cluster.ctl('sql', command)
             until_equal(lambda: [server['state'] for server in self.cluster.servers()], states, TIMEOUT_SECONDS)
-        self.insert('l', old + 2)
+        self.insert('l', old - 5 * DAY_MS, old + 2)
         self.insert('r', old + 3)
         for topic in 'HOURS', 'VISITS', 'PAIRS':
             self.await_output(topic, {1, 2, 3})
+        self.assertEqual(len({json.dumps(json.loads(line)['key']) for line in self.cluster.ctl('consume', 'HOURS', '-o', 'json').splitlines()}), 2,
+                         'the late row has opened no window')
         for topic in changelogs:
             until_equal(lambda: json.loads(self.cluster.ctl('consume', topic, '-o', 'json').splitlines()[0])['offset'], 1)
 

@@ -31,6 +31,8 @@ final class AggregateBuilder {
     /** The bytes that {@link #marksMatches} can add to a state. */
     private static final int MARK_SIZE = 2;
     private static final Input TICK = new Input(null, 0);
+    /** No group has a NULL in its key. */
+    private static final Row TICK_KEY = new Row((Object) null);
 
     /** A row on its way to the aggregator. Kafka Streams drops a late row silently, which leaves it not accepted. */
     private static final class Input {
@@ -110,8 +112,11 @@ final class AggregateBuilder {
 
     private void offer(FixedKeyRecord<Row, Row> record, Row arguments, ValueProcessor<Row, Input> task) {
         long time = record.timestamp();
-        if (window != null && !task.checkWindowTime(time, record.key())) {
-            return;
+        if (window != null) {
+            task.restoreStreamTime(CLOCK_STAGE, TICK_KEY, TICK);
+            if (!task.checkWindowTime(time, record.key())) {
+                return;
+            }
         }
         Input input = new Input(arguments, task.metadata().offset());
         task.forward(record, input);
@@ -119,7 +124,7 @@ final class AggregateBuilder {
             return;
         }
         TaskClock clock = task.clock(CLOCK_STAGE);
-        long streamTime = clock.advance(time);
+        long streamTime = task.advanceStreamTime(CLOCK_STAGE, time);
         // A row that is in time is also not accepted if the sessions that it would merge are too large.
         if (!input.accepted && time + window.grace() + (window.session() ? window.size() : 0) < streamTime) {
             task.rows().drop(DropReason.LATE, null, () -> "A row of group " + Examples.content(record.key()) + " has the time "
@@ -215,6 +220,9 @@ final class AggregateBuilder {
         KStream<Row, Row> changes = matching.toStream(Named.as("aggregate-changes"))
                 .selectKey((key, state) -> toKey.apply(key), Named.as("result-key"));
         return context.process(changes, "aggregate-rows", (record, task) -> {
+            if (record.key().get(0) == null) {
+                return; // The tombstone of TICK_KEY.
+            }
             boolean deleted = marksMatches && !passesHaving(record.key(), record.value(), RowEvaluator.SILENT);
             task.forward(record, deleted ? null : aggregates.output(record.key(), record.value(), task.rows()));
         });

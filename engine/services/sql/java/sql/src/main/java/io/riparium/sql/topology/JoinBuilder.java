@@ -141,7 +141,7 @@ final class JoinBuilder {
                 return;
             }
             TaskClock clock = task.clock(join.number());
-            long streamTime = clock.advance(time);
+            long streamTime = task.advanceStreamTime(join.number(), time);
             long close = time + windows.afterMs + windows.gracePeriodMs() + 1;
             clock.keepOpen(close, close);
             if (close + windows.size() <= streamTime) {

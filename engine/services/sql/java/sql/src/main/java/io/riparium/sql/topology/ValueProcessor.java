@@ -4,7 +4,10 @@ import io.riparium.sql.types.Row;
 import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
 import org.apache.kafka.streams.processor.api.FixedKeyProcessorContext;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
+import org.apache.kafka.streams.processor.api.InternalFixedKeyRecordFactory;
+import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
+import org.apache.kafka.streams.processor.internals.InternalProcessorContext;
 
 /** Runs an action for each record of one task. It keeps the key, so Kafka Streams does not repartition after it. */
 final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> {
@@ -21,6 +24,8 @@ final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> 
     private RowEvaluator rows;
     private QueryDiagnostics.ClockId clockId;
     private TaskClock clock;
+    /** The name of the clock in the metadata that Kafka Streams commits with the offsets. */
+    private String clockKey;
 
     ValueProcessor(QueryDiagnostics diagnostics, Action<I, O> action) {
         this.diagnostics = diagnostics;
@@ -63,8 +68,33 @@ final class ValueProcessor<I, O> extends ContextualFixedKeyProcessor<Row, I, O> 
         if (clock == null) {
             clockId = new QueryDiagnostics.ClockId(stage, context().taskId());
             clock = diagnostics.clocks.computeIfAbsent(clockId, id -> new TaskClock());
+            clockKey = "stream-time-" + stage;
+            Long committed = internals().processorMetadataForKey(clockKey);
+            clock.advance(committed == null ? -1 : committed);
         }
         return clock;
+    }
+
+    /** Returns the stage's stream time after a row with this time. It survives restarts and rebalances. */
+    long advanceStreamTime(int stage, long time) {
+        long streamTime = clock(stage).advance(time);
+        internals().addProcessorMetadataKeyValue(clockKey, streamTime);
+        return streamTime;
+    }
+
+    /**
+     * The first call forwards a tick at the committed stream time. Kafka Streams' aggregations forget theirs in a restart,
+     * and would reopen a closed window for a late row.
+     */
+    void restoreStreamTime(int stage, Row key, O tick) {
+        long committed = clock == null ? clock(stage).advance(-1) : -1;
+        if (committed >= 0) {
+            context().forward(InternalFixedKeyRecordFactory.create(new Record<>(key, tick, committed)));
+        }
+    }
+
+    private InternalProcessorContext<?, ?> internals() {
+        return (InternalProcessorContext<?, ?>) context();
     }
 
     /** Returns false, and counts the row, if its time cannot be put into a window. */

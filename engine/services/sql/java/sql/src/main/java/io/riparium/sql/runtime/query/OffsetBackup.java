@@ -64,6 +64,11 @@ final class OffsetBackup {
                 LOG.warn("The topic {} was deleted and created again. {} reads it from its beginning.", name, group);
                 offsets.keySet().removeIf(partition -> partition.topic().equals(name));
                 cluster.topics().partitions(name).forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
+                // The query keeps its windows, so it must keep their stream time.
+                for (JsonNode entry : backup.get().path(name).path("offsets")) {
+                    beginnings.replace(new TopicPartition(name, entry.path("partition").asInt()),
+                            new OffsetAndMetadata(0, entry.path("metadata").asText()));
+                }
             }
         });
         if (!beginnings.isEmpty()) {
