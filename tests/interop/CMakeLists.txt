@@ -13,24 +13,27 @@ set(apache_tests dump java java_transactions streams tools)
 set(serial_tests monitoring status_accuracy)
 # These take minutes or keep both cores busy, so they are left out of the default run (decision 0057).
 set(heavy_tests abuse busy_machine configs connect external_cluster java_groups java_share_acks java_shares msk_export msk_replicator
-                order snippets status_accuracy)
+                export_kafka msk_sdks order snippets status_accuracy)
+# These slow tests download what only they need, so they take turns in the host's network.
+set(online_tests avro_slow components_slow connect_catalogue_slow connect_own_plugins_slow connect_extension_slow connect_failures_slow
+                 external_kafka_slow flink_spark_slow glue_slow msk_connect_slow msk_sdks plugins_slow serializers_slow
+                 sql_clients_slow terraform_slow tiered_differential_slow tiered_s3_slow)
 
 file(GLOB interop_tests CONFIGURE_DEPENDS "*_test.py")
 foreach(file ${interop_tests})
     get_filename_component(name "${file}" NAME_WE)
     string(REGEX REPLACE "_test$" "" name "${name}")
     set(test "interop/${name}")
-    if(name MATCHES "_slow$|^export_kafka$|^msk_sdks$")
+    if(name IN_LIST online_tests)
         add_test(NAME ${test} COMMAND "${SYSTEM_PYTHON}" -B "${file}")
-        set_tests_properties(${test} PROPERTIES LABELS slow TIMEOUT 3600 RUN_SERIAL ON)
+        set_tests_properties(${test} PROPERTIES RESOURCE_LOCK clusters COST 800)
     else()
         riparium_cluster_test(${test} "${SYSTEM_PYTHON}" -B "${file}")
-        set_tests_properties(${test} PROPERTIES LABELS interop TIMEOUT 900)
     endif()
     set_tests_properties(${test} PROPERTIES ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin" FIXTURES_REQUIRED interop_dependencies
-                         SKIP_RETURN_CODE 77 SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
-    if(name IN_LIST heavy_tests)
-        set_tests_properties(${test} PROPERTIES LABELS slow)
+                         LABELS interop TIMEOUT 900 SKIP_RETURN_CODE 77 SKIP_REGULAR_EXPRESSION "OK \\(skipped=")
+    if(name MATCHES "_slow$" OR name IN_LIST heavy_tests)
+        set_tests_properties(${test} PROPERTIES LABELS slow TIMEOUT 3600)
     elseif(name IN_LIST apache_tests)
         set_tests_properties(${test} PROPERTIES LABELS apache)
     endif()
@@ -44,8 +47,8 @@ set_tests_properties(interop/feature_pairs PROPERTIES COST 950)
 
 # Longer runs of the fault tests. Each run uses a new seed and prints it.
 foreach(name faults kill schema_registry transactions)
-    add_test(NAME "interop/${name}_long" COMMAND "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")
-    set_tests_properties("interop/${name}_long" PROPERTIES LABELS slow TIMEOUT 3600 RUN_SERIAL ON
+    riparium_cluster_test("interop/${name}_long" "${SYSTEM_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py")
+    set_tests_properties("interop/${name}_long" PROPERTIES LABELS slow TIMEOUT 3600 FIXTURES_REQUIRED interop_dependencies
                          ENVIRONMENT "RIPARIUM_BIN=${CMAKE_BINARY_DIR}/bin;FAULT_ROUNDS=40;KILL_CYCLES=200;COPY_RUNS=20")
 endforeach()
 
