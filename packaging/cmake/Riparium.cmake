@@ -7,7 +7,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
 find_program(MOLD mold)
-if(MOLD AND NOT RIPARIUM_SANITIZE)
+if(MOLD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_link_options(-fuse-ld=mold)
 endif()
 
@@ -32,6 +32,7 @@ if(RIPARIUM_WERROR)
 endif()
 if(RIPARIUM_SANITIZE)
     add_compile_options(-fsanitize=${RIPARIUM_SANITIZE} -fno-omit-frame-pointer)
+    set(CMAKE_CXX_FLAGS_DEBUG -g1) # A report needs only function names and lines.
     add_link_options(-fsanitize=${RIPARIUM_SANITIZE})
     add_compile_definitions(RIPARIUM_SANITIZED)
     if(RIPARIUM_SANITIZE MATCHES "thread")
