@@ -24,7 +24,7 @@ math(EXPR memory "${memory} / ${cores}")
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND memory GREATER 2500)
     add_compile_options(--param=ggc-min-heapsize=1048576)
 endif()
-if(RIPARIUM_UNITY) # GCC takes a source read together with others for a header.
+if(RIPARIUM_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU) # GCC takes a source read together with others for a header.
     add_compile_options(-Wno-subobject-linkage)
 endif()
 if(RIPARIUM_WERROR)

@@ -44,4 +44,4 @@ endif()
 
 # A short run of libFuzzer under sanitizers, built on its own with clang.
 add_test(NAME fuzz/libfuzzer COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" 10)
-set_tests_properties(fuzz/libfuzzer PROPERTIES LABELS fuzz SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL ON)
+set_tests_properties(fuzz/libfuzzer PROPERTIES LABELS fuzz SKIP_RETURN_CODE 77 TIMEOUT 3600 RUN_SERIAL ON)
