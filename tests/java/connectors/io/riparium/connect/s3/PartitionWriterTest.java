@@ -111,6 +111,13 @@ class PartitionWriterTest implements ObjectStore {
     }
 
     @Test
+    void aRecreatedTopicDoesNotOverwriteTheLaterObjectsOfABatch() throws IOException {
+        String config = "flush.size=2 partition.field.name=f" + BY + "FieldPartitioner";
+        write(config, "2020-01-01T00:00:00Z", Map.of("f", "a"), Map.of("f", "b"));
+        assertThrows(ConnectException.class, () -> write(config, "2021-01-01T00:00:00Z", Map.of("f", "c"), Map.of("f", "b")));
+    }
+
+    @Test
     void timeFoldersFollowJodaPatternsAndTheTimeZone() throws IOException {
         String common = "flush.size=1 timestamp.extractor=Record timezone=Asia/Kolkata" + BY;
         assertEquals(List.of("topics/t/year=2024/month=12/day=31/hour=00/t+0+0000000000.json"),

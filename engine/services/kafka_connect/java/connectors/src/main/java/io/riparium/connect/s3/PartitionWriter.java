@@ -14,7 +14,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * and replaces the same objects, even if a timer ended the batch. One thread.
  */
 final class PartitionWriter implements Closeable {
-    private static final String FIRST_OFFSET = "batch-first-offset";
     private static final String LAST_OFFSET = "batch-last-offset";
     /** Distinguishes the objects of an earlier topic with the same name. */
     private static final String FIRST_TIMESTAMP = "batch-first-timestamp";
@@ -59,8 +58,11 @@ final class PartitionWriter implements Closeable {
             upload();
             encoded = encoder.encode(record, nowMs, spool::schema); // A replay cannot see the previous batch's schema.
         }
+        for (RecordEncoder.Entry entry : encoded.entries()) {
+            if (spool.startsObject(entry)) checkReplaceable(entry.objectKey(), String.valueOf(record.timestamp()));
+        }
         if (batch == null) batch = startBatch(record, encoded, nowMs);
-        for (RecordEncoder.Entry entry : encoded.entries()) spool.append(entry, offset);
+        for (RecordEncoder.Entry entry : encoded.entries()) spool.append(entry, offset, record.timestamp());
         batch.records++;
         batch.lastOffset = offset;
         position = offset + 1;
@@ -98,6 +100,18 @@ final class PartitionWriter implements Closeable {
             || (encoded.timeFolder() != null && !encoded.timeFolder().equals(batch.timeFolder));
     }
 
+    /** The key has the first record's offset, so an object whose first record has another timestamp is another topic's. */
+    private void checkReplaceable(String key, String timestamp) {
+        Map<String, String> earlier = store.metadata(key);
+        // Earlier versions stored only the batch's timestamp.
+        String field = earlier.containsKey(Spool.OBJECT_TIMESTAMP) ? Spool.OBJECT_TIMESTAMP : FIRST_TIMESTAMP;
+        String expected = field.equals(FIRST_TIMESTAMP) && batch != null ? batch.firstTimestamp : timestamp;
+        if (!earlier.getOrDefault(field, expected).equals(expected)) {
+            throw new ConnectException("The object " + key + " has the records of an earlier topic with this name, and "
+                + "would be overwritten. Move the old objects or set another topics.dir, and restart the task.");
+        }
+    }
+
     private Batch startBatch(SinkRecord record, RecordEncoder.Encoded encoded, long nowMs) {
         Batch next = new Batch();
         next.firstOffset = record.originalKafkaOffset();
@@ -105,14 +119,7 @@ final class PartitionWriter implements Closeable {
         next.timeMs = encoded.timeMs();
         next.timeFolder = encoded.timeFolder();
         next.deadlineMs = rotation.deadline(nowMs);
-        String key = encoded.entries().get(0).objectKey();
-        Map<String, String> earlier = store.metadata(key);
-        // An object that is not the first of its batch has another record's timestamp.
-        if (Long.toString(next.firstOffset).equals(earlier.get(FIRST_OFFSET))
-            && !next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP))) {
-            throw new ConnectException("The object " + key + " has the records of an earlier topic with this name, and "
-                + "would be overwritten. Move the old objects or set another topics.dir, and restart the task.");
-        }
+        Map<String, String> earlier = store.metadata(encoded.entries().get(0).objectKey());
         if (next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP))
             && earlier.getOrDefault(LAST_OFFSET, "").matches("\\d{1,18}")) {
             next.replayEnd = Long.valueOf(earlier.get(LAST_OFFSET));
@@ -122,8 +129,7 @@ final class PartitionWriter implements Closeable {
 
     private void upload() throws IOException {
         batch.isSealed = true;
-        spool.upload(store, Map.of(FIRST_OFFSET, Long.toString(batch.firstOffset),
-            LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
+        spool.upload(store, Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
         batch = null;
         onUpload.run();
     }

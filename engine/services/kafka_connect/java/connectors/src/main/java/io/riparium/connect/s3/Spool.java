@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,6 +18,8 @@ import org.apache.kafka.connect.data.Schema;
  * list in the file, so memory does not grow with the number of records. One thread.
  */
 final class Spool implements Closeable {
+    /** The metadata key for the timestamp of an object's first record. */
+    static final String OBJECT_TIMESTAMP = "first-timestamp";
     /** The position of the next entry, or -1, and the size of this one. */
     private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
     private static final long MAX_BYTES = 1L << 30;
@@ -29,6 +32,7 @@ final class Spool implements Closeable {
         long head;
         long tail;
         long firstOffset;
+        Long firstTimestamp;
         long lastOffset;
         int records;
     }
@@ -45,11 +49,15 @@ final class Spool implements Closeable {
         return objects.containsKey(series) ? objects.get(series).schema : null;
     }
 
+    boolean startsObject(RecordEncoder.Entry entry) {
+        return !objects.containsKey(entry.series());
+    }
+
     boolean changesSchema(RecordEncoder.Entry entry) {
         return objects.containsKey(entry.series()) && !Objects.equals(schema(entry.series()), entry.schema());
     }
 
-    void append(RecordEncoder.Entry entry, long offset) throws IOException {
+    void append(RecordEncoder.Entry entry, long offset, Long timestamp) throws IOException {
         if (file == null) file = TempFile.create();
         OpenObject object = objects.computeIfAbsent(entry.series(), series -> new OpenObject());
         if (object.records++ == 0) {
@@ -58,6 +66,7 @@ final class Spool implements Closeable {
             object.schema = entry.schema();
             object.head = size;
             object.firstOffset = offset;
+            object.firstTimestamp = timestamp;
         } else {
             write(ByteBuffer.allocate(Long.BYTES).putLong(size), object.tail);
         }
@@ -69,9 +78,11 @@ final class Spool implements Closeable {
     }
 
     /** Uploads the objects in the order of their first records. After an error, another call uploads the rest. */
-    void upload(ObjectStore store, Map<String, String> metadata) throws IOException {
+    void upload(ObjectStore store, Map<String, String> batchMetadata) throws IOException {
         for (Iterator<OpenObject> remaining = objects.values().iterator(); remaining.hasNext(); remaining.remove()) {
             OpenObject object = remaining.next();
+            Map<String, String> metadata = new HashMap<>(batchMetadata);
+            metadata.put(OBJECT_TIMESTAMP, String.valueOf(object.firstTimestamp));
             try (TempFile content = TempFile.create()) {
                 object.format.write(object.schema, entries(object), content.output());
                 store.put(new ObjectStore.Upload(
