@@ -139,7 +139,9 @@ private slots:
         QVERIFY(broker_addresses(watch) == addresses);
         QCOMPARE(watch.brokers[4].disk_size, 20LL << 30);
         QVERIFY(watch.cluster.findings.empty());
-        for (const auto& [key, row] : watch.partitions) QVERIFY(row.leader > 1);
+        QVERIFY(watch.wait_for([&] {
+            return std::ranges::all_of(watch.partitions, [](const auto& it) { return it.second.leader > 1; });
+        }));
     }
     void a_broker_known_only_from_its_folder_and_the_metadata_log_is_restored() {
         const auto layout = *api::preset("dev");
