@@ -34,6 +34,7 @@ struct FaultyLinkFixture {
             for (const auto& topic : *request.topics) received += topic.name.value_or("");
             wire::MetadataResponse response;
             response.cluster_id = received;
+            if (received == freeze_on) shared.run([this] { gate->close(); });
             call.answer(response);
         });
         links.place(broker.endpoint(), peer_az);
@@ -115,6 +116,8 @@ struct FaultyLinkFixture {
         shared.run([&] { timer.cancel(); });
     }
 
+    /// The node is frozen before the response that has this text. Accessed only on the broker's loop.
+    std::optional<std::string> freeze_on;
     std::string received; ///< Accessed only on the broker's loop.
     net::Links links;     ///< Must outlive everything that observes it.
     ScriptedBroker broker;
@@ -256,14 +259,13 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+        rig.broker.loop().run([&] { rig.freeze_on = "a"; });
         rig.call("a");
-        rig.shared.run([&] { rig.gate->close(); });
+        QTRY_COMPARE(rig.received_by_broker(), std::string("a"));
         rig.call("b"); // Starts when the gate opens.
         rig.wait(20ms);
         QCOMPARE(rig.received_by_broker(), std::string("a"));
-        const auto before = rig.responses();
-        rig.wait(10ms);
-        QCOMPARE(rig.responses(), before);
+        QCOMPARE(rig.responses(), Texts{});
         rig.shared.run([&] { rig.gate->open(); });
         QTRY_COMPARE(rig.responses(), (Texts{"a", "ab"}));
     }
