@@ -157,8 +157,7 @@ private slots:
         net::Timer patient(loop);
         std::promise<base::Instant> fired_at;
         const base::Instant at = std::chrono::steady_clock::now() + 5ms;
-        patient.set(
-            at, [&] { fired_at.set_value(std::chrono::steady_clock::now()); }, 15ms);
+        patient.set(at, [&] { fired_at.set_value(std::chrono::steady_clock::now()); }, 15ms);
         loop.start();
         auto when = fired_at.get_future();
         QVERIFY(when.wait_for(10s) == std::future_status::ready);
@@ -169,8 +168,7 @@ private slots:
         net::Loop loop("loop-0");
         net::Timer cancelled(loop), timer(loop);
         std::promise<long> woken;
-        loop.start();
-        loop.run([&] {
+        loop.post([&] {
             cancelled.set_after(20ms, [] {});
             cancelled.cancel();
             rusage before{};
@@ -181,7 +179,10 @@ private slots:
                 woken.set_value(after.ru_nvcsw - before.ru_nvcsw);
             });
         });
-        QCOMPARE(woken.get_future().get(), 1L);
+        loop.start();
+        const long sleeps = woken.get_future().get();
+        loop.stop();
+        QVERIFY(sleeps <= 1); // A loop that is preempted until the timer is due does not sleep.
     }
 
     void turn_time_is_not_before_the_deadline_of_the_timer_that_fired() {
