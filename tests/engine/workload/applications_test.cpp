@@ -111,8 +111,11 @@ private slots:
         const auto sum = [&](std::int64_t api::LoadGeneratorRow::* count) {
             return shop.at("billing-1").*count + shop.at("billing-2").*count;
         };
-        QVERIFY(shop.watch.wait_for([&] { return sum(&api::LoadGeneratorRow::read) >= producer.sent; }));
-        QCOMPARE(sum(&api::LoadGeneratorRow::read) - sum(&api::LoadGeneratorRow::read_again), producer.sent);
+        const auto distinct = [&] {
+            return sum(&api::LoadGeneratorRow::read) - sum(&api::LoadGeneratorRow::read_again);
+        };
+        QVERIFY(shop.watch.wait_for([&] { return distinct() >= producer.sent; }));
+        QCOMPARE(distinct(), producer.sent);
         QCOMPARE(sum(&api::LoadGeneratorRow::written_twice), 0);
         QCOMPARE(sum(&api::LoadGeneratorRow::missing), 0);
     }
