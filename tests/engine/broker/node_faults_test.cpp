@@ -374,7 +374,10 @@ private slots:
         }
         QTRY_COMPARE(topics(), std::size_t{21});
         // Older snapshots are deleted.
-        QTRY_VERIFY(snapshots().size() == 1 && snapshots()[0] > "00000000000000000050-");
+        QVERIFY(QTest::qWaitFor([&] {
+            const auto names = snapshots();
+            return names.size() == 1 && names[0] > "00000000000000000050-";
+        }));
         rig.kill(rig.controller); // The broker must load the metadata from its own disk.
         rig.kill(rig.broker);
         QVERIFY(rig.start_controller().has_value());
