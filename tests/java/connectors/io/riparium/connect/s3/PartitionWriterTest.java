@@ -114,7 +114,10 @@ class PartitionWriterTest implements ObjectStore {
     void aRecreatedTopicDoesNotOverwriteTheLaterObjectsOfABatch() throws IOException {
         String config = "flush.size=2 partition.field.name=f" + BY + "FieldPartitioner";
         write(config, "2020-01-01T00:00:00Z", Map.of("f", "a"), Map.of("f", "b"));
-        assertThrows(ConnectException.class, () -> write(config, "2021-01-01T00:00:00Z", Map.of("f", "c"), Map.of("f", "b")));
+        try (PartitionWriter recreated = writer(config)) {
+            recreated.append(Fixtures.sinkRecord(0, 2000L, Map.of("f", "c")), 0);
+            assertThrows(ConnectException.class, () -> recreated.append(Fixtures.sinkRecord(1, 2000L, Map.of("f", "b")), 0));
+        }
     }
 
     @Test
