@@ -126,8 +126,10 @@ class TieredStorage(unittest.TestCase):
             self.assertEqual(read(server, 'events', len(records)), records)
 
     def test_a_copy_with_the_last_generation_of_a_crashed_cluster_is_fenced(self):
-        with tiered_server('--remote-store', self.store, '--data-dir', self.data, *FAST) as server:
+        server = tiered_server('--remote-store', self.store, '--data-dir', self.data, *FAST).start()
+        try:
             until(lambda: list(self.store.rglob('generation')), 'the generation is stored')
+        finally:
             server.kill()
         crashed = self.data.rename(self.folder / 'crashed')
         shutil.copytree(crashed, self.data, ignore=shutil.ignore_patterns('*.sock'))
