@@ -2,6 +2,7 @@
 """A helper is not the owner, and an address is not an identity (engine/docs/threat-model.md). It runs a real worker and SQL server."""
 import contextlib
 import os
+import resource
 import signal
 import socket
 import subprocess
@@ -11,7 +12,7 @@ import urllib.parse
 
 import streaming_sql
 from kafka_connect import ConnectServer
-from server import Folder, temporary_state_dir
+from server import HELPER_MARKS, RLIMIT_LOCKS, Folder, as_helper, temporary_state_dir
 from waiting import until
 
 OTHER_UID = 65534
@@ -50,9 +51,9 @@ def run_python(code, *arguments, prefix=()):
 
 
 def status(url, path, helper=None):
-    """Sends a GET as the owner, or from a helper's child that has a new environment."""
-    prefix = ('env', f'RIPARIUM_HELPER={helper}', 'sh', '-c', 'env -u RIPARIUM_HELPER "$@"; exit', 'sh') if helper else ()
-    return run_python(STATUS, *address_of(url), path, prefix=prefix).decode().strip()
+    """Sends a GET as the owner, or from a helper's daemon that has a new environment."""
+    with as_helper(helper) if helper else contextlib.nullcontext():
+        return run_python(STATUS, *address_of(url), path, prefix=('setsid', '--fork', 'env', '-i')).decode().strip()
 
 
 class HelperIdentity(unittest.TestCase):
@@ -66,8 +67,7 @@ class HelperIdentity(unittest.TestCase):
     def test_a_rest_api_serves_only_the_owner_and_helpers_of_its_own_kind(self):
         for kind, server, path in (('connect', self.cluster.workers()[0], '/'),
                                    ('sql', streaming_sql.SqlCluster.servers(self.cluster)[0], '/info')):
-            with open(f'/proc/{server["pid"]}/environ', 'rb') as environment:
-                self.assertIn(f'RIPARIUM_HELPER={kind}'.encode(), environment.read().split(b'\0'))
+            self.assertEqual(resource.prlimit(server['pid'], RLIMIT_LOCKS)[0], HELPER_MARKS[kind])
             for helper in None, 'connect', 'sql', 'function':
                 with self.subTest(server=kind, client=helper):
                     self.assertEqual(status(server['url'], path, helper), '200' if helper in (None, kind) else '403')

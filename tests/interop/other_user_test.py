@@ -14,7 +14,7 @@ from aws_msk_iam_sasl_signer import MSKAuthTokenProvider
 from msk_connect import location
 from raw_client import RawConnection, encode_string, first_address
 from control_test import ctl
-from server import Folder, Server, temporary_state_dir
+from server import Folder, Server, as_helper, temporary_state_dir
 
 OTHER_UID = 65534
 MADE_UP_KEYS = {'AWS_ACCESS_KEY_ID': 'test', 'AWS_SECRET_ACCESS_KEY': 'test'}
@@ -97,7 +97,7 @@ class OtherUser(unittest.TestCase):
                 self.assertEqual(denied(0, server.bootstrap, topic.encode()), set(), topic)
                 if expected == everything:
                     for helper in 'connect', 'sql':
-                        with mock.patch.dict(os.environ, RIPARIUM_HELPER=helper):
+                        with as_helper(helper):
                             is_own = ('sql' in helper) == ('sql' in topic)
                             self.assertEqual(denied(0, server.bootstrap, topic.encode()) - {'delete'}, set() if is_own else everything - {'delete'})
 
@@ -117,7 +117,7 @@ class OtherUser(unittest.TestCase):
                 return self.account.client('kafka', keys).list_clusters()
         list_clusters(0, MADE_UP_KEYS)
         list_clusters(OTHER_UID, self.account.root)
-        with mock.patch.dict(os.environ, RIPARIUM_HELPER='function'):
+        with as_helper('function'):
             list_clusters(0, self.account.root)
             self.assertEqual(aws.expect_error(list_clusters, 0, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
         self.assertEqual(aws.expect_error(list_clusters, OTHER_UID, MADE_UP_KEYS)[:2], (403, 'UnrecognizedClientException'))
@@ -134,7 +134,7 @@ class OtherUser(unittest.TestCase):
         self.assertTrue(logs_in(0, MADE_UP_KEYS))
         self.assertTrue(logs_in(OTHER_UID, self.account.root))
         self.assertFalse(logs_in(OTHER_UID, MADE_UP_KEYS))
-        with mock.patch.dict(os.environ, RIPARIUM_HELPER='connect'):
+        with as_helper('connect'):
             self.assertFalse(logs_in(0, MADE_UP_KEYS))
 
     def test_nothing_is_sent_to_the_control_socket_of_another_user(self):

@@ -8,6 +8,7 @@ import ctypes
 import json
 import os
 import pathlib
+import resource
 import select
 import shutil
 import signal
@@ -20,11 +21,23 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ.get('RIPARIUM_BIN', ROOT / 'build/release/bin'))
 CTL = str(BIN / 'ripariumctl')
 READY_SECONDS = 60
+RLIMIT_LOCKS, HELPER_MARKS = 10, {'connect': 101, 'sql': 102, 'function': 103}
 USERS_CACHE_HOME = os.environ.get('XDG_CACHE_HOME')
 
 # Commands inherit standard input. If it were the developer's terminal, they would wait for a confirmation.
 if os.isatty(0):
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+
+
+@contextlib.contextmanager
+def as_helper(kind):
+    """Gives this process and its new children the mark of engine/base/process/helper_mark.h."""
+    limits = resource.getrlimit(RLIMIT_LOCKS)
+    resource.setrlimit(RLIMIT_LOCKS, (HELPER_MARKS[kind], limits[1]))
+    try:
+        yield
+    finally:
+        resource.setrlimit(RLIMIT_LOCKS, limits)
 
 
 def temporary_state_dir():

@@ -3,6 +3,7 @@
 #include "aws/iam/sigv4.h"
 #include "base/base64.h"
 #include "base/json_members.h"
+#include "base/process/helper_mark.h"
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/utf8.h"
@@ -54,12 +55,14 @@ void fail_with_large_response(Invocation& invocation) {
 AwsResult<Invocation> invoke_command(const FunctionTarget& target, const std::string& event,
                                      const std::stop_token& stop) {
     Invocation invocation{.request_id = new_request_id()};
-    components::CommandLine command{{"/bin/sh", "-c", target.command}, components::current_environment(), {}};
+    components::CommandLine command{
+        base::as_helper(base::HelperKind::function, {"/bin/sh", "-c", target.command}),
+        components::current_environment(),
+        {}};
     // With the user's own AWS settings, the handler would call the real AWS.
     std::erase_if(command.environment,
                   [](const auto& variable) { return variable.first.starts_with("AWS_"); });
     command.environment.insert(target.environment.begin(), target.environment.end());
-    command.environment["RIPARIUM_HELPER"] = "function"; // See net::identify_peer().
     command.environment["AWS_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_DEFAULT_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_LAMBDA_FUNCTION_NAME"] = function_name(target.arn);

@@ -1,5 +1,6 @@
 #include "io/net/peer_user.h"
 
+#include "base/process/helper_mark.h"
 #include "io/net/socket_endpoint.h"
 
 #include <algorithm>
@@ -89,33 +90,23 @@ std::string proc_link_target(const std::string& link) {
     return {target, static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
 }
 
-/// Returns the rest of the first entry that starts with `prefix`.
-std::optional<std::string> proc_field(std::ifstream& file, std::string_view prefix, char separator) {
-    for (std::string entry; std::getline(file, entry, separator);)
-        if (entry.starts_with(prefix)) return entry.substr(prefix.size());
-    return std::nullopt;
-}
-
-/// Ancestors count, because a helper may start a program with a new environment.
-PeerKind kind_of_process(int process) {
-    for (int pid = process; pid > 0;) {
-        std::ifstream environment(proc_path(pid, "environ"));
-        // An ancestor that this user cannot inspect, such as sshd or init, is not one of its helpers.
-        if (!environment)
-            return pid != process && (errno == EACCES || errno == EPERM || errno == ENOENT || errno == ESRCH)
-                       ? PeerKind::owner
-                       : PeerKind::stranger;
-        if (const auto helper = proc_field(environment, "RIPARIUM_HELPER=", '\0'))
-            return *helper == "connect"    ? PeerKind::connect_worker
-                   : *helper == "sql"      ? PeerKind::sql_server
-                   : *helper == "function" ? PeerKind::function
-                                           : PeerKind::stranger;
-        std::ifstream status(proc_path(pid, "status"));
-        const auto parent = proc_field(status, "PPid:", '\n');
-        if (!parent) return PeerKind::stranger;
-        pid = std::atoi(parent->c_str());
+/// A process that has exited has no limits.
+PeerKind kind_of_process(int pid) {
+    constexpr std::string_view prefix = "Max file locks";
+    std::ifstream limits(proc_path(pid, "limits"));
+    for (std::string line; std::getline(limits, line);) {
+        if (!line.starts_with(prefix)) continue;
+        switch (static_cast<base::HelperKind>(std::atoi(line.c_str() + prefix.size()))) {
+        case base::HelperKind::connect_worker:
+            return PeerKind::connect_worker;
+        case base::HelperKind::sql_server:
+            return PeerKind::sql_server;
+        case base::HelperKind::function:
+            return PeerKind::function;
+        }
+        return PeerKind::owner;
     }
-    return PeerKind::owner;
+    return PeerKind::stranger;
 }
 
 /// Returns nothing if the process does not have the socket open.
@@ -125,11 +116,9 @@ std::optional<PeerKind> kind_of_socket_in(int pid, std::uint32_t inode) {
         const std::string link = folder + std::to_string(descriptor);
         if (proc_link_target(link) != target) continue;
         const PeerKind kind = kind_of_process(pid);
-        // The process must still run and have the socket, because the environment of one that exits is empty.
+        // Another process may have taken the ID in the meantime.
         struct stat socket{};
-        if (proc_link_target(proc_path(pid, "exe")).empty() || ::stat(link.c_str(), &socket) != 0 ||
-            socket.st_ino != inode)
-            return std::nullopt;
+        if (::stat(link.c_str(), &socket) != 0 || socket.st_ino != inode) return std::nullopt;
         return (socket.st_mode & ACCESSPERMS) == 0 ? PeerKind::proxy : kind;
     }
     return std::nullopt;

@@ -1,6 +1,7 @@
 #include "services/components/aws_emulator.h"
 
 #include "base/crc32c.h"
+#include "base/process/helper_mark.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/components/cache_layout.h"
 #include "services/components/descriptor.h"
@@ -48,7 +49,6 @@ std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions
     const fs::path temporary =
         layout.root / fmt::format("tmp-{:08x}", base::crc32c(base::as_bytes(state.native())));
     std::map<std::string, std::string> variables{
-        {"RIPARIUM_HELPER", "function"}, // See net::identify_peer().
         {"HOME", temporary},
         {"TMPDIR", temporary},
         {"PYTHONPATH", layout.packages},
@@ -100,9 +100,9 @@ base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& o
     launch.socket = socket_path(run, name);
     launch.program.name = aws_emulator;
     launch.program.command = {
-        {python_exists ? *python : "python3", run / "launcher.py", layout.use_lock, name},
-        emulator_environment(options, layout, state),
-        run};
+        base::as_helper(base::HelperKind::function,
+                        {python_exists ? *python : "python3", run / "launcher.py", layout.use_lock, name}),
+        emulator_environment(options, layout, state), run};
     launch.program.is_ready = [path = launch.socket] { return accepts_connections(path); };
     launch.program.stop_timeout = std::chrono::seconds(30);
     return launch;

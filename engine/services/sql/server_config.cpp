@@ -1,5 +1,6 @@
 #include "services/sql/server_config.h"
 
+#include "base/process/helper_mark.h"
 #include "services/components/jars/java_installation.h"
 
 #include <fmt/format.h>
@@ -55,8 +56,8 @@ components::CommandLine server_command(const ServerConfig& config,
         config.environment, "KSQL_");
     command.arguments.insert(command.arguments.end(), {"-cp", installation.class_path_text(),
                                                        "io.riparium.sql.SqlServer", "/dev/stdin"});
-    command.environment["RIPARIUM_HELPER"] = "sql"; // See net::identify_peer().
-    command.folder = folder;                        // A crashing JVM writes its report there.
+    command.arguments = base::as_helper(base::HelperKind::sql_server, command.arguments);
+    command.folder = folder; // A crashing JVM writes its report there.
     return command;
 }
 

@@ -29,12 +29,12 @@ class AccessTest {
     }
 
     @Test
-    void aHelpersChildIsThatHelperEvenWithANewEnvironment() throws IOException {
-        for (var helper : Map.of("connect", PeerKind.CONNECT_WORKER, "sql", PeerKind.SQL_SERVER, "function", PeerKind.OTHER).entrySet()) {
+    void aHelpersDaemonIsThatHelperEvenWithANewEnvironment() throws IOException {
+        for (var helper : Map.of(101, PeerKind.CONNECT_WORKER, 102, PeerKind.SQL_SERVER, 103, PeerKind.OTHER).entrySet()) {
             try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
                 server.setSoTimeout(60_000);
-                new ProcessBuilder("env", "RIPARIUM_HELPER=" + helper.getKey(), "sh", "-c",
-                        "env -i bash -c 'exec 3</dev/tcp/127.0.0.1/" + server.getLocalPort() + "; read -u 3'; true").start();
+                new ProcessBuilder("prlimit", "--locks=" + helper.getKey() + ":", "setsid", "--fork", "env", "-i", "bash", "-c",
+                        "exec 3</dev/tcp/127.0.0.1/" + server.getLocalPort() + "; read -u 3").start();
                 try (Socket accepted = server.accept()) {
                     assertEquals(helper.getValue(), PeerKind.of((InetSocketAddress) accepted.getRemoteSocketAddress(),
                             (InetSocketAddress) accepted.getLocalSocketAddress()));

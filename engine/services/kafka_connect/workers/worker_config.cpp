@@ -1,5 +1,6 @@
 #include "services/kafka_connect/workers/worker_config.h"
 
+#include "base/process/helper_mark.h"
 #include "base/secrets/secrets.h"
 #include "base/topics/service_topics.h"
 #include "services/components/jars/java_server.h"
@@ -165,7 +166,7 @@ components::CommandLine worker_command(const WorkerConfig& config, const std::fi
     command.arguments.insert(command.arguments.end(),
                              {"-cp", config.class_path, "io.riparium.connect.extension.RipariumWorker",
                               folder / "worker.properties"});
-    command.environment["RIPARIUM_HELPER"] = "connect";                       // See net::identify_peer().
+    command.arguments = base::as_helper(base::HelperKind::connect_worker, command.arguments);
     command.environment["RIPARIUM_HELPER_CLUSTER"] = config.access.bootstrap; // See ServerCheck.java.
     // These are for connectors that create their own Kafka clients, such as Debezium's schema history.
     if (config.group.empty())

@@ -3,14 +3,13 @@ package io.riparium.access;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The principal behind a connection, by the rules of engine/io/net/peer_user.h. Any thread. Source: proc(5). */
@@ -21,6 +20,7 @@ public enum PeerKind {
     /** Another user, host or kind of helper, Riparium as a proxy, or a peer that cannot be identified. */
     OTHER;
 
+    private static final Pattern FILE_LOCKS = Pattern.compile("Max file locks +(\\S+)");
     private static volatile long previousClient;
 
     /** Identifies the client of an accepted connection. It takes milliseconds. */
@@ -51,33 +51,22 @@ public enum PeerKind {
             }
             boolean isProxy = Files.getPosixFilePermissions(link).isEmpty();
             PeerKind kind = isProxy ? OTHER : ofProcess(pid);
-            // The process must still run and have the socket, because the environment of one that exits is empty.
-            Files.readSymbolicLink(Path.of("/proc/" + pid + "/exe"));
+            // Another process may have taken the ID in the meantime.
             return Files.readSymbolicLink(link).equals(target) ? Optional.of(kind) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    /** Ancestors count, because a helper may start a program with a new environment. */
-    private static PeerKind ofProcess(long process) throws IOException {
-        for (long pid = process; pid > 0; pid = Long.parseLong(field(pid, "status", "PPid:", "\n").orElseThrow(IOException::new))) {
-            try {
-                Optional<String> helper = field(pid, "environ", "RIPARIUM_HELPER=", "\0");
-                if (helper.isPresent()) {
-                    return helper.get().equals("connect") ? CONNECT_WORKER : helper.get().equals("sql") ? SQL_SERVER : OTHER;
-                }
-            } catch (AccessDeniedException | NoSuchFileException e) {
-                // An ancestor that this user cannot inspect, such as sshd or init, is not one of its helpers.
-                return pid == process ? OTHER : OWNER;
-            }
-        }
-        return OWNER;
-    }
-
-    private static Optional<String> field(long pid, String file, String prefix, String separator) throws IOException {
-        return Stream.of(Files.readString(Path.of("/proc/" + pid, file), StandardCharsets.ISO_8859_1).split(separator))
-                .filter(entry -> entry.startsWith(prefix)).map(entry -> entry.substring(prefix.length()).trim()).findFirst();
+    /** Reads the mark of engine/base/process/helper_mark.h. A process that has exited has no limits. */
+    private static PeerKind ofProcess(long pid) throws IOException {
+        Matcher softLimit = FILE_LOCKS.matcher(Files.readString(Path.of("/proc/" + pid + "/limits")));
+        return !softLimit.find() ? OTHER : switch (softLimit.group(1)) {
+            case "101" -> CONNECT_WORKER;
+            case "102" -> SQL_SERVER;
+            case "103" -> OTHER;
+            default -> OWNER;
+        };
     }
 
     /** Returns the process IDs or descriptors in a folder of /proc. */
