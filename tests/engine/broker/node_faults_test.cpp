@@ -296,10 +296,10 @@ private slots:
         rig.fresh_client();
         const auto refused = rig.produce();
         QVERIFY(!refused.has_value());
-        QVERIFY(rig.end_offset() == 1); // Reads still work.
-        rig.disk.heal(rig.broker_config.folder);
         rig.options.operation_timeout = 20s;
         rig.fresh_client();
+        QVERIFY(rig.end_offset() == 1); // Reads still work.
+        rig.disk.heal(rig.broker_config.folder);
         QVERIFY(rig.produce().has_value());
         QCOMPARE(rig.end_offset(), std::int64_t{2});
     }
