@@ -104,11 +104,11 @@ class OwnConnectors(unittest.TestCase):
         if name not in self.admin.list_topics(timeout=TIMEOUT).topics:
             self.admin.create_topics([confluent_kafka.admin.NewTopic(name, 1, 1)])[name].exception()
 
-    def produce(self, topic, values, keys=None):
+    def produce(self, topic, values, keys=None, **options):
         self.create_topic(topic)
         producer = confluent_kafka.Producer({**self.settings, 'enable.idempotence': True})
         for index, value in enumerate(values):
-            producer.produce(topic, value if value is None or isinstance(value, bytes) else json.dumps(value), keys and keys[index])
+            producer.produce(topic, value if value is None or isinstance(value, bytes) else json.dumps(value), keys and keys[index], **options)
         self.assertEqual(producer.flush(TIMEOUT), 0)
 
     def consume(self, topic, count):
@@ -194,6 +194,16 @@ class OwnConnectors(unittest.TestCase):
         self.assertRegex(self.failure('no-bucket'), 'bucket missing.*Create it')
         with self.assertRaisesRegex(AssertionError, 'does not support s3.proxy.url'):
             self.create('refused', S3_SINK, {**config, 's3.proxy.url': 'http://proxy'})
+
+    def test_s3_sink_keeps_the_objects_of_a_deleted_topic_with_the_same_timestamps(self):
+        self.produce('fixture', [{'run': 1}], timestamp=1)
+        self.create('fixture', S3_SINK, {'topics': 'fixture', 's3.bucket.name': 'lake', 'flush.size': '1'})
+        objects = self.eventually(lambda: self.objects('topics/fixture/'))
+        self.server.ctl('topic', 'delete', 'fixture', '--yes')
+        self.server.ctl('topic', 'create', 'fixture')
+        self.produce('fixture', [{'run': 2}], timestamp=1)
+        self.assertIn('earlier topic', self.failure('fixture'))
+        self.assertEqual(self.objects('topics/fixture/'), objects)
 
     def test_s3_sink_uploads_large_objects_in_parts(self):
         values = [os.urandom(600_000) for _ in range(20)]
@@ -317,14 +327,14 @@ class OwnConnectors(unittest.TestCase):
             return sorted(hit['_source']['n'] for hit in search.request('POST', f'/{index}*/_search', {})['hits']['hits'])
 
         for topic in 'keyed', 'unkeyed':
-            self.produce(topic, [{'n': 1}, {'n': 2}], 'aa')
+            self.produce(topic, [{'n': 1}, {'n': 2}], 'aa', timestamp=1)
         self.create('recreated', 'io.confluent.connect.elasticsearch.ElasticsearchSinkConnector', {
             'topics': 'keyed,unkeyed', 'topic.key.ignore': 'unkeyed', 'connection.url': search.url})
         self.eventually(lambda: (numbers('keyed'), numbers('unkeyed')) == ([2], [1, 2]))
         for topic in 'keyed', 'unkeyed':
             self.server.ctl('topic', 'delete', topic, '--yes')
             self.server.ctl('topic', 'create', topic)
-            self.produce(topic, [{'n': 3}], 'a')
+            self.produce(topic, [{'n': 3}], 'a', timestamp=1)
         self.eventually(lambda: (numbers('keyed'), numbers('unkeyed')) == ([3], [1, 2, 3]))
 
     def test_kinesis_source_follows_a_split(self):

@@ -74,6 +74,7 @@ class PipelineTest(unittest.TestCase):
             self.await_ids(1, 2, 2)
             self.check_that_a_recreated_topic_is_read_from_its_beginning()
             self.check_that_a_late_commit_for_a_deleted_topic_is_ignored(server)
+            self.check_that_a_late_commit_rewinds_only_its_own_partition(server)
             self.assertIn('CONNECTOR_IN_DATABASE_PASSWORD', self.ctl('dump'))
             self.assertIn('${cluster:bootstrap.servers}', self.ctl('dump'))
             self.assertRegex(self.connectors()['in']['config']['history.servers'], r'^127\.')
@@ -91,17 +92,41 @@ class PipelineTest(unittest.TestCase):
         self.await_ids(1, 2, 2, *range(3, 9))
 
     def check_that_a_late_commit_for_a_deleted_topic_is_ignored(self, server):
-        admin = self.enterContext(contextlib.closing(kafka.KafkaAdminClient(bootstrap_servers=server.bootstrap)))
-        self.ctl('connector', 'stop', 'out')
-        self.until(lambda: admin.describe_consumer_groups(['connect-out'])[0].state == 'Empty')
-        committed = admin.list_consumer_group_offsets('connect-out')
-        self.assertEqual([it.offset for it in committed.values()], [6])
+        self.outdated = self.stop_sink(server, [6])
         self.recreate_topic(range(9, 17))
-        self.until(lambda: not admin.list_consumer_group_offsets('connect-out'))
-        with contextlib.closing(kafka.KafkaConsumer(bootstrap_servers=server.bootstrap, group_id='connect-out')) as late:
-            late.commit(committed)
-        self.ctl('connector', 'resume', 'out')
+        self.until(lambda: not self.admin.list_consumer_group_offsets('connect-out'))
+        self.resume_after_late_commit(server)
         self.await_ids(1, 2, 2, *range(3, 17))
+
+    def check_that_a_late_commit_rewinds_only_its_own_partition(self, server):
+        def produce(number):
+            with contextlib.closing(kafka.KafkaProducer(bootstrap_servers=server.bootstrap)) as producer:
+                producer.send('lines', b'{"id":%d}' % number, partition=1).get(60)
+
+        self.stop_sink(server, [8])
+        self.admin.create_partitions({'lines': kafka.admin.NewPartitions(2)})
+        produce(17)
+        self.ctl('connector', 'resume', 'out')
+        self.await_ids(1, 2, 2, *range(3, 18))
+        self.stop_sink(server, [1, 8])
+        self.resume_after_late_commit(server)
+        self.until(lambda: self.sink.read_text().count('{id=16}') == 2)
+        produce(18)
+        self.await_ids(1, 2, 2, *range(3, 18), *range(9, 17), 18)
+
+    def stop_sink(self, server, expected_offsets):
+        """Returns its committed offsets."""
+        self.admin = self.enterContext(contextlib.closing(kafka.KafkaAdminClient(bootstrap_servers=server.bootstrap)))
+        self.ctl('connector', 'stop', 'out')
+        self.until(lambda: self.admin.describe_consumer_groups(['connect-out'])[0].state == 'Empty')
+        committed = self.admin.list_consumer_group_offsets('connect-out')
+        self.assertEqual(sorted(it.offset for it in committed.values()), expected_offsets)
+        return committed
+
+    def resume_after_late_commit(self, server):
+        with contextlib.closing(kafka.KafkaConsumer(bootstrap_servers=server.bootstrap, group_id='connect-out')) as late:
+            late.commit(self.outdated)
+        self.ctl('connector', 'resume', 'out')
 
     def recreate_topic(self, ids):
         self.ctl('topic', 'delete', 'lines', '--yes')

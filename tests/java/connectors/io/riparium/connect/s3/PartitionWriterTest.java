@@ -111,6 +111,17 @@ class PartitionWriterTest implements ObjectStore {
     }
 
     @Test
+    void theTopicIdTellsRecordsWithTheSameOffsetAndTimestampApart() throws IOException {
+        try (PartitionWriter writer = writer("flush.size=2")) {
+            writer.setTopicId("old");
+            writer.append(Fixtures.sinkRecord(0, 1000L, 1), 0);
+            writer.setTopicId("new");
+            assertThrows(ConnectException.class, () -> writer.append(Fixtures.sinkRecord(0, 1000L, 2), 0));
+        }
+        assertEquals("[[1]]", objects.values().toString());
+    }
+
+    @Test
     void aRecreatedTopicDoesNotOverwriteTheLaterObjectsOfABatch() throws IOException {
         String config = "flush.size=2 partition.field.name=f" + BY + "FieldPartitioner";
         write(config, "2020-01-01T00:00:00Z", Map.of("f", "a"), Map.of("f", "b"));

@@ -50,13 +50,24 @@ public final class TopicIdTracker {
         return known.containsKey(topic) ? commitPrefix() + known.get(topic) : "";
     }
 
-    /** Makes the topic count as re-created if the commit is for another ID. Other metadata, as from a reset, is ignored. */
-    public void resumeFrom(String topic, String commitMetadata) {
-        if (commitMetadata.matches(Pattern.quote(commitPrefix()) + "[\\w-]{22}")) {
-            Uuid id = Uuid.fromString(commitMetadata.substring(commitPrefix().length()));
-            // Of two different IDs, one is outdated. No topic has ZERO_UUID.
-            known.merge(topic, id, (first, second) -> first.equals(second) ? first : Uuid.ZERO_UUID);
+    /** Returns the ID that the topic had at the last takeRecreated(), or null. */
+    public Uuid id(String topic) {
+        return known.get(topic);
+    }
+
+    /**
+     * Takes the metadata of a partition's committed offset, and returns false if that offset is for another topic ID. Metadata
+     * without an ID, as from a reset, is accepted. If the consumer does not know the ID yet, takeRecreated() reports a difference.
+     */
+    public boolean resumeFrom(String topic, String commitMetadata) {
+        if (!commitMetadata.matches(Pattern.quote(commitPrefix()) + "[\\w-]{22}")) {
+            return true;
         }
+        Uuid committed = Uuid.fromString(commitMetadata.substring(commitPrefix().length()));
+        Uuid current = metadata.topicIds().getOrDefault(topic, committed);
+        // Of two different IDs, one is outdated. No topic has ZERO_UUID.
+        known.merge(topic, current, (first, second) -> first.equals(second) ? first : Uuid.ZERO_UUID);
+        return current.equals(committed);
     }
 
     private String commitPrefix() {

@@ -2,6 +2,7 @@ package io.riparium.connect.common;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ public abstract class BaseSinkTask extends SinkTask {
     private final TaskNotice notice = new TaskNotice();
     /** After a RetriableException, Connect delivers the same objects again. */
     private final Set<SinkRecord> completed = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<String, String> topicIds = new HashMap<>();
     private int retries;
     private RetriableException lastError;
     private long retryDueMs;
@@ -90,6 +92,16 @@ public abstract class BaseSinkTask extends SinkTask {
     @Override
     public void stop() {
         notice.unregister();
+    }
+
+    /** Riparium's worker calls this before it delivers the topic's records, because a SinkRecord has no topic ID. */
+    public final void setTopicId(String topic, String id) {
+        topicIds.put(topic, id);
+    }
+
+    /** Tells a re-created topic from its predecessor. It is empty for brokers before Kafka 2.8. */
+    protected final String topicId(SinkRecord record) {
+        return topicIds.getOrDefault(record.originalTopic(), "");
     }
 
     protected final void complete(SinkRecord record) {

@@ -2,6 +2,7 @@ package io.riparium.connect.s3;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -15,7 +16,8 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 final class PartitionWriter implements Closeable {
     private static final String LAST_OFFSET = "batch-last-offset";
-    /** Distinguishes the objects of an earlier topic with the same name. */
+    /** These two distinguish the objects of an earlier topic with the same name. Old brokers have no topic IDs. */
+    private static final String TOPIC_ID = "topic-id";
     private static final String FIRST_TIMESTAMP = "batch-first-timestamp";
 
     private static final class Batch {
@@ -35,6 +37,7 @@ final class PartitionWriter implements Closeable {
     private final ObjectStore store;
     private final Runnable onUpload;
     private final Spool spool = new Spool();
+    private String topicId = "";
     private Batch batch;
     private long position; // The offset after the last record that was consumed.
 
@@ -45,10 +48,16 @@ final class PartitionWriter implements Closeable {
         this.onUpload = onUpload;
     }
 
+    /** Sets the ID for the next records. The open batch has the only copy of a deleted topic's records. */
+    void setTopicId(String id) throws IOException {
+        if (batch != null && !id.equals(topicId)) upload();
+        topicId = id;
+    }
+
     /** If this throws, the record was not added. */
     void append(SinkRecord record, long nowMs) throws IOException {
         long offset = record.originalKafkaOffset();
-        // If the topic was re-created, the open batch has the only copy of its records.
+        // Without topic IDs, this is the only sign of a re-created topic.
         if (batch != null && offset <= batch.lastOffset) upload();
         position = offset;
         uploadIfDue(nowMs);
@@ -100,13 +109,14 @@ final class PartitionWriter implements Closeable {
             || (encoded.timeFolder() != null && !encoded.timeFolder().equals(batch.timeFolder));
     }
 
-    /** The key has the first record's offset, so an object whose first record has another timestamp is another topic's. */
+    /** The key has the first record's offset, so an object with another ID or first timestamp is another topic's. */
     private void checkReplaceable(String key, String timestamp) {
         Map<String, String> earlier = store.metadata(key);
         // Earlier versions stored only the batch's timestamp.
         String field = earlier.containsKey(Spool.OBJECT_TIMESTAMP) ? Spool.OBJECT_TIMESTAMP : FIRST_TIMESTAMP;
         String expected = field.equals(FIRST_TIMESTAMP) && batch != null ? batch.firstTimestamp : timestamp;
-        if (!earlier.getOrDefault(field, expected).equals(expected)) {
+        if (!earlier.getOrDefault(field, expected).equals(expected)
+            || !earlier.getOrDefault(TOPIC_ID, topicId).equals(topicId)) {
             throw new ConnectException("The object " + key + " has the records of an earlier topic with this name, and "
                 + "would be overwritten. Move the old objects or set another topics.dir, and restart the task.");
         }
@@ -129,7 +139,10 @@ final class PartitionWriter implements Closeable {
 
     private void upload() throws IOException {
         batch.isSealed = true;
-        spool.upload(store, Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
+        Map<String, String> metadata = new HashMap<>(
+            Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
+        if (!topicId.isEmpty()) metadata.put(TOPIC_ID, topicId);
+        spool.upload(store, metadata);
         batch = null;
         onUpload.run();
     }

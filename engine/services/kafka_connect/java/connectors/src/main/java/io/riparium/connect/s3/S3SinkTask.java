@@ -81,7 +81,9 @@ public final class S3SinkTask extends BaseSinkTask {
 
     private void append(SinkRecord record, long nowMs) throws IOException {
         try {
-            writer(new TopicPartition(record.originalTopic(), record.originalKafkaPartition())).append(record, nowMs);
+            PartitionWriter writer = writer(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
+            writer.setTopicId(topicId(record));
+            writer.append(record, nowMs);
             complete(record);
         } catch (DataException e) {
             reject(record, e.getMessage());

@@ -42,17 +42,30 @@ final class SinkConsumerProxy implements InvocationHandler {
         }
         // WorkerSinkTask asks for the position once, when it is assigned a partition.
         if (method.getName().equals("position") && arguments[0] instanceof TopicPartition partition) {
-            OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
-            if (committed != null) {
-                topicIds.resumeFrom(partition.topic(), committed.metadata());
-            }
+            ignoreOutdatedCommit(partition);
         }
         try {
             Object result = method.invoke(consumer, arguments);
-            return result instanceof ConsumerRecords<?, ?> records ? rewindRecreatedTopics(records) : result;
+            return result instanceof ConsumerRecords<?, ?> records ? announceTopicIds(rewindRecreatedTopics(records)) : result;
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
+    }
+
+    /** A commit that arrives after the deletion of its topic would make the task skip the first records of the next one. */
+    private void ignoreOutdatedCommit(TopicPartition partition) {
+        OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
+        if (committed != null && !topicIds.resumeFrom(partition.topic(), committed.metadata())) {
+            LoggerFactory.getLogger(getClass()).warn("The committed offset of {} is for a deleted topic. It is read from its beginning.", partition);
+            consumer.seekToBeginning(Set.of(partition));
+        }
+    }
+
+    /** Connect pauses the consumer while it retries a batch, so a topic's ID never changes under records that are still pending. */
+    private ConsumerRecords<?, ?> announceTopicIds(ConsumerRecords<?, ?> records) {
+        records.partitions().stream().map(TopicPartition::topic).distinct().filter(topic -> topicIds.id(topic) != null)
+                .forEach(topic -> WorkerInternals.setTopicId(task, topic, topicIds.id(topic).toString()));
+        return records;
     }
 
     /** Leaves out deleted topics, and keeps the metadata that a connector has set. */

@@ -87,6 +87,18 @@ final class WorkerInternals {
         }
     }
 
+    /** Calls BaseSinkTask.setTopicId() of Riparium's own connectors, which have another class loader. The task's thread only. */
+    static void setTopicId(Object task, String topic, String id) {
+        Object sinkTask = get(task, "task");
+        if (sinkTask.getClass().getName().startsWith("io.riparium.connect.")) {
+            try {
+                sinkTask.getClass().getMethod("setTopicId", String.class, String.class).invoke(sinkTask, topic, id);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
     @SuppressWarnings("unchecked")
     private static <T> T get(Object owner, String name) {
         try {
