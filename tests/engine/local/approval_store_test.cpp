@@ -49,6 +49,18 @@ private slots:
         last_write_time(it.code / "plugin", it.long_ago); // An archive sets this time.
         QVERIFY(!it.may_run());
     }
+    void a_folder_that_is_moved_into_place_after_a_crash_loses_the_approval() {
+        // A status change time cannot be backdated, so the folders hold no files that would count as new.
+        for (const char* moved : {"broker-1", "broker-1/configs"}) {
+            const ApprovedCode it;
+            create_directories((it.code / moved).parent_path());
+            create_directory(it.root / "foreign");
+            it.backdate_last_use();
+            rename(it.root / "foreign", it.code / moved);
+            (void)it.store.begin_use(it.approval, "fingerprint", {it.code / "broker-1/configs"});
+            QVERIFY2(!it.store.contains(it.approval), moved);
+        }
+    }
     void code_that_changes_while_in_use_keeps_its_approval_after_a_crash() {
         const ApprovedCode it;
         std::jthread use = it.use();

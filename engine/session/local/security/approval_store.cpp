@@ -6,6 +6,7 @@
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/topology/address_registry.h"
 
+#include <algorithm>
 #include <condition_variable>
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -54,28 +55,36 @@ void record_use(const fs::path& file) {
     ::utimensat(AT_FDCWD, file.c_str(), nullptr, 0);
 }
 
-/// Returns the status of each regular file at or below `path`.
-std::vector<struct stat> stat_files(const fs::path& path, std::error_code& error) {
-    std::vector<struct stat> files;
-    const auto add = [&](const fs::path& file) {
-        if (struct stat info{}; ::stat(file.c_str(), &info) == 0 && S_ISREG(info.st_mode))
-            files.push_back(info);
+/// Returns the status of each file and folder at or below `path`.
+std::vector<struct stat> stat_tree(const fs::path& path, std::error_code& error) {
+    std::vector<struct stat> entries;
+    const auto add = [&](const fs::path& entry) {
+        if (struct stat info{}; ::stat(entry.c_str(), &info) == 0) entries.push_back(info);
     };
     add(path);
     for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error))
         add(at->path());
-    return files;
+    return entries;
 }
 
-bool changed_since_last_use(const fs::path& approval_file, const std::vector<fs::path>& paths) {
+/// Folders count too, up to the approval's own, because moving one does not change the files in it.
+bool changed_since_last_use(const fs::path& approval_file, const fs::path& approval_folder,
+                            const std::vector<fs::path>& paths) {
     constexpr int margin_seconds = 40; // Helpers save their state after Riparium has crashed.
     struct stat approval{};
     if (::stat(approval_file.c_str(), &approval) != 0) return true;
+    const auto is_newer = [&](const struct stat& entry) {
+        return entry.st_ctime > approval.st_mtime + margin_seconds;
+    };
     for (const fs::path& path : paths) {
         std::error_code error;
-        for (const struct stat& file : stat_files(path, error))
-            if (file.st_ctime > approval.st_mtime + margin_seconds) return true;
-        if (error == std::errc::permission_denied) return true;
+        if (std::ranges::any_of(stat_tree(path, error), is_newer) || error == std::errc::permission_denied)
+            return true;
+        fs::path ancestor = approval_folder;
+        for (const fs::path& name : path.lexically_relative(approval_folder).parent_path()) {
+            ancestor /= name;
+            if (struct stat info{}; ::stat(ancestor.c_str(), &info) == 0 && is_newer(info)) return true;
+        }
     }
     return false;
 }
@@ -178,7 +187,7 @@ std::jthread ApprovalStore::begin_use(const api::Approval& approval, std::string
     const fs::path file = file_of(approval);
     const auto pinned = storage::read_private_file(file);
     if (pinned && fingerprint.starts_with(*pinned) &&
-        (fingerprint == *pinned || !changed_since_last_use(file, paths)))
+        (fingerprint == *pinned || !changed_since_last_use(file, approval.folder, paths)))
         pin(approval, {});
     else
         (void)set(approval, false);
@@ -198,9 +207,10 @@ void ApprovalStore::revoke_all(const fs::path& folder) const {
 std::string files_fingerprint(const fs::path& path) {
     std::set<std::string> files;
     std::error_code error;
-    for (const struct stat& info : stat_files(path, error))
-        files.insert(
-            fmt::format("{} {} {}.{}", info.st_ino, info.st_size, info.st_ctim.tv_sec, info.st_ctim.tv_nsec));
+    for (const struct stat& info : stat_tree(path, error))
+        if (S_ISREG(info.st_mode))
+            files.insert(fmt::format("{} {} {}.{}", info.st_ino, info.st_size, info.st_ctim.tv_sec,
+                                     info.st_ctim.tv_nsec));
     return approval_digest(fmt::format("{} {}", error.value(), fmt::join(files, "\n")));
 }
 
