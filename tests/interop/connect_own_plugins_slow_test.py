@@ -19,6 +19,7 @@ import sys
 import threading
 import time
 import unittest
+from unittest import mock
 
 import aws
 import aws_emulator
@@ -66,10 +67,11 @@ def pyarrow(module=''):
 
 class Receiver(http.server.BaseHTTPRequestHandler):
     """Is unavailable once, rejects bodies with "poison", and records the others. It responds as Splunk's HEC does."""
+    is_down = False
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers['Content-Length'])).decode()
-        status = 503 if self.server.is_first else 400 if 'poison' in body else 200
+        status = 503 if self.server.is_first or self.is_down else 400 if 'poison' in body else 200
         self.server.is_first = False
         if status == 200:
             self.server.received.append((self.path, self.headers['Authorization'], body))
@@ -294,6 +296,32 @@ class OwnConnectors(unittest.TestCase):
         basic = 'Basic ' + base64.b64encode(b'me:secret').decode()
         self.assertEqual(received, [('/hooks/a', basic, '{"n":1}'), ('/hooks/c', basic, '{"n":2}')])
         self.assertEqual(self.consume('hooks-dead', 1), ['poison'])
+
+    def test_a_batch_that_is_retried_during_a_recreation_sets_no_offset_in_the_new_topic(self):
+        def offsets():
+            return [it['offset'] for it in self.server.rest('GET', '/connectors/retried/offsets')['offsets']]
+
+        url, received = self.receiver('http')
+        with mock.patch.object(Receiver, 'is_down', True):
+            self.produce('retried', [1, 2])
+            self.create('retried', 'io.confluent.connect.http.HttpSinkConnector', {
+                'topics': 'retried', 'http.api.url': url, 'retry.backoff.ms': '100', 'max.retries': '1000'})
+            self.eventually(lambda: 'Retry ' in str(self.server.rest('GET', '/riparium/tasks')))
+            pid = self.server.workers()[0]['pid']
+            os.kill(pid, signal.SIGSTOP)  # The consumer must not see a missing topic.
+            try:
+                self.server.ctl('topic', 'delete', 'retried', '--yes')
+                self.server.ctl('topic', 'create', 'retried', '--partitions', '1')
+            finally:
+                os.kill(pid, signal.SIGCONT)
+            self.eventually(lambda: offsets() == [{'kafka_offset': 0}])
+        self.eventually(lambda: len(received) == 2)
+        self.server.rest('PUT', '/connectors/retried/stop')
+        self.eventually(lambda: not self.tasks('retried'))
+        self.produce('retried', [3, 4, 5])
+        self.server.rest('PUT', '/connectors/retried/resume')
+        self.eventually(lambda: received[-1][2] == '5')
+        self.assertEqual([body for _, _, body in received], list('12345'))
 
     def test_splunk_sink_validates_certificates_unless_disabled(self):
         url, received = self.receiver('https')

@@ -74,11 +74,12 @@ class PipelineTest(unittest.TestCase):
             self.await_ids(1, 2, 2)
             self.check_that_a_recreated_topic_is_read_from_its_beginning()
             self.check_that_a_late_commit_for_a_deleted_topic_is_ignored(server)
-            self.check_that_a_late_commit_rewinds_only_its_own_partition(server)
             self.assertIn('CONNECTOR_IN_DATABASE_PASSWORD', self.ctl('dump'))
             self.assertIn('${cluster:bootstrap.servers}', self.ctl('dump'))
             self.assertRegex(self.connectors()['in']['config']['history.servers'], r'^127\.')
             self.assertIn('No changes', self.ctl('apply', '-f', self.document))
+            self.check_that_a_late_commit_rewinds_only_its_own_partition(server)
+            self.document.write_text(self.document.read_text().replace('"partitions": 1', '"partitions": 2'))
             self.ctl('apply', '-f', self.document, '--prune')
             self.until(lambda: list(self.connectors()) == ['in'])
 

@@ -21,7 +21,7 @@ public final class OpenSearchSinkConnector extends BaseSinkConnector {
         .integer("max.retries", 10, 0, "Retries", "The task fails after this many retries of a request.")
         .millis("retry.backoff.ms", 100, 1, "Retry backoff", "The first delay. It doubles up to 30 seconds.")
         .group("Documents")
-        .flag("key.ignore", false, "Ignore keys", "Use topic+partition+offset+timestamp as the ID, instead of the key.")
+        .flag("key.ignore", false, "Ignore keys", "Make the ID from the topic, partition, offset and timestamp.")
         .choice("write.method", "Write method", "insert replaces a document. upsert merges fields.", "insert", "upsert")
         .choice("behavior.on.null.values", "Tombstones", "What to do with a null value.", "fail", "ignore", "delete")
         .advanced()

@@ -20,7 +20,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Writes each topic to the index of its name. Every document has an ID, so a retry creates no duplicates. An offset alone
- * is neither an ID nor a version, because offsets start again in a re-created topic or an added partition.
+ * is neither an ID nor a version, because offsets repeat in a re-created topic, an added partition or a truncated log.
  */
 public final class OpenSearchSinkTask extends BatchingSinkTask {
     private static final String NULL_VALUES = "behavior.on.null.values";
@@ -110,7 +110,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     private String id(SinkRecord record) {
         if (ignoresKey(record)) {
             return record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
-                + "+" + (topicId(record).isEmpty() ? record.timestamp() : topicId(record));
+                + "+" + record.timestamp() + "+" + topicId(record);
         }
         String id = record.key() instanceof String || record.key() instanceof Number ? record.key().toString() : "";
         if (id.isEmpty() || id.getBytes(UTF_8).length > MAX_ID_BYTES) {

@@ -78,6 +78,8 @@ final class WorkerInternals {
     static void rewindSink(Object task, Set<TopicPartition> partitions) {
         SinkTaskContext context = get(task, "context");
         partitions.forEach(partition -> context.offset(partition, 0));
+        // These are the end offsets of a batch that is being retried. Its delivery would make them the offsets to commit.
+        WorkerInternals.<Map<TopicPartition, ?>>get(task, "origOffsets").keySet().removeAll(partitions);
         try {
             Method rewind = task.getClass().getDeclaredMethod("rewind");
             rewind.setAccessible(true);
