@@ -207,6 +207,14 @@ class OwnConnectors(unittest.TestCase):
         self.assertIn('earlier topic', self.failure('fixture'))
         self.assertEqual(self.objects('topics/fixture/'), objects)
 
+    def test_s3_sink_uploads_its_buffer_when_the_topic_is_deleted(self):
+        self.produce('deleted', [1, 2])
+        self.create('deleted', S3_SINK, {'topics': 'deleted', 's3.bucket.name': 'lake', 'flush.size': '3',
+                                         'consumer.override.allow.auto.create.topics': 'false'})
+        self.eventually(lambda: '2 records are buffered' in str(self.server.rest('GET', '/riparium/tasks')))
+        self.server.ctl('topic', 'delete', 'deleted', '--yes')
+        self.assertEqual(list(self.eventually(lambda: self.objects('topics/deleted/')).values()), [b'1\n2\n'])
+
     def test_s3_sink_uploads_large_objects_in_parts(self):
         values = [os.urandom(600_000) for _ in range(20)]
         self.produce('blobs', values)

@@ -3,6 +3,7 @@ package io.riparium.consumers;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -50,9 +51,9 @@ public final class TopicIdTracker {
         return known.containsKey(topic) ? commitPrefix() + known.get(topic) : "";
     }
 
-    /** Returns the ID that the topic had at the last takeRecreated(), or null. */
-    public Uuid id(String topic) {
-        return known.get(topic);
+    /** Returns the ID that the topic had at the last takeRecreated(), or an empty string. */
+    public String id(String topic) {
+        return Objects.toString(known.get(topic), "");
     }
 
     /**

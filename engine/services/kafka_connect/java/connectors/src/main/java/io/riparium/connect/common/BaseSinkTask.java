@@ -2,11 +2,12 @@ package io.riparium.connect.common;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
@@ -31,7 +32,8 @@ public abstract class BaseSinkTask extends SinkTask {
     private final TaskNotice notice = new TaskNotice();
     /** After a RetriableException, Connect delivers the same objects again. */
     private final Set<SinkRecord> completed = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Map<String, String> topicIds = new HashMap<>();
+    private UnaryOperator<String> topicIds = topic -> "";
+    private Predicate<String> deletedTopics = topic -> false;
     private int retries;
     private RetriableException lastError;
     private long retryDueMs;
@@ -94,14 +96,20 @@ public abstract class BaseSinkTask extends SinkTask {
         notice.unregister();
     }
 
-    /** Riparium's worker calls this before it delivers the topic's records, because a SinkRecord has no topic ID. */
-    public final void setTopicId(String topic, String id) {
-        topicIds.put(topic, id);
+    /** Riparium's worker calls this before start(), because Connect's API has no topic IDs. Both take a topic's name. */
+    public final void trackTopics(UnaryOperator<String> ids, Predicate<String> isDeleted) {
+        topicIds = ids;
+        deletedTopics = isDeleted;
     }
 
     /** Tells a re-created topic from its predecessor. It is empty for brokers before Kafka 2.8. */
     protected final String topicId(SinkRecord record) {
-        return topicIds.getOrDefault(record.originalTopic(), "");
+        return topicIds.apply(record.originalTopic());
+    }
+
+    /** Whether the latest records with this topic name can no longer be read again. */
+    protected final boolean isDeleted(String topic) {
+        return deletedTopics.test(topic);
     }
 
     protected final void complete(SinkRecord record) {

@@ -50,8 +50,13 @@ final class PartitionWriter implements Closeable {
 
     /** Sets the ID for the next records. The open batch has the only copy of a deleted topic's records. */
     void setTopicId(String id) throws IOException {
-        if (batch != null && !id.equals(topicId)) upload();
+        if (!id.equals(topicId)) flush();
         topicId = id;
+    }
+
+    /** Uploads the open batch, if there is one. */
+    void flush() throws IOException {
+        if (batch != null) upload();
     }
 
     /** If this throws, the record was not added. */
@@ -118,7 +123,7 @@ final class PartitionWriter implements Closeable {
         if (!earlier.getOrDefault(field, expected).equals(expected)
             || !earlier.getOrDefault(TOPIC_ID, topicId).equals(topicId)) {
             throw new ConnectException("The object " + key + " has the records of an earlier topic with this name, and "
-                + "would be overwritten. Move the old objects or set another topics.dir, and restart the task.");
+                + "would be overwritten. Move the topic's whole folder or set another topics.dir, and restart the task.");
         }
     }
 

@@ -13,6 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.LoggerFactory;
 
 /** Passes records to a writer for each partition, and commits only what is in S3. */
 public final class S3SinkTask extends BaseSinkTask {
@@ -69,7 +70,11 @@ public final class S3SinkTask extends BaseSinkTask {
 
     @Override
     public void close(Collection<TopicPartition> partitions) {
-        partitions.forEach(partition -> IOUtils.closeQuietly(writers.remove(partition)));
+        for (TopicPartition partition : partitions) {
+            PartitionWriter writer = writers.remove(partition);
+            if (writer != null && isDeleted(partition.topic())) uploadLastBatch(partition, writer);
+            IOUtils.closeQuietly(writer);
+        }
     }
 
     @Override
@@ -77,6 +82,16 @@ public final class S3SinkTask extends BaseSinkTask {
         close(List.copyOf(writers.keySet()));
         if (store != null) store.client().close();
         super.stop();
+    }
+
+    /** The open batch has the only copy of a deleted topic's records. Connect does not retry close(). */
+    private void uploadLastBatch(TopicPartition partition, PartitionWriter writer) {
+        try {
+            writer.flush();
+        } catch (IOException | RuntimeException e) {
+            LoggerFactory.getLogger(getClass()).error("Up to {} buffered records of {} are lost, because the topic was "
+                + "deleted and their upload failed.", writer.buffered(), partition, e);
+        }
     }
 
     private void append(SinkRecord record, long nowMs) throws IOException {

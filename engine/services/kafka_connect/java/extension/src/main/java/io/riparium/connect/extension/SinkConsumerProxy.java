@@ -21,11 +21,13 @@ final class SinkConsumerProxy implements InvocationHandler {
     private final Object task;
     private final Consumer<?, ?> consumer;
     private final TopicIdTracker topicIds;
+    private final Map<String, String> deliveredIds = new HashMap<>();
 
     private SinkConsumerProxy(Object task, Consumer<?, ?> consumer) {
         this.task = task;
         this.consumer = consumer;
         topicIds = new TopicIdTracker(consumer, Map.of());
+        WorkerInternals.trackTopics(task, topic -> deliveredIds.getOrDefault(topic, ""), this::isDeleted);
     }
 
     /** Does nothing for a source task. The task must not have started. */
@@ -46,7 +48,7 @@ final class SinkConsumerProxy implements InvocationHandler {
         }
         try {
             Object result = method.invoke(consumer, arguments);
-            return result instanceof ConsumerRecords<?, ?> records ? announceTopicIds(rewindRecreatedTopics(records)) : result;
+            return result instanceof ConsumerRecords<?, ?> records ? rememberTopicIds(rewindRecreatedTopics(records)) : result;
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
@@ -62,10 +64,14 @@ final class SinkConsumerProxy implements InvocationHandler {
     }
 
     /** Connect pauses the consumer while it retries a batch, so a topic's ID never changes under records that are still pending. */
-    private ConsumerRecords<?, ?> announceTopicIds(ConsumerRecords<?, ?> records) {
-        records.partitions().stream().map(TopicPartition::topic).distinct().filter(topic -> topicIds.id(topic) != null)
-                .forEach(topic -> WorkerInternals.setTopicId(task, topic, topicIds.id(topic).toString()));
+    private ConsumerRecords<?, ?> rememberTopicIds(ConsumerRecords<?, ?> records) {
+        records.partitions().forEach(partition -> deliveredIds.put(partition.topic(), topicIds.id(partition.topic())));
         return records;
+    }
+
+    /** Whether the records that the task got last are from a topic that no longer exists. */
+    private boolean isDeleted(String topic) {
+        return topicIds.isDeleted(topic) || !deliveredIds.getOrDefault(topic, "").equals(topicIds.id(topic));
     }
 
     /** Leaves out deleted topics, and keeps the metadata that a connector has set. */

@@ -10,6 +10,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -89,12 +90,12 @@ final class WorkerInternals {
         }
     }
 
-    /** Calls BaseSinkTask.setTopicId() of Riparium's own connectors, which have another class loader. The task's thread only. */
-    static void setTopicId(Object task, String topic, String id) {
+    /** Calls BaseSinkTask.trackTopics() of Riparium's own connectors, which have another class loader. The task must not have started. */
+    static void trackTopics(Object task, UnaryOperator<String> ids, Predicate<String> isDeleted) {
         Object sinkTask = get(task, "task");
         if (sinkTask.getClass().getName().startsWith("io.riparium.connect.")) {
             try {
-                sinkTask.getClass().getMethod("setTopicId", String.class, String.class).invoke(sinkTask, topic, id);
+                sinkTask.getClass().getMethod("trackTopics", UnaryOperator.class, Predicate.class).invoke(sinkTask, ids, isDeleted);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }
