@@ -14,9 +14,10 @@ set(serial_tests busy_machine_slow monitoring status_accuracy)
 # These take minutes or keep both cores busy, so they are left out of the default run (decision 0057).
 set(heavy_tests abuse busy_machine configs connect external_cluster java_groups java_share_acks java_shares msk_export msk_replicator
                 export_kafka msk_sdks order snippets status_accuracy)
+# Installing a plugin restarts every worker that uses the same cache, so these tests have a cache of their own.
+set(plugin_tests connect_catalogue_slow connect_own_plugins_slow connect_extension_slow connect_failures_slow msk_connect_slow plugins_slow)
 # These slow tests download what only they need, so they take turns in the host's network.
-set(online_tests avro_slow components_slow connect_catalogue_slow connect_own_plugins_slow connect_extension_slow connect_failures_slow
-                 external_kafka_slow flink_spark_slow glue_slow msk_connect_slow msk_sdks plugins_slow serializers_slow
+set(online_tests ${plugin_tests} avro_slow components_slow external_kafka_slow flink_spark_slow glue_slow msk_sdks serializers_slow
                  sql_clients_slow terraform_slow tiered_differential_slow tiered_s3_slow)
 
 file(GLOB interop_tests CONFIGURE_DEPENDS "*_test.py")
@@ -36,6 +37,9 @@ foreach(file ${interop_tests})
         set_tests_properties(${test} PROPERTIES LABELS slow TIMEOUT 3600)
     elseif(name IN_LIST apache_tests)
         set_tests_properties(${test} PROPERTIES LABELS apache)
+    endif()
+    if(name IN_LIST plugin_tests)
+        set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT RIPARIUM_TEST_CACHE=components-with-plugins)
     endif()
     if(name IN_LIST serial_tests)
         set_tests_properties(${test} PROPERTIES RUN_SERIAL ON)
