@@ -4,6 +4,7 @@
 PostgreSQL, MySQL and OpenSearch are real. AWS is Riparium's endpoint with the emulator. Splunk is a stand-in.
 """
 import base64
+import contextlib
 import datetime
 import decimal
 import gzip
@@ -19,6 +20,7 @@ import sys
 import threading
 import time
 import unittest
+import urllib.error
 from unittest import mock
 
 import aws
@@ -360,7 +362,8 @@ class OwnConnectors(unittest.TestCase):
 
     def check_that_opensearch_gets_a_recreated_topic(self, search):
         def numbers(index):
-            return sorted(hit['_source']['n'] for hit in search.request('POST', f'/{index}*/_search', {})['hits']['hits'])
+            with contextlib.suppress(urllib.error.HTTPError):  # A new index returns 503 until its shard has started.
+                return sorted(hit['_source']['n'] for hit in search.request('POST', f'/{index}*/_search', {})['hits']['hits'])
 
         for topic in 'keyed', 'unkeyed':
             self.produce(topic, [{'n': 1}, {'n': 2}], 'aa', timestamp=1)
