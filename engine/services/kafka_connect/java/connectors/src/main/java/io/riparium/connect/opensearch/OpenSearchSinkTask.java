@@ -110,7 +110,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     private String id(SinkRecord record) {
         if (ignoresKey(record)) {
             return record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
-                + "+" + record.timestamp() + "+" + topicId(record);
+                + "+" + record.timestamp() + (topicId(record).isEmpty() ? "" : "+" + topicId(record));
         }
         String id = record.key() instanceof String || record.key() instanceof Number ? record.key().toString() : "";
         if (id.isEmpty() || id.getBytes(UTF_8).length > MAX_ID_BYTES) {
