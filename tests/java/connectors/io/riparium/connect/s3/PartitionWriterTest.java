@@ -122,6 +122,16 @@ class PartitionWriterTest implements ObjectStore {
     }
 
     @Test
+    void aDeletionDuringAReplayDoesNotShortenTheUploadedObject() throws IOException {
+        write("flush.size=3", "1970-01-01T00:00:00Z", 0, 1, 2);
+        try (PartitionWriter replaying = writer("flush.size=3")) {
+            replaying.append(Fixtures.sinkRecord(0, 0L, 0), 0);
+            replaying.flush();
+        }
+        assertEquals("[[0, 1, 2]]", objects.values().toString());
+    }
+
+    @Test
     void aRecreatedTopicDoesNotOverwriteTheLaterObjectsOfABatch() throws IOException {
         String config = "flush.size=2 partition.field.name=f" + BY + "FieldPartitioner";
         write(config, "2020-01-01T00:00:00Z", Map.of("f", "a"), Map.of("f", "b"));

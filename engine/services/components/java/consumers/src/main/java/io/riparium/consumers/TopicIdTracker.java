@@ -46,6 +46,11 @@ public final class TopicIdTracker {
         return known.containsKey(topic) && !known.get(topic).equals(metadata.topicIds().get(topic));
     }
 
+    /** Whether the brokers have reported that this ID is gone. A consumer that reaches no broker forgets all IDs (KIP-899). */
+    public boolean isKnownDeleted(String topic, String id) {
+        return !id.isEmpty() && !metadata.fetch().isBootstrapConfigured() && !id.equals(String.valueOf(metadata.topicIds().get(topic)));
+    }
+
     /** Returns the metadata for an offset commit, which names the topic's ID as in decision 0106. It is empty without an ID. */
     public String commitMetadata(String topic) {
         return known.containsKey(topic) ? commitPrefix() + known.get(topic) : "";

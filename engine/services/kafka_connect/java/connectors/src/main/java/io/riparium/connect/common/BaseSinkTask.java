@@ -6,7 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -33,7 +33,7 @@ public abstract class BaseSinkTask extends SinkTask {
     /** After a RetriableException, Connect delivers the same objects again. */
     private final Set<SinkRecord> completed = Collections.newSetFromMap(new IdentityHashMap<>());
     private UnaryOperator<String> topicIds = topic -> "";
-    private Predicate<String> deletedTopics = topic -> false;
+    private BiPredicate<String, String> deletedTopics = (topic, id) -> false;
     private int retries;
     private RetriableException lastError;
     private long retryDueMs;
@@ -96,8 +96,8 @@ public abstract class BaseSinkTask extends SinkTask {
         notice.unregister();
     }
 
-    /** Riparium's worker calls this before start(), because Connect's API has no topic IDs. Both take a topic's name. */
-    public final void trackTopics(UnaryOperator<String> ids, Predicate<String> isDeleted) {
+    /** Riparium's worker calls this before start(), because Connect's API has no topic IDs. */
+    public final void trackTopics(UnaryOperator<String> ids, BiPredicate<String, String> isDeleted) {
         topicIds = ids;
         deletedTopics = isDeleted;
     }
@@ -107,9 +107,9 @@ public abstract class BaseSinkTask extends SinkTask {
         return topicIds.apply(record.originalTopic());
     }
 
-    /** Whether the latest records with this topic name can no longer be read again. */
-    protected final boolean isDeleted(String topic) {
-        return deletedTopics.test(topic);
+    /** Whether the records that came with this topicId() can no longer be read again. */
+    protected final boolean isDeleted(String topic, String id) {
+        return deletedTopics.test(topic, id);
     }
 
     protected final void complete(SinkRecord record) {

@@ -30,6 +30,7 @@ final class PartitionWriter implements Closeable {
         int records;
         Long replayEnd;   // The last offset, if the batch was uploaded before.
         boolean isSealed; // Its upload has begun, so it must not grow.
+        boolean isCutShort; // Its topic was deleted, so it may have fewer records than an earlier upload of it.
     }
 
     private final RecordEncoder encoder;
@@ -54,16 +55,22 @@ final class PartitionWriter implements Closeable {
         topicId = id;
     }
 
-    /** Uploads the open batch, if there is one. */
+    String topicId() {
+        return topicId;
+    }
+
+    /** Uploads the open batch of a deleted topic, if there is one. */
     void flush() throws IOException {
-        if (batch != null) upload();
+        if (batch == null) return;
+        batch.isCutShort = true;
+        upload();
     }
 
     /** If this throws, the record was not added. */
     void append(SinkRecord record, long nowMs) throws IOException {
         long offset = record.originalKafkaOffset();
         // Without topic IDs, this is the only sign of a re-created topic.
-        if (batch != null && offset <= batch.lastOffset) upload();
+        if (batch != null && offset <= batch.lastOffset) flush();
         position = offset;
         uploadIfDue(nowMs);
         RecordEncoder.Encoded encoded = encoder.encode(record, nowMs, spool::schema);
@@ -135,11 +142,16 @@ final class PartitionWriter implements Closeable {
         next.timeFolder = encoded.timeFolder();
         next.deadlineMs = rotation.deadline(nowMs);
         Map<String, String> earlier = store.metadata(encoded.entries().get(0).objectKey());
-        if (next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP))
-            && earlier.getOrDefault(LAST_OFFSET, "").matches("\\d{1,18}")) {
-            next.replayEnd = Long.valueOf(earlier.get(LAST_OFFSET));
+        if (next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP)) && lastOffset(earlier) >= 0) {
+            next.replayEnd = lastOffset(earlier);
         }
         return next;
+    }
+
+    /** Returns -1 for an object that is missing or has no such metadata. */
+    private static long lastOffset(Map<String, String> metadata) {
+        String text = metadata.getOrDefault(LAST_OFFSET, "");
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
     }
 
     private void upload() throws IOException {
@@ -147,7 +159,7 @@ final class PartitionWriter implements Closeable {
         Map<String, String> metadata = new HashMap<>(
             Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
         if (!topicId.isEmpty()) metadata.put(TOPIC_ID, topicId);
-        spool.upload(store, metadata);
+        spool.upload(store, metadata, key -> batch.isCutShort && lastOffset(store.metadata(key)) > batch.lastOffset);
         batch = null;
         onUpload.run();
     }

@@ -72,7 +72,7 @@ public final class S3SinkTask extends BaseSinkTask {
     public void close(Collection<TopicPartition> partitions) {
         for (TopicPartition partition : partitions) {
             PartitionWriter writer = writers.remove(partition);
-            if (writer != null && isDeleted(partition.topic())) uploadLastBatch(partition, writer);
+            if (writer != null && isDeleted(partition.topic(), writer.topicId())) uploadLastBatch(partition, writer);
             IOUtils.closeQuietly(writer);
         }
     }

@@ -27,7 +27,7 @@ final class SinkConsumerProxy implements InvocationHandler {
         this.task = task;
         this.consumer = consumer;
         topicIds = new TopicIdTracker(consumer, Map.of());
-        WorkerInternals.trackTopics(task, topic -> deliveredIds.getOrDefault(topic, ""), this::isDeleted);
+        WorkerInternals.trackTopics(task, topic -> deliveredIds.getOrDefault(topic, ""), topicIds::isKnownDeleted);
     }
 
     /** Does nothing for a source task. The task must not have started. */
@@ -67,11 +67,6 @@ final class SinkConsumerProxy implements InvocationHandler {
     private ConsumerRecords<?, ?> rememberTopicIds(ConsumerRecords<?, ?> records) {
         records.partitions().forEach(partition -> deliveredIds.put(partition.topic(), topicIds.id(partition.topic())));
         return records;
-    }
-
-    /** Whether the records that the task got last are from a topic that no longer exists. */
-    private boolean isDeleted(String topic) {
-        return topicIds.isDeleted(topic) || !deliveredIds.getOrDefault(topic, "").equals(topicIds.id(topic));
     }
 
     /** Leaves out deleted topics, and keeps the metadata that a connector has set. */

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -91,11 +91,11 @@ final class WorkerInternals {
     }
 
     /** Calls BaseSinkTask.trackTopics() of Riparium's own connectors, which have another class loader. The task must not have started. */
-    static void trackTopics(Object task, UnaryOperator<String> ids, Predicate<String> isDeleted) {
+    static void trackTopics(Object task, UnaryOperator<String> ids, BiPredicate<String, String> isDeleted) {
         Object sinkTask = get(task, "task");
         if (sinkTask.getClass().getName().startsWith("io.riparium.connect.")) {
             try {
-                sinkTask.getClass().getMethod("trackTopics", UnaryOperator.class, Predicate.class).invoke(sinkTask, ids, isDeleted);
+                sinkTask.getClass().getMethod("trackTopics", UnaryOperator.class, BiPredicate.class).invoke(sinkTask, ids, isDeleted);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }
