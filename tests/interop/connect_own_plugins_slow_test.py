@@ -206,7 +206,7 @@ class OwnConnectors(unittest.TestCase):
         self.server.ctl('topic', 'delete', 'fixture', '--yes')
         self.server.ctl('topic', 'create', 'fixture')
         self.produce('fixture', [{'run': 2}], timestamp=1)
-        self.assertIn('earlier topic', self.failure('fixture'))
+        self.assertIn('another topic', self.failure('fixture'))
         self.assertEqual(self.objects('topics/fixture/'), objects)
 
     def test_s3_sink_uploads_its_buffer_when_the_topic_is_deleted(self):

@@ -122,6 +122,19 @@ class PartitionWriterTest implements ObjectStore {
     }
 
     @Test
+    void anEvictedTaskDoesNotOverwriteTheRecordsOfTheNextTopic() throws IOException {
+        try (PartitionWriter evicted = writer("flush.size=9"); PartitionWriter next = writer("flush.size=1")) {
+            evicted.setTopicId("old");
+            evicted.append(Fixtures.sinkRecord(0, 1000L, 1), 0);
+            next.setTopicId("new");
+            next.append(Fixtures.sinkRecord(0, 1000L, 2), 0);
+            next.uploadIfDue(0);
+            assertThrows(ConnectException.class, evicted::flush);
+        }
+        assertEquals("[[2]]", objects.values().toString());
+    }
+
+    @Test
     void aDeletionDuringAReplayDoesNotShortenTheUploadedObject() throws IOException {
         write("flush.size=3", "1970-01-01T00:00:00Z", 0, 1, 2);
         try (PartitionWriter replaying = writer("flush.size=3")) {

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 class S3ObjectStoreTest {
-    private static final class WriteOnlyBucket implements S3Client {
+    private static class WriteOnlyBucket implements S3Client {
         private final Set<String> keys = new HashSet<>();
 
         @Override
@@ -43,9 +43,27 @@ class S3ObjectStoreTest {
         public void close() {}
     }
 
+    private static S3ObjectStore store(S3Client client) {
+        return new S3ObjectStore(client, S3SinkConnector.OPTIONS.parse(Fixtures.config("s3.bucket.name=b flush.size=1")));
+    }
+
+    @Test
+    void theObjectOfAnotherProgramIsNotReplaced() throws IOException {
+        var store = store(new WriteOnlyBucket() {
+            @Override
+            public HeadObjectResponse headObject(HeadObjectRequest request) {
+                return HeadObjectResponse.builder().build();
+            }
+        });
+        try (TempFile content = TempFile.create()) {
+            var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
+            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload)).getMessage().contains("another program"));
+        }
+    }
+
     @Test
     void anObjectThatCannotBeReadIsNotReplaced() throws IOException {
-        var store = new S3ObjectStore(new WriteOnlyBucket(), S3SinkConnector.OPTIONS.parse(Fixtures.config("s3.bucket.name=b flush.size=1")));
+        var store = store(new WriteOnlyBucket());
         try (TempFile content = TempFile.create()) {
             var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
             store.put(upload);

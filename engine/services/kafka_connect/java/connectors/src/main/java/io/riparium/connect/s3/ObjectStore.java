@@ -12,6 +12,8 @@ interface ObjectStore {
     /** Creates or replaces an object atomically. */
     void put(Upload upload) throws IOException;
 
-    /** Returns an object's user metadata, or an empty map if there is no such object. */
+    /** Returns an object's user metadata, or an empty map if there is no such object. Fails for another program's object. */
     Map<String, String> metadata(String key);
+
+    default void close() {}
 }

@@ -15,7 +15,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * and replaces the same objects, even if a timer ended the batch. One thread.
  */
 final class PartitionWriter implements Closeable {
-    private static final String LAST_OFFSET = "batch-last-offset";
+    static final String LAST_OFFSET = "batch-last-offset";
     /** These two distinguish the objects of an earlier topic with the same name. Old brokers have no topic IDs. */
     private static final String TOPIC_ID = "topic-id";
     private static final String FIRST_TIMESTAMP = "batch-first-timestamp";
@@ -127,11 +127,23 @@ final class PartitionWriter implements Closeable {
         // Earlier versions stored only the batch's timestamp.
         String field = earlier.containsKey(Spool.OBJECT_TIMESTAMP) ? Spool.OBJECT_TIMESTAMP : FIRST_TIMESTAMP;
         String expected = field.equals(FIRST_TIMESTAMP) && batch != null ? batch.firstTimestamp : timestamp;
-        if (!earlier.getOrDefault(field, expected).equals(expected)
-            || !earlier.getOrDefault(TOPIC_ID, topicId).equals(topicId)) {
-            throw new ConnectException("The object " + key + " has the records of an earlier topic with this name, and "
-                + "would be overwritten. Move the topic's whole folder or set another topics.dir, and restart the task.");
-        }
+        if (!earlier.getOrDefault(field, expected).equals(expected) || hasOtherTopicId(earlier)) throw collision(key);
+    }
+
+    /** Checks the object again, because another task can have written it since this batch began. */
+    private boolean keepsStoredObject(String key) {
+        Map<String, String> stored = store.metadata(key);
+        if (hasOtherTopicId(stored)) throw collision(key);
+        return batch.isCutShort && lastOffset(stored) > batch.lastOffset;
+    }
+
+    private boolean hasOtherTopicId(Map<String, String> metadata) {
+        return !metadata.getOrDefault(TOPIC_ID, topicId).equals(topicId);
+    }
+
+    private static ConnectException collision(String key) {
+        return new ConnectException("The object " + key + " has the records of another topic with this name, and would be "
+            + "overwritten. Move the topic's whole folder or set another topics.dir, and restart the task.");
     }
 
     private Batch startBatch(SinkRecord record, RecordEncoder.Encoded encoded, long nowMs) {
@@ -159,7 +171,7 @@ final class PartitionWriter implements Closeable {
         Map<String, String> metadata = new HashMap<>(
             Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
         if (!topicId.isEmpty()) metadata.put(TOPIC_ID, topicId);
-        spool.upload(store, metadata, key -> batch.isCutShort && lastOffset(store.metadata(key)) > batch.lastOffset);
+        spool.upload(store, metadata, this::keepsStoredObject);
         batch = null;
         onUpload.run();
     }

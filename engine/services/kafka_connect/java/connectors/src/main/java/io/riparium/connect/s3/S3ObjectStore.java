@@ -38,13 +38,22 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
     }
 
     /** Reports a missing bucket at the start, and not only when the first batch is full. */
-    void checkBucket() {
+    static S3ObjectStore open(Settings settings) {
+        S3ObjectStore store = new S3ObjectStore(S3Options.client(settings), settings);
         try {
-            client.headBucket(request -> request.bucket(bucket()));
+            store.client.headBucket(request -> request.bucket(store.bucket()));
         } catch (SdkException e) {
-            ConnectException error = S3Options.AWS.explain("find the bucket " + bucket(), e);
-            if (!hasStatus(e, 403) && !(error instanceof RetriableException)) throw error; // Uploads need no s3:ListBucket.
+            ConnectException error = S3Options.AWS.explain("find the bucket " + store.bucket(), e);
+            if (hasStatus(e, 403) || error instanceof RetriableException) return store; // Uploads need no s3:ListBucket.
+            store.close();
+            throw error;
         }
+        return store;
+    }
+
+    @Override
+    public void close() {
+        client.close();
     }
 
     @Override
@@ -55,7 +64,10 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
     /** Returns nothing if access is denied. Without s3:ListBucket, that is also the response for a missing object. */
     private Optional<Map<String, String>> readMetadata(String key) {
         try {
-            return Optional.of(client.headObject(request -> request.bucket(bucket()).key(key)).metadata());
+            Map<String, String> metadata = client.headObject(request -> request.bucket(bucket()).key(key)).metadata();
+            if (metadata.containsKey(PartitionWriter.LAST_OFFSET)) return Optional.of(metadata);
+            throw new ConnectException("The object " + key + " was written by another program, and would be overwritten. "
+                + "Move the topic's whole folder or set another topics.dir, and restart the task.");
         } catch (SdkException e) {
             if (hasStatus(e, 403)) return Optional.empty();
             if (hasStatus(e, 404)) return Optional.of(Map.of());

@@ -1,37 +1,51 @@
 package io.riparium.connect.s3;
 
 import io.riparium.connect.common.BaseSinkTask;
+import io.riparium.connect.common.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.function.Function;
 import org.apache.commons.io.IOUtils;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes records to a writer for each partition, and commits only what is in S3. */
 public final class S3SinkTask extends BaseSinkTask {
+    private static final Logger LOG = LoggerFactory.getLogger(S3SinkTask.class);
+
     private final Map<TopicPartition, PartitionWriter> writers = new HashMap<>();
-    private S3ObjectStore store;
+    /** Closed partitions of deleted topics, whose open batch has the only copy of its records. */
+    private final Queue<PartitionWriter> orphans = new ArrayDeque<>();
+    private final Function<Settings, ObjectStore> openStore;
+    private ObjectStore store;
     private RecordEncoder encoder;
     private Rotation rotation;
 
     public S3SinkTask() {
+        this(S3ObjectStore::open);
+    }
+
+    S3SinkTask(Function<Settings, ObjectStore> openStore) {
         super(S3SinkConnector.OPTIONS);
+        this.openStore = openStore;
     }
 
     @Override
     protected void configure() {
         encoder = new RecordEncoder(settings);
         rotation = new Rotation(settings);
-        store = new S3ObjectStore(S3Options.client(settings), settings);
-        store.checkBucket();
+        store = openStore.apply(settings);
     }
 
     @Override
@@ -43,8 +57,12 @@ public final class S3SinkTask extends BaseSinkTask {
     protected void write(List<SinkRecord> records) {
         long nowMs = System.currentTimeMillis();
         try {
+            uploadOrphans();
             for (SinkRecord record : records) append(record, nowMs);
-            for (PartitionWriter writer : writers.values()) writer.uploadIfDue(nowMs);
+            for (var entry : writers.entrySet()) {
+                if (hasOnlyCopy(entry.getKey(), entry.getValue())) entry.getValue().flush();
+                entry.getValue().uploadIfDue(nowMs);
+            }
         } catch (IOException | UncheckedIOException e) {
             throw new ConnectException("Cannot buffer records: " + e + ". Free space in "
                 + System.getProperty("java.io.tmpdir") + " or lower flush.size, and restart the task.");
@@ -72,26 +90,35 @@ public final class S3SinkTask extends BaseSinkTask {
     public void close(Collection<TopicPartition> partitions) {
         for (TopicPartition partition : partitions) {
             PartitionWriter writer = writers.remove(partition);
-            if (writer != null && isDeleted(partition.topic(), writer.topicId())) uploadLastBatch(partition, writer);
-            IOUtils.closeQuietly(writer);
+            if (writer != null && hasOnlyCopy(partition, writer)) orphans.add(writer);
+            else IOUtils.closeQuietly(writer);
+        }
+        try {
+            uploadOrphans();
+        } catch (IOException | RuntimeException e) {
+            // Connect does not retry close(). The next put() does, and reports the error.
+            LOG.warn("Cannot upload the buffered records of a deleted topic.", e);
+            context.timeout(1);
         }
     }
 
     @Override
     public void stop() {
         close(List.copyOf(writers.keySet()));
-        if (store != null) store.client().close();
+        for (PartitionWriter writer : orphans) {
+            LOG.error("Up to {} buffered records are lost: their topic was deleted and their upload failed.", writer.buffered());
+            IOUtils.closeQuietly(writer);
+        }
+        if (store != null) store.close();
         super.stop();
     }
 
-    /** The open batch has the only copy of a deleted topic's records. Connect does not retry close(). */
-    private void uploadLastBatch(TopicPartition partition, PartitionWriter writer) {
-        try {
-            writer.flush();
-        } catch (IOException | RuntimeException e) {
-            LoggerFactory.getLogger(getClass()).error("Up to {} buffered records of {} are lost, because the topic was "
-                + "deleted and their upload failed.", writer.buffered(), partition, e);
-        }
+    private boolean hasOnlyCopy(TopicPartition partition, PartitionWriter writer) {
+        return writer.buffered() > 0 && isDeleted(partition.topic(), writer.topicId());
+    }
+
+    private void uploadOrphans() throws IOException {
+        for (; !orphans.isEmpty(); orphans.remove()) orphans.element().flush();
     }
 
     private void append(SinkRecord record, long nowMs) throws IOException {
