@@ -69,8 +69,11 @@ int main(int argc, char** argv) {
     std::printf("SOAK_SEED=%llu, %lld s; actions are logged to %s\n", seed, seconds,
                 qPrintable(folder.filePath(u"actions.log"_s)));
     std::fflush(stdout);
-    // Keeps paths that are typed into folder fields inside the temporary folder.
+    // Keeps saved contexts, the account and paths that are typed into fields inside the temporary folder.
     qputenv("HOME", folder.path().toUtf8());
+    for (const char* name : {"XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"})
+        qunsetenv(name);
+    qputenv("RIPARIUM_SECRET_STORE", "file");
     if (!QDir::setCurrent(folder.path())) return 1;
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, folder.path());

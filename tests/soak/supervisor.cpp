@@ -3,6 +3,9 @@
 #include "api/commands/fault_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/topic_commands.h"
+#include "app/account.h"
+#include "app/contexts.h"
+#include "app/migration.h"
 #include "app/sessions.h"
 #include "ui/core/style/theme.h"
 #include "ui/shell/standard_panes.h"
@@ -45,7 +48,12 @@ void Supervisor::openWindow() {
     window_.reset(); // Stops its clusters cleanly.
     ui::PaneRegistry registry;
     ui::addStandardPanes(registry);
-    window_ = std::make_unique<ui::MainWindow>(app::engineSessions(), std::move(registry));
+    // Random input reaches every feature. Only the keyring is left out, because it is the developer's own.
+    ui::SessionFactory sessions = app::engineSessions();
+    sessions.migration = app::engineMigration();
+    sessions.contexts = app::engineContexts();
+    sessions.account = app::engineAccount(QString());
+    window_ = std::make_unique<ui::MainWindow>(std::move(sessions), std::move(registry));
     window_->resize(1280, 800);
     window_->show();
     window_->openDocument(document_, true);
