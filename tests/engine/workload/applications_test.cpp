@@ -77,11 +77,6 @@ class ApplicationsTest : public QObject {
     };
 
 private slots:
-    void initTestCase() {
-#ifdef __SANITIZE_THREAD__
-        QSKIP("librdkafka starts its threads with thrd_create, which the thread sanitizer does not see.");
-#endif
-    }
     void a_consumer_whose_topic_has_disappeared_leaves_no_threads_behind() {
         Shop shop("single");
         shop.consume("billing");
