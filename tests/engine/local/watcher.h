@@ -11,6 +11,12 @@
 
 namespace cluster_test {
 
+#ifdef __SANITIZE_THREAD__ // Tests that wait for thousands of records need ten times as long.
+constexpr std::chrono::seconds wait_limit{300};
+#else
+constexpr std::chrono::seconds wait_limit{30};
+#endif
+
 /// Drains a session as the window does: it sleeps until the wake callback runs and never polls.
 class Watcher {
 public:
@@ -23,10 +29,10 @@ public:
     }
     ~Watcher() { session_.set_wake({}); }
 
-    /// Returns whether `condition` became true within 30 seconds.
+    /// Returns whether `condition` became true within `wait_limit`.
     template <class Condition>
     bool wait_for(Condition condition) {
-        const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+        const auto end = std::chrono::steady_clock::now() + wait_limit;
         for (;;) {
             drain();
             if (condition()) return true;

@@ -129,7 +129,9 @@ private slots:
     void nothing_outlives_a_killed_parent_data() {
         QTest::addColumn<bool>("supervised");
         QTest::newRow("run_process") << false;
+#ifndef __SANITIZE_THREAD__ // It cannot start a thread in the forked child of a threaded process.
         QTest::newRow("Supervisor") << true;
+#endif
     }
     void nothing_outlives_a_killed_parent() {
         QFETCH(bool, supervised);
