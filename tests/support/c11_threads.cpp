@@ -1,6 +1,8 @@
 // C11 threads on top of POSIX threads, for the thread sanitizer. It does not intercept glibc's versions, and
 // crashes in a thread that it has not seen start. librdkafka uses them. glibc's C11 types have the layout of
 // the POSIX ones.
+//
+// mtx_destroy stays hidden: librdkafka orders it with reference counts, which the sanitizer cannot see.
 #include <cerrno>
 #include <cstdint>
 #include <pthread.h>
@@ -52,10 +54,6 @@ int thrd_join(thrd_t thread, int* result) {
 
 int thrd_detach(thrd_t thread) {
     return result_of(pthread_detach(thread));
-}
-
-void mtx_destroy(mtx_t* mutex) {
-    pthread_mutex_destroy(posix(mutex));
 }
 
 int mtx_lock(mtx_t* mutex) {
