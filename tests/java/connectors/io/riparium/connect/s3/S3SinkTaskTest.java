@@ -78,8 +78,9 @@ class S3SinkTaskTest implements ObjectStore {
 
     @Test
     void aStoppingTaskUploadsTheRecordsOfADeletedTopic() {
-        isTopicDeleted = true;
+        isTopicDeleted = isUnavailable = true;
         task.close(PARTITIONS);
+        isUnavailable = false;
         task.stop();
         assertEquals(BOTH, keys);
     }

@@ -24,9 +24,11 @@ import org.slf4j.LoggerFactory;
 public final class S3SinkTask extends BaseSinkTask {
     private static final Logger LOG = LoggerFactory.getLogger(S3SinkTask.class);
 
+    /** A closed partition of a deleted topic, whose open batch has the only copy of its records. */
+    private record Orphan(TopicPartition partition, PartitionWriter writer) {}
+
     private final Map<TopicPartition, PartitionWriter> writers = new HashMap<>();
-    /** Closed partitions of deleted topics, whose open batch has the only copy of its records. */
-    private final Queue<PartitionWriter> orphans = new ArrayDeque<>();
+    private final Queue<Orphan> orphans = new ArrayDeque<>();
     private final Function<Settings, ObjectStore> openStore;
     private ObjectStore store;
     private RecordEncoder encoder;
@@ -90,7 +92,7 @@ public final class S3SinkTask extends BaseSinkTask {
     public void close(Collection<TopicPartition> partitions) {
         for (TopicPartition partition : partitions) {
             PartitionWriter writer = writers.remove(partition);
-            if (writer != null && hasOnlyCopy(partition, writer)) orphans.add(writer);
+            if (writer != null && hasOnlyCopy(partition, writer)) orphans.add(new Orphan(partition, writer));
             else IOUtils.closeQuietly(writer);
         }
         try {
@@ -105,9 +107,10 @@ public final class S3SinkTask extends BaseSinkTask {
     @Override
     public void stop() {
         close(List.copyOf(writers.keySet()));
-        for (PartitionWriter writer : orphans) {
-            LOG.error("Up to {} buffered records are lost: their topic was deleted and their upload failed.", writer.buffered());
-            IOUtils.closeQuietly(writer);
+        for (Orphan orphan : orphans) {
+            LOG.error("Up to {} buffered records of {} are lost, because the topic was deleted and their upload failed.",
+                orphan.writer().buffered(), orphan.partition());
+            IOUtils.closeQuietly(orphan.writer());
         }
         if (store != null) store.close();
         super.stop();
@@ -118,7 +121,7 @@ public final class S3SinkTask extends BaseSinkTask {
     }
 
     private void uploadOrphans() throws IOException {
-        for (; !orphans.isEmpty(); orphans.remove()) orphans.element().flush();
+        for (; !orphans.isEmpty(); orphans.remove()) orphans.element().writer().flush();
     }
 
     private void append(SinkRecord record, long nowMs) throws IOException {
