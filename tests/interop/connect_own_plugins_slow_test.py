@@ -217,6 +217,18 @@ class OwnConnectors(unittest.TestCase):
         self.server.ctl('topic', 'delete', 'deleted', '--yes')
         self.assertEqual(list(self.eventually(lambda: self.objects('topics/deleted/')).values()), [b'1\n2\n'])
 
+    def test_a_paused_s3_sink_uploads_the_buffer_of_a_deleted_topic_when_it_stops(self):
+        self.produce('paused', [1, 2])
+        self.create('paused', S3_SINK, {'topics': 'paused', 's3.bucket.name': 'lake', 'flush.size': '3',
+                                        'consumer.override.fetch.max.wait.ms': '0'})  # No pending fetch reports the deletion.
+        self.eventually(lambda: '2 records are buffered' in str(self.server.rest('GET', '/riparium/tasks')))
+        self.server.rest('PUT', '/connectors/paused/pause')
+        self.eventually(lambda: self.tasks('paused')[0]['state'] == 'PAUSED')
+        self.server.ctl('topic', 'delete', 'paused', '--yes')
+        self.server.rest('PUT', '/connectors/paused/stop')
+        self.eventually(lambda: not self.tasks('paused'))
+        self.assertEqual(list(self.eventually(lambda: self.objects('topics/paused/')).values()), [b'1\n2\n'])
+
     def test_s3_sink_uploads_large_objects_in_parts(self):
         values = [os.urandom(600_000) for _ in range(20)]
         self.produce('blobs', values)

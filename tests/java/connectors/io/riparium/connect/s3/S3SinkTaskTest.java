@@ -25,6 +25,7 @@ class S3SinkTaskTest implements ObjectStore {
     private final S3SinkTask task = new S3SinkTask(settings -> this);
     private final Set<String> keys = new HashSet<>();
     private boolean isTopicDeleted;
+    private boolean hasUnnoticedDeletion;
     private boolean isUnavailable;
 
     @Override
@@ -41,7 +42,10 @@ class S3SinkTaskTest implements ObjectStore {
     @BeforeEach
     void bufferRecords() {
         task.initialize(Fixtures.fake(SinkTaskContext.class, Map.of()));
-        task.trackTopics(topic -> "id", (topic, id) -> isTopicDeleted);
+        task.trackTopics(topic -> "id", (topic, id) -> isTopicDeleted, () -> {
+            isTopicDeleted |= hasUnnoticedDeletion;
+            return true;
+        });
         task.start(Fixtures.config("name=sink s3.bucket.name=b flush.size=9 retry.backoff.ms=1"));
         task.put(PARTITIONS.stream().map(each -> new SinkRecord("t", each.partition(), null, null, null, "value", 7))
             .collect(Collectors.toList()));
@@ -73,6 +77,13 @@ class S3SinkTaskTest implements ObjectStore {
         assertThrows(RetriableException.class, () -> task.put(List.of()));
         isUnavailable = false;
         task.put(List.of());
+        assertEquals(BOTH, keys);
+    }
+
+    @Test
+    void theBrokersAreAskedBeforeABufferIsDiscarded() {
+        hasUnnoticedDeletion = true;
+        task.close(PARTITIONS);
         assertEquals(BOTH, keys);
     }
 

@@ -1,6 +1,7 @@
 package io.riparium.consumers;
 
 import java.lang.reflect.Field;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +11,11 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.WakeupException;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Timer;
 
 /**
  * Notices that a consumer's topic was deleted and created again. KafkaConsumer then keeps its position, and skips the first
@@ -18,11 +23,15 @@ import org.apache.kafka.common.Uuid;
  * record. No API exposes that metadata: check this class when upgrading Kafka. The consumer's thread only.
  */
 public final class TopicIdTracker {
+    private static final long REFRESH_BACKOFF_MS = 50;
+
+    private final Consumer<?, ?> consumer;
     private final Metadata metadata;
     private final Map<String, Uuid> known;
 
     /** The consumer must be a KafkaConsumer. A topic without an expected ID gets the first one that the consumer sees. */
     public TopicIdTracker(Consumer<?, ?> consumer, Map<String, Uuid> expected) {
+        this.consumer = consumer;
         Object delegate = read(KafkaConsumer.class, "delegate", consumer);
         metadata = (Metadata) read(delegate.getClass(), "metadata", delegate);
         known = new HashMap<>(expected);
@@ -49,6 +58,29 @@ public final class TopicIdTracker {
     /** Whether the brokers have reported that this ID is gone. A consumer that reaches no broker forgets all IDs (KIP-899). */
     public boolean isKnownDeleted(String topic, String id) {
         return !id.isEmpty() && !metadata.fetch().isBootstrapConfigured() && !id.equals(String.valueOf(metadata.topicIds().get(topic)));
+    }
+
+    /**
+     * Fetches the current IDs, and returns false if no broker responds in time. Otherwise a paused consumer notices a deletion only
+     * after metadata.max.age.ms. A rebalance listener may call this. A wakeup() stays pending.
+     */
+    public boolean refresh(Duration timeout) {
+        Timer timer = Time.SYSTEM.timer(timeout);
+        int version = metadata.requestUpdate(true);
+        boolean isWoken = false;
+        for (; metadata.updateVersion() == version && timer.notExpired(); timer.sleep(REFRESH_BACKOFF_MS)) {
+            try {
+                consumer.listTopics(Duration.ofMillis(timer.remainingMs())); // The consumer sends the update only while a call waits.
+            } catch (WakeupException e) {
+                isWoken = true;
+            } catch (KafkaException e) {
+                break;
+            }
+        }
+        if (isWoken) {
+            consumer.wakeup();
+        }
+        return metadata.updateVersion() != version && !metadata.fetch().isBootstrapConfigured();
     }
 
     /** Returns the metadata for an offset commit, which names the topic's ID as in decision 0106. It is empty without an ID. */

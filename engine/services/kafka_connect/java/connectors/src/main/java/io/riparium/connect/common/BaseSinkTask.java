@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -34,6 +35,7 @@ public abstract class BaseSinkTask extends SinkTask {
     private final Set<SinkRecord> completed = Collections.newSetFromMap(new IdentityHashMap<>());
     private UnaryOperator<String> topicIds = topic -> "";
     private BiPredicate<String, String> deletedTopics = (topic, id) -> false;
+    private BooleanSupplier topicRefresh = () -> true;
     private int retries;
     private RetriableException lastError;
     private long retryDueMs;
@@ -97,9 +99,10 @@ public abstract class BaseSinkTask extends SinkTask {
     }
 
     /** Riparium's worker calls this before start(), because Connect's API has no topic IDs. */
-    public final void trackTopics(UnaryOperator<String> ids, BiPredicate<String, String> isDeleted) {
+    public final void trackTopics(UnaryOperator<String> ids, BiPredicate<String, String> isDeleted, BooleanSupplier refresh) {
         topicIds = ids;
         deletedTopics = isDeleted;
+        topicRefresh = refresh;
     }
 
     /** Tells a re-created topic from its predecessor. It is empty for brokers before Kafka 2.8. */
@@ -110,6 +113,11 @@ public abstract class BaseSinkTask extends SinkTask {
     /** Whether the records that came with this topicId() can no longer be read again. */
     protected final boolean isDeleted(String topic, String id) {
         return deletedTopics.test(topic, id);
+    }
+
+    /** Brings isDeleted() up to date, which can take seconds. Returns false if no broker responded. */
+    protected final boolean refreshTopics() {
+        return topicRefresh.getAsBoolean();
     }
 
     protected final void complete(SinkRecord record) {

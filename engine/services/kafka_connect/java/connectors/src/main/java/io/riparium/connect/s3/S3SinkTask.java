@@ -90,6 +90,11 @@ public final class S3SinkTask extends BaseSinkTask {
 
     @Override
     public void close(Collection<TopicPartition> partitions) {
+        long buffered = partitions.stream().filter(writers::containsKey).mapToLong(each -> writers.get(each).buffered()).sum();
+        if (buffered > 0 && !refreshTopics()) {
+            LOG.warn("No broker responded. The {} buffered records of {} are not committed, and are read again unless their topic "
+                + "was deleted.", buffered, partitions);
+        }
         for (TopicPartition partition : partitions) {
             PartitionWriter writer = writers.remove(partition);
             if (writer != null && hasOnlyCopy(partition, writer)) orphans.add(new Orphan(partition, writer));

@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 
 /** Makes a sink task read a re-created topic from its beginning. The task's thread, except for wakeup(). Source: decision 0118. */
 final class SinkConsumerProxy implements InvocationHandler {
+    /** A stopping task has five seconds (task.shutdown.graceful.timeout.ms), and may still have to upload. */
+    private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(2);
+
     private final Object task;
     private final Consumer<?, ?> consumer;
     private final TopicIdTracker topicIds;
@@ -27,7 +31,8 @@ final class SinkConsumerProxy implements InvocationHandler {
         this.task = task;
         this.consumer = consumer;
         topicIds = new TopicIdTracker(consumer, Map.of());
-        WorkerInternals.trackTopics(task, topic -> deliveredIds.getOrDefault(topic, ""), topicIds::isKnownDeleted);
+        WorkerInternals.trackTopics(task, topic -> deliveredIds.getOrDefault(topic, ""), topicIds::isKnownDeleted,
+                () -> topicIds.refresh(REFRESH_TIMEOUT));
     }
 
     /** Does nothing for a source task. The task must not have started. */

@@ -10,6 +10,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -91,11 +92,12 @@ final class WorkerInternals {
     }
 
     /** Calls BaseSinkTask.trackTopics() of Riparium's own connectors, which have another class loader. The task must not have started. */
-    static void trackTopics(Object task, UnaryOperator<String> ids, BiPredicate<String, String> isDeleted) {
+    static void trackTopics(Object task, UnaryOperator<String> ids, BiPredicate<String, String> isDeleted, BooleanSupplier refresh) {
         Object sinkTask = get(task, "task");
         if (sinkTask.getClass().getName().startsWith("io.riparium.connect.")) {
             try {
-                sinkTask.getClass().getMethod("trackTopics", UnaryOperator.class, BiPredicate.class).invoke(sinkTask, ids, isDeleted);
+                sinkTask.getClass().getMethod("trackTopics", UnaryOperator.class, BiPredicate.class, BooleanSupplier.class)
+                        .invoke(sinkTask, ids, isDeleted, refresh);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }
