@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -30,7 +31,8 @@ class PartitionWriterTest implements ObjectStore {
     private Random faults;
 
     @Override
-    public void put(Upload upload) throws IOException {
+    public void put(Upload upload, Predicate<Map<String, String>> keepsStored) throws IOException {
+        if (keepsStored.test(metadata(upload.key()))) return;
         maybeFail();
         objects.put(upload.key(), new String(upload.content().input().readAllBytes(), UTF_8).lines().toList());
         metadata.put(upload.key(), upload.metadata());

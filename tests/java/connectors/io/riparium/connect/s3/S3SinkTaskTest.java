@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -29,7 +30,7 @@ class S3SinkTaskTest implements ObjectStore {
     private boolean isUnavailable;
 
     @Override
-    public void put(Upload upload) {
+    public void put(Upload upload, Predicate<Map<String, String>> keepsStored) {
         if (isUnavailable) throw new RetriableException("unavailable");
         keys.add(upload.key());
     }

@@ -131,8 +131,7 @@ final class PartitionWriter implements Closeable {
     }
 
     /** Checks the object again, because another task can have written it since this batch began. */
-    private boolean keepsStoredObject(String key) {
-        Map<String, String> stored = store.metadata(key);
+    private boolean keepsStoredObject(String key, Map<String, String> stored) {
         if (hasOtherTopicId(stored)) throw collision(key);
         return batch.isCutShort && lastOffset(stored) > batch.lastOffset;
     }

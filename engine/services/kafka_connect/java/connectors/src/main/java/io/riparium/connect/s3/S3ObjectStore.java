@@ -10,7 +10,7 @@ import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -20,12 +20,24 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Uploads objects to the configured bucket. */
 record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore {
     private static final Logger LOG = LoggerFactory.getLogger(S3ObjectStore.class);
     private static final String EXTRA_TAGS = "s3.object.tagging.key.value.pairs";
+
+    /**
+     * The result of HeadObject. The ETag is null if the object is missing or access is denied. Without s3:ListBucket, access to
+     * a missing object is denied too.
+     */
+    private record Stored(Map<String, String> metadata, String eTag, boolean isDenied) {
+        /** An object that was not read may hold the records of another topic, so it must not be replaced. */
+        String ifNoneMatch() {
+            return eTag == null ? "*" : null;
+        }
+    }
 
     static void define(Options options) {
         options.group("Upload").advanced()
@@ -58,19 +70,17 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
 
     @Override
     public Map<String, String> metadata(String key) {
-        return readMetadata(key).orElse(Map.of());
+        return head(key).metadata();
     }
 
-    /** Returns nothing if access is denied. Without s3:ListBucket, that is also the response for a missing object. */
-    private Optional<Map<String, String>> readMetadata(String key) {
+    private Stored head(String key) {
         try {
-            Map<String, String> metadata = client.headObject(request -> request.bucket(bucket()).key(key)).metadata();
-            if (metadata.containsKey(PartitionWriter.LAST_OFFSET)) return Optional.of(metadata);
+            HeadObjectResponse object = client.headObject(request -> request.bucket(bucket()).key(key));
+            if (object.metadata().containsKey(PartitionWriter.LAST_OFFSET)) return new Stored(object.metadata(), object.eTag(), false);
             throw new ConnectException("The object " + key + " was written by another program, and would be overwritten. "
                 + "Move the topic's whole folder or set another topics.dir, and restart the task.");
         } catch (SdkException e) {
-            if (hasStatus(e, 403)) return Optional.empty();
-            if (hasStatus(e, 404)) return Optional.of(Map.of());
+            if (hasStatus(e, 403) || hasStatus(e, 404)) return new Stored(Map.of(), null, hasStatus(e, 403));
             throw S3Options.AWS.explain("read the bucket " + bucket(), e);
         }
     }
@@ -80,30 +90,35 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
     }
 
     @Override
-    public void put(Upload upload) throws IOException {
+    public void put(Upload upload, Predicate<Map<String, String>> keepsStored) throws IOException {
         long size = upload.content().channel().size();
-        // An object that cannot be read may hold the records of an earlier topic, so it must not be replaced.
-        String ifNoneMatch = readMetadata(upload.key()).isEmpty() ? "*" : null;
+        Stored stored = head(upload.key());
+        if (keepsStored.test(stored.metadata())) return;
         try {
             if (size > settings.getInt("s3.part.size")) {
-                putInParts(upload, size, ifNoneMatch);
+                putInParts(upload, size, stored);
             } else {
                 client.putObject(request -> request.bucket(bucket()).key(upload.key()).metadata(upload.metadata())
                     .acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
-                    .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload)).ifNoneMatch(ifNoneMatch),
-                    body(upload, 0, size));
+                    .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload))
+                    .ifMatch(stored.eTag()).ifNoneMatch(stored.ifNoneMatch()), body(upload, 0, size));
             }
         } catch (SdkException e) {
-            if (hasStatus(e, 412)) {
+            if (hasStatus(e, 412) && stored.isDenied()) {
                 throw new RetriableException("The object " + upload.key() + " exists, and could have other records. Allow "
                     + "s3:GetObject, so that the connector can check that, or move the object.");
+            }
+            // Source: "Conditional write behavior" in the Amazon S3 User Guide.
+            if (hasStatus(e, 412) || hasStatus(e, 409) || (hasStatus(e, 404) && stored.eTag() != null)) {
+                throw new RetriableException("The object " + upload.key() + " changed during its upload. If this continues, "
+                    + "check that no other connector writes to the same topics.dir.");
             }
             throw S3Options.AWS.explain("write to the bucket " + bucket(), e);
         }
         LOG.info("Uploaded {} records to s3://{}/{}", upload.records(), bucket(), upload.key());
     }
 
-    private void putInParts(Upload upload, long size, String ifNoneMatch) {
+    private void putInParts(Upload upload, long size, Stored stored) {
         String key = upload.key();
         String id = client.createMultipartUpload(request -> request.bucket(bucket()).key(key)
             .metadata(upload.metadata()).acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
@@ -118,7 +133,7 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
                 parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
             }
             client.completeMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id)
-                .ifNoneMatch(ifNoneMatch).multipartUpload(all -> all.parts(parts)));
+                .ifMatch(stored.eTag()).ifNoneMatch(stored.ifNoneMatch()).multipartUpload(all -> all.parts(parts)));
         } catch (SdkException e) {
             try {
                 client.abortMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id));

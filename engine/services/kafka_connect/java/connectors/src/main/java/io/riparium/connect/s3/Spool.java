@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.apache.kafka.connect.data.Schema;
 
 /**
@@ -79,16 +79,17 @@ final class Spool implements Closeable {
     }
 
     /** Uploads the objects in the order of their first records. After an error, another call uploads the rest. */
-    void upload(ObjectStore store, Map<String, String> batchMetadata, Predicate<String> skipsKey) throws IOException {
+    void upload(ObjectStore store, Map<String, String> batchMetadata, BiPredicate<String, Map<String, String>> keepsStored)
+        throws IOException {
         for (Iterator<OpenObject> remaining = objects.values().iterator(); remaining.hasNext(); remaining.remove()) {
             OpenObject object = remaining.next();
-            if (skipsKey.test(object.key)) continue;
             Map<String, String> metadata = new HashMap<>(batchMetadata);
             metadata.put(OBJECT_TIMESTAMP, String.valueOf(object.firstTimestamp));
             try (TempFile content = TempFile.create()) {
                 object.format.write(object.schema, entries(object), content.output());
                 store.put(new ObjectStore.Upload(
-                    object.key, content, metadata, object.firstOffset, object.lastOffset, object.records));
+                    object.key, content, metadata, object.firstOffset, object.lastOffset, object.records),
+                    stored -> keepsStored.test(object.key, stored));
             }
         }
         close();
