@@ -1,5 +1,6 @@
 #include "services/components/process_group.h"
 
+#include "base/rng.h"
 #include "base/text.h"
 
 #include <csignal>
@@ -10,6 +11,7 @@
 #include <spawn.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -19,27 +21,54 @@ namespace {
 
 /// The first line of input describes the program. A second line requests the cleanup. The end of input
 /// without it means that the parent died: the program then gets SIGTERM, and its output (descriptor 3) is
-/// discarded so that it does not get SIGPIPE. Descendants that left the group are found by `marker` in their
-/// environment. Its argument is the temporary folder, or empty.
+/// discarded so that it does not get SIGPIPE. Its argument is the temporary folder, or empty.
+///
+/// Descendants that left the group are found by their mark. One can fork during a search, so the search is
+/// repeated while its result changes, or a process ends before it is read (grep's status 2). The watchdog
+/// clears its own mark, so that it can finish if this process is in another watchdog's group.
 constexpr const char* watchdog_script = R"sh(
 trap '' HUP INT TERM TSTP TTIN TTOU
-read program tenths marker || kill -KILL 0
+ulimit -S -m "$(ulimit -H -m)"
+read program tenths mark || kill -KILL 0
 if ! read cleanup; then
     abandoned=$1
     cat <&3 &
     kill -TERM $program
     while [ $((tenths -= 1)) -ge 0 ] && [ -e /proc/$program/exe ]; do sleep 0.1; done
 fi
-for file in $(grep -lsxzF "$marker" /proc/[0-9]*/environ); do
-    file=${file#/proc/}
-    kill -KILL ${file%/environ}
+cd /proc
+while [ $((searches += 1)) -le 20 ]; do
+    found=$(grep -ls "^Max resident set  *$mark " [0-9]*/limits)
+    [ $? = 2 ] || [ "$found" != "$killed" ] || break
+    for file in $found; do kill -KILL ${file%/limits}; done
+    killed=$found
 done
+cd /
 [ -z "$abandoned" ] || rm -rf -- "$abandoned"
 kill -KILL 0
 )sh";
 
 base::Error start_error(const std::string& program, const std::string& cause) {
     return {kafka::ErrorCode::unknown_server_error, fmt::format("Cannot start {}: {}.", program, cause)};
+}
+
+/// Returns a value for the soft limit RLIMIT_RSS that identifies a program's descendants. Linux does not
+/// enforce that limit (getrlimit(2)). Unlike the environment, it can be read during an exec, and stays after it.
+rlim_t new_mark() {
+    rlimit limit{};
+    ::getrlimit(RLIMIT_RSS, &limit);
+    const rlim_t half = std::clamp<rlim_t>(limit.rlim_max / 2, 1, rlim_t{1} << 61);
+    return (half + base::Rng::from_system().below(half)) | 1; // A real limit is never odd.
+}
+
+/// Returns the absolute path of an executable file in the colon-separated `folders`, or an empty string.
+std::string find_program(const std::string& name, std::string_view folders) {
+    for (const std::filesystem::path folder : base::split(folders, ':')) {
+        std::error_code ignored;
+        const std::filesystem::path file = std::filesystem::absolute(folder / name, ignored);
+        if (std::filesystem::is_regular_file(file, ignored) && ::access(file.c_str(), X_OK) == 0) return file;
+    }
+    return {};
 }
 
 /// Returns the process id, or a negated errno. `descriptors` become the child's 0, 1, 2 and so on; -1 stands
@@ -75,8 +104,8 @@ int spawn(const CommandLine& command, std::initializer_list<int> descriptors, in
         return list;
     };
     pid_t child = 0;
-    const int error = posix_spawnp(&child, command.arguments.front().c_str(), &files, &attributes,
-                                   pointers(command.arguments).data(), pointers(variables).data());
+    const int error = posix_spawn(&child, command.arguments.front().c_str(), &files, &attributes,
+                                  pointers(command.arguments).data(), pointers(variables).data());
     posix_spawnattr_destroy(&attributes);
     posix_spawn_file_actions_destroy(&files);
     return error == 0 ? child : -error;
@@ -135,6 +164,15 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
     if (!command.folder.empty() && !std::filesystem::is_directory(command.folder, ignored))
         return start_error(name, fmt::format("the folder {} does not exist", command.folder.string()));
 
+    const char* const variable = std::getenv("PATH");
+    const std::string path = variable ? variable : "/usr/local/bin:/usr/bin:/bin";
+    const std::string system_path = "/usr/bin:/bin:" + path;
+    const std::string executable = name.find('/') == name.npos ? find_program(name, path) : name;
+    if (executable.empty()) return failure(ENOENT);
+    if (::access((command.folder / executable).c_str(), X_OK) != 0) return failure(errno);
+    const std::string prlimit = find_program("prlimit", system_path);
+    if (prlimit.empty()) return start_error(name, "prlimit is missing. Install the package util-linux");
+
     int ends[2] = {-1, -1};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return failure(errno);
     lifeline_ = Descriptor(ends[0]);
@@ -145,22 +183,22 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
     // The watchdog starts first, so that the program is never without one.
     CommandLine watchdog;
     watchdog.arguments = {"/bin/sh", "-c", watchdog_script, "watchdog", options.temporary_folder};
-    const char* const path = std::getenv("PATH");
-    watchdog.environment["PATH"] = fmt::format("/usr/bin:/bin:{}", path ? path : "/usr/local/bin");
+    watchdog.environment["PATH"] = system_path;
     watchdog.folder = "/";
     const int group = spawn(watchdog, {watchdog_input.get(), -1, -1, output_.get()}, 0);
     if (group < 0) return start_error("/bin/sh", std::generic_category().message(-group));
     watchdog_ = group;
 
     CommandLine marked = command;
-    const std::string id = fmt::format("{}-{}", group, base::SystemClock().now().time_since_epoch().count());
-    marked.environment["RIPARIUM_PROCESS_GROUP"] = id;
+    const rlim_t mark = new_mark();
+    marked.arguments.front() = executable;
+    marked.arguments.insert(marked.arguments.begin(), {prlimit, fmt::format("--rss={}:", mark), "--"});
     const int program =
         spawn(marked, {input.get(), output.get(), options.merge_output ? output.get() : errors.get()}, group);
     if (program < 0) return failure(-program);
     program_ = program;
-    send_line(lifeline_, fmt::format("{} {} RIPARIUM_PROCESS_GROUP={}\n", program,
-                                     options.stop_timeout / std::chrono::milliseconds(100), id));
+    const auto tenths = options.stop_timeout / std::chrono::milliseconds(100);
+    send_line(lifeline_, fmt::format("{} {} {}\n", program, tenths, mark));
     // Without pidfd_open (Linux 5.3), poll() notices the end only at its timeout.
     exit_event_ = Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, program, 0)));
     return {};

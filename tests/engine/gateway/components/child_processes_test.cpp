@@ -48,7 +48,7 @@ struct ShellScript {
 const std::string start_descendants = R"(
     sh -c 'trap "" TERM; echo $$ > child; exec sleep 600' &
     setsid sh -c 'trap "" TERM; echo $$ > daemon; exec sleep 600' &
-    until [ -s child ] && [ -s daemon ]; do :; done
+    until [ -s child ] && [ -s daemon ]; do sleep 0.01; done
 )";
 
 /// Takes time to save, and prints while it does.
@@ -114,6 +114,25 @@ private slots:
         const ShellScript script(start_descendants);
         QCOMPARE(script.run()->exit_code, 0);
         QTRY_VERIFY(!script.has_descendants());
+    }
+
+    void a_daemon_ends_with_the_program_data() {
+        QTest::addColumn<QString>("daemon");
+        QTest::newRow("without an environment") << "exec env -i sh -c 'touch ready; exec sleep 100'";
+        QTest::newRow("during exec") << ": > ready; exec sh daemon.sh";
+        QTest::newRow("during fork") << "for i in $(seq 300); do sleep 100 & : > ready; done";
+    }
+    void a_daemon_ends_with_the_program() {
+        QFETCH(QString, daemon);
+        // Every descendant inherits the lock.
+        const ShellScript script(R"(
+            cat > daemon.sh
+            setsid flock lock sh daemon.sh &
+            until [ -e ready ]; do sleep 0.01; done
+        )");
+        QCOMPARE(script.run(daemon.toStdString())->exit_code, 0);
+        const std::string lock = script.command.folder / "lock";
+        QCOMPARE(ShellScript("flock --wait 30 '" + lock + "' true").run()->exit_code, 0);
     }
 
     void a_stop_request_ends_the_program_and_its_descendants() {
