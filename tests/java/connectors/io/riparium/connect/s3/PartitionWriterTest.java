@@ -137,6 +137,16 @@ class PartitionWriterTest implements ObjectStore {
     }
 
     @Test
+    void anEvictedTaskDoesNotShortenTheObjectOfItsSuccessor() throws IOException {
+        try (PartitionWriter evicted = writer("flush.size=3 rotate.schedule.interval.ms=50")) {
+            evicted.append(Fixtures.sinkRecord(0, 0L, 0), 0);
+            write("flush.size=3", "1970-01-01T00:00:00Z", 0, 1, 2);
+            evicted.uploadIfDue(100);
+        }
+        assertEquals("[[0, 1, 2]]", objects.values().toString());
+    }
+
+    @Test
     void aDeletionDuringAReplayDoesNotShortenTheUploadedObject() throws IOException {
         write("flush.size=3", "1970-01-01T00:00:00Z", 0, 1, 2);
         try (PartitionWriter replaying = writer("flush.size=3")) {

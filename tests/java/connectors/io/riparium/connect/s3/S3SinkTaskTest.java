@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
@@ -28,16 +29,19 @@ class S3SinkTaskTest implements ObjectStore {
     private boolean isTopicDeleted;
     private boolean hasUnnoticedDeletion;
     private boolean isUnavailable;
+    private String refusedKey;
+    private Map<String, String> storedMetadata = Map.of();
 
     @Override
     public void put(Upload upload, Predicate<Map<String, String>> keepsStored) {
         if (isUnavailable) throw new RetriableException("unavailable");
+        if (upload.key().equals(refusedKey)) throw new ConnectException("refused");
         keys.add(upload.key());
     }
 
     @Override
     public Map<String, String> metadata(String key) {
-        return Map.of();
+        return storedMetadata;
     }
 
     @BeforeEach
@@ -79,6 +83,26 @@ class S3SinkTaskTest implements ObjectStore {
         isUnavailable = false;
         task.put(List.of());
         assertEquals(BOTH, keys);
+    }
+
+    @Test
+    void aRefusedObjectDoesNotHoldUpTheOtherPartitionsOfADeletedTopic() {
+        isTopicDeleted = true;
+        refusedKey = "topics/t/partition=0/t+0+0000000007.json";
+        task.close(PARTITIONS);
+        assertEquals(Set.of("topics/t/partition=1/t+1+0000000007.json"), keys);
+        assertThrows(ConnectException.class, () -> task.put(List.of()));
+    }
+
+    @Test
+    void aTopicThatIsMissingForAMomentDoesNotDivideAReplayedBatch() {
+        task.close(PARTITIONS);
+        storedMetadata = Map.of(PartitionWriter.LAST_OFFSET, "8", "batch-first-timestamp", "1");
+        isTopicDeleted = true;
+        task.put(List.of(Fixtures.sinkRecord(7, 1L, "value")));
+        isTopicDeleted = false;
+        task.put(List.of(Fixtures.sinkRecord(8, 1L, "value")));
+        assertEquals(Set.of("topics/t/partition=0/t+0+0000000007.json"), keys);
     }
 
     @Test

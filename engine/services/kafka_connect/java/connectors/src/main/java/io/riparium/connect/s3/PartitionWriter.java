@@ -91,7 +91,7 @@ final class PartitionWriter implements Closeable {
 
     void uploadIfDue(long nowMs) throws IOException {
         if (batch == null) return;
-        boolean isDue = batch.replayEnd != null ? position > batch.replayEnd
+        boolean isDue = isReplaying() ? position > batch.replayEnd
             : batch.records >= rotation.flushSize() || nowMs >= batch.deadlineMs;
         if (isDue || batch.isSealed || spool.isFull()) upload();
     }
@@ -102,6 +102,11 @@ final class PartitionWriter implements Closeable {
         if (consumed < position) return batch != null && batch.firstOffset <= consumed ? batch.firstOffset : -1;
         position = consumed;
         return batch == null ? consumed : batch.firstOffset;
+    }
+
+    /** Whether the open batch was uploaded before, at least in part. */
+    boolean isReplaying() {
+        return batch != null && batch.replayEnd != null;
     }
 
     int buffered() {
@@ -116,7 +121,7 @@ final class PartitionWriter implements Closeable {
 
     private boolean startsNewBatch(RecordEncoder.Encoded encoded) {
         if (encoded.entries().stream().anyMatch(spool::changesSchema)) return true;
-        if (batch.replayEnd != null || rotation.intervalMs() <= 0) return false;
+        if (isReplaying() || rotation.intervalMs() <= 0) return false;
         return encoded.timeMs() - batch.timeMs >= rotation.intervalMs()
             || (encoded.timeFolder() != null && !encoded.timeFolder().equals(batch.timeFolder));
     }
@@ -133,7 +138,8 @@ final class PartitionWriter implements Closeable {
     /** Checks the object again, because another task can have written it since this batch began. */
     private boolean keepsStoredObject(String key, Map<String, String> stored) {
         if (hasOtherTopicId(stored)) throw collision(key);
-        return batch.isCutShort && lastOffset(stored) > batch.lastOffset;
+        // The records of a longer object may be committed. Only a replay that continues writes them again.
+        return (batch.isCutShort || !isReplaying()) && lastOffset(stored) > batch.lastOffset;
     }
 
     private boolean hasOtherTopicId(Map<String, String> metadata) {

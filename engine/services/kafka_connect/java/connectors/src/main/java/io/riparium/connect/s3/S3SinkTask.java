@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,8 +64,10 @@ public final class S3SinkTask extends BaseSinkTask {
             uploadOrphans();
             for (SinkRecord record : records) append(record, nowMs);
             for (var entry : writers.entrySet()) {
-                if (hasOnlyCopy(entry.getKey(), entry.getValue())) entry.getValue().flush();
-                entry.getValue().uploadIfDue(nowMs);
+                PartitionWriter writer = entry.getValue();
+                // Stale metadata looks like a deletion, and a replay that ends early repeats records.
+                if (!writer.isReplaying() && hasOnlyCopy(entry.getKey(), writer)) writer.flush();
+                writer.uploadIfDue(nowMs);
             }
         } catch (IOException | UncheckedIOException e) {
             throw new ConnectException("Cannot buffer records: " + e + ". Free space in "
@@ -105,7 +109,6 @@ public final class S3SinkTask extends BaseSinkTask {
         } catch (IOException | RuntimeException e) {
             // Connect does not retry close(). The next put() does, and reports the error.
             LOG.warn("Cannot upload the buffered records of a deleted topic.", e);
-            context.timeout(1);
         }
     }
 
@@ -125,8 +128,20 @@ public final class S3SinkTask extends BaseSinkTask {
         return writer.buffered() > 0 && isDeleted(partition.topic(), writer.topicId());
     }
 
+    /** An outage ends the attempt. An object that is refused does not hold up the other partitions. */
     private void uploadOrphans() throws IOException {
-        for (; !orphans.isEmpty(); orphans.remove()) orphans.element().writer().flush();
+        ConnectException refusal = null;
+        for (Iterator<Orphan> remaining = orphans.iterator(); remaining.hasNext();) {
+            try {
+                remaining.next().writer().flush();
+                remaining.remove();
+            } catch (RetriableException e) {
+                throw e;
+            } catch (ConnectException e) {
+                refusal = e;
+            }
+        }
+        if (refusal != null) throw refusal;
     }
 
     private void append(SinkRecord record, long nowMs) throws IOException {
