@@ -53,7 +53,7 @@ base::Error start_error(const std::string& program, const std::string& cause) {
 }
 
 /// Returns a value for the soft limit RLIMIT_RSS that identifies a program's descendants. Linux does not
-/// enforce that limit (getrlimit(2)). Unlike the environment, it can be read during an exec, and stays after it.
+/// enforce that limit (getrlimit(2)). Unlike the environment, an exec neither hides nor clears it.
 rlim_t new_mark() {
     rlimit limit{};
     ::getrlimit(RLIMIT_RSS, &limit);
@@ -170,6 +170,8 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
     const std::string executable = name.find('/') == name.npos ? find_program(name, path) : name;
     if (executable.empty()) return failure(ENOENT);
     if (::access((command.folder / executable).c_str(), X_OK) != 0) return failure(errno);
+    // prlimit would run a truncated program as an empty shell script, which succeeds.
+    if (std::filesystem::is_empty(command.folder / executable, ignored)) return failure(ENOEXEC);
     const std::string prlimit = find_program("prlimit", system_path);
     if (prlimit.empty()) return start_error(name, "prlimit is missing. Install the package util-linux");
 

@@ -106,6 +106,13 @@ private slots:
         QCOMPARE(result.error().detail, "Cannot start no-such-program: No such file or directory.");
     }
 
+    void an_empty_program_is_an_error() {
+        ShellScript script(": > empty; chmod +x empty");
+        QCOMPARE(script.run()->exit_code, 0);
+        script.command.arguments = {"./empty"};
+        QCOMPARE(script.run().error().detail, "Cannot start ./empty: Exec format error.");
+    }
+
     void a_program_that_hangs_times_out() {
         QVERIFY(ShellScript("trap '' TERM; sleep 600 | cat").run({}, 50ms)->timed_out);
     }
