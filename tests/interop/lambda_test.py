@@ -222,13 +222,50 @@ class Plaintext(MappingTest):
         self.produce('e', partition=1, timestamp=1)
         self.expect_values(handler, 'e')
 
+    def disable(self):
+        self.ctl('mapping', 'disable', self.uuid)
+        until(lambda: self.get()['State'] == 'Disabled', 'the poller has stopped')
+
+    def test_records_that_are_deleted_before_their_delivery_are_reported(self):
+        handler = self.handler()
+        self.produce('a')
+        self.create()
+        self.await_commit(1)
+        # A record follows the first gap, and none follows the second.
+        for values, log_start, log_end in ('bcd', 3, 4), ('ef', 6, 6):
+            self.disable()
+            self.produce(*values)
+            ctl_output(self.account.data_dir('shop'), 'topic', 'delete-records', self.name, '-p', '0', '--offset', str(log_start), '--yes')
+            self.ctl('mapping', 'enable', self.uuid)
+            self.await_commit(log_end)
+            self.assertIn(f'Offsets {log_start - 2} to {log_start - 1} of {self.name}-0 were deleted', self.ctl('mapping', 'describe', self.uuid))
+        self.expect_values(handler, *'ad')
+        self.assertIn('2 delivered, 4 failed', self.ctl('mapping', 'describe', self.uuid))
+
+    def test_a_transaction_marker_is_committed_so_that_its_deletion_is_no_loss(self):
+        self.handler()
+        producer = confluent_kafka.Producer({'bootstrap.servers': self.brokers, 'transactional.id': self.name, 'log_level': 0})
+        producer.init_transactions(60)
+        producer.begin_transaction()
+        producer.produce(self.name, 'a')
+        producer.commit_transaction(60)
+        self.create()
+        self.await_commit(2)
+
+    def test_a_disabled_mapping_keeps_its_last_result_and_claims_no_lag(self):
+        self.ctl('function', 'add', self.name, '--command', 'exit 1')
+        self.produce('a')
+        self.create()
+        until(lambda: self.get()['LastProcessingResult'] == 'PROBLEM: Function call failed', 'the failure')
+        self.disable()
+        self.assertRegex(self.ctl('mapping', 'describe', self.uuid), r'(?s)PROBLEM: Function call failed.*lag unknown')
+
     def test_a_late_commit_for_a_deleted_topic_is_ignored(self):
         handler = self.handler()
         self.produce('a')
         self.create()
         self.await_commit(1)
-        self.ctl('mapping', 'disable', self.uuid)
-        until(lambda: self.get()['State'] == 'Disabled', 'the poller has stopped')
+        self.disable()
         consumer = kafka.KafkaConsumer(bootstrap_servers=self.brokers, group_id=self.name, enable_auto_commit=False, api_version=(2, 5, 0))
         self.addCleanup(consumer.close)
         partition = kafka.TopicPartition(self.name, 0)

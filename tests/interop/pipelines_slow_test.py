@@ -147,7 +147,7 @@ class Pipelines(unittest.TestCase):
                 self.assertLessEqual(number, last[partition] + 1, f'partition {partition} in {name}')
                 last[partition] = max(last[partition], number)
             print(f'{name}: {len(records) - RECORDS} duplicates')
-        eventually(lambda: [(status['lag'], status['problem']) for status in self.statuses()] == [(0, '')] * 2, 'no lag and no problem')
+        eventually(lambda: [(status.get('lag'), status['problem']) for status in self.statuses()] == [(0, '')] * 2, 'no lag and no problem')
 
 
 if __name__ == '__main__':

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <fmt/format.h>
 
 namespace pipelines {
 namespace {
@@ -75,6 +76,11 @@ struct PartitionProgress {
     std::int64_t returned = -1;  ///< What poll() has returned.
     std::int64_t scanned = -1;   ///< The end when it was last reached, including transaction markers.
     std::int64_t log_end = -1;
+
+    /// Once every record is processed, the markers and deleted offsets after the last one are done too.
+    std::int64_t committable() const {
+        return processed >= returned ? std::max(processed, scanned) : processed;
+    }
 };
 
 /// Records arrive in their own queue, so that the group can be served without taking any.
@@ -141,10 +147,12 @@ public:
                 serve_group(wait_ms);
             else
                 take_records(wait_ms, max_records, result.records);
-        } while (result.records.empty() && SourceClock::now() < deadline);
+        } while (result.records.empty() && losses_.empty() && SourceClock::now() < deadline);
         result.revoked = std::exchange(revoked_, {});
+        result.losses = std::exchange(losses_, {});
+        const bool is_empty = result.records.empty() && result.revoked.empty() && result.losses.empty();
         // After a failed check, only the periodic one runs, so that one slow broker does not stall the rest.
-        if (last_check_succeeded_ && !(result.records.empty() && result.revoked.empty())) check_topics();
+        if (last_check_succeeded_ && !is_empty) check_topics();
         if (topic_deleted_) return {};
         return result;
     }
@@ -179,14 +187,14 @@ public:
                            "Cannot write to the topic " + topic + ": " + rd_kafka_err2str(*delivery_) + ".");
     }
 
-    std::int64_t lag() const override {
+    std::optional<std::int64_t> lag() const override {
+        if (partitions_.empty()) return std::nullopt;
         std::int64_t total = 0;
         for (const auto& [id, progress] : partitions_) {
             std::int64_t log_start = -1, log_end = -1;
             rd_kafka_get_watermark_offsets(consumer_.get(), id.topic.c_str(), id.partition, &log_start,
                                            &log_end);
-            const std::int64_t skipped = progress.processed >= progress.returned ? progress.scanned : 0;
-            const std::int64_t position = std::max({progress.processed, log_start, skipped, std::int64_t{0}});
+            const std::int64_t position = std::max({progress.committable(), log_start, std::int64_t{0}});
             total += std::max<std::int64_t>(0, std::max(log_end, progress.log_end) - position);
         }
         return total;
@@ -239,16 +247,34 @@ private:
             const auto found = partitions_.find({rd_kafka_topic_name(message->rkt), message->partition});
             if (found == partitions_.end()) continue;
             problem_.reset();
+            check_gap(found->first, found->second, message->offset);
             if (message->err) {
                 found->second.scanned = message->offset;
                 continue;
             }
             found->second.returned = message->offset + 1;
+            found->second.scanned = -1; // The log may have been truncated since.
             bytes += message->len + message->key_len;
             records.push_back(source_record(found->first, *message));
             for (const auto& header : records.back().headers)
                 bytes += sizeof(header) + header.first.size() + header.second.size();
         }
+    }
+
+    /// librdkafka silently continues at the log start if its position was deleted. Transactions and
+    /// compaction also leave gaps, so only the part of a gap below the log start is a loss.
+    void check_gap(const TopicPartition& id, const PartitionProgress& progress, std::int64_t offset) {
+        const std::int64_t expected = std::max({progress.processed, progress.returned, progress.scanned});
+        if (expected < 0 || offset <= expected) return;
+        std::int64_t log_start = -1, log_end = -1;
+        rd_kafka_get_watermark_offsets(consumer_.get(), id.topic.c_str(), id.partition, &log_start, &log_end);
+        const std::int64_t end = std::min(log_start, offset);
+        if (end <= expected) return;
+        losses_.push_back(
+            {end - expected,
+             fmt::format("Offsets {} to {} of {}-{} were deleted before they were read, so their "
+                         "records are not delivered. Check the topic's retention.",
+                         expected, end - 1, id.topic, id.partition)});
     }
 
     void do_periodic_work(bool is_paused) {
@@ -315,8 +341,9 @@ private:
         if (topic_deleted_ || commit_failed_ || commits_in_flight_ >= max_commits_in_flight) return;
         Offsets changed;
         for (const auto& [id, progress] : partitions_)
-            if (progress.processed >= 0 && progress.processed != progress.committed)
-                changed[id] = progress.processed;
+            if (const std::int64_t offset = progress.committable();
+                offset >= 0 && offset != progress.committed)
+                changed[id] = offset;
         if (changed.empty()) return;
         const auto list = partition_list(changed);
         for (int i = 0; i < list->cnt; ++i) {
@@ -367,6 +394,7 @@ private:
     std::map<TopicPartition, PartitionProgress> partitions_;
     std::optional<Offsets> unstarted_; ///< An assignment whose starting offsets are not known yet.
     std::vector<TopicPartition> revoked_;
+    std::vector<SourceLoss> losses_;
     std::optional<SourceProblem> problem_;
     std::optional<rd_kafka_resp_err_t> delivery_;
     SourceClock::time_point next_lookup_;

@@ -59,11 +59,18 @@ struct SourceProblem {
     std::string message;
 };
 
+/// Offsets that retention or DeleteRecords removed before they were read.
+struct SourceLoss {
+    std::int64_t count = 0; ///< Includes transaction markers and compacted records.
+    std::string message;
+};
+
 struct PollResult {
     /// Partitions that this member lost before `records` were read. The caller must drop their uncommitted
     /// records, because their next owner reads them again.
     std::vector<TopicPartition> revoked;
     std::vector<SourceRecord> records; ///< Committed records only, in offset order within each partition.
+    std::vector<SourceLoss> losses;
 };
 
 inline constexpr std::string_view topic_deleted_message =
@@ -87,8 +94,8 @@ public:
     virtual base::Result<> produce(const std::string& topic, const std::optional<std::string>& key,
                                    const std::string& value) = 0;
 
-    /// The number of offsets after the committed ones in the assigned partitions. Does not block.
-    virtual std::int64_t lag() const = 0;
+    /// The number of offsets after the committed ones in the assigned partitions, if any. Does not block.
+    virtual std::optional<std::int64_t> lag() const = 0;
     /// Why records cannot be read now, if that is known.
     virtual std::optional<SourceProblem> problem() const = 0;
     /// Whether a topic that this source has read was deleted, and perhaps recreated. The source then returns

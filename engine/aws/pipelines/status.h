@@ -35,8 +35,8 @@ struct PipelineStatus {
     std::string source; ///< The cluster's ARN, the bootstrap servers, or empty for Direct PUT.
     std::vector<std::string> topics;
     std::string group;
-    std::string target; ///< The function's ARN, or "s3://BUCKET/PREFIX".
-    std::int64_t lag = 0;
+    std::string target;              ///< The function's ARN, or "s3://BUCKET/PREFIX".
+    std::optional<std::int64_t> lag; ///< Unknown while it has no partitions, as when it is disabled.
     std::int64_t delivered_records = 0, failed_records = 0; ///< Since the account was opened.
     std::int64_t buffered_bytes = 0;
     base::TimestampMs next_flush = 0;  ///< When the buffer is delivered at the latest, or 0.

@@ -50,7 +50,7 @@ Pipeline parsePipeline(const QJsonValue& json) {
                 .source = json["source"_L1].toString(),
                 .group = json["group"_L1].toString(),
                 .target = json["target"_L1].toString(),
-                .lag = json["lag"_L1].toInteger(),
+                .lag = json["lag"_L1].isDouble() ? std::optional(json["lag"_L1].toInteger()) : std::nullopt,
                 .deliveredRecords = json["deliveredRecords"_L1].toInteger(),
                 .failedRecords = json["failedRecords"_L1].toInteger(),
                 .bufferedBytes = json["bufferedBytes"_L1].toInteger(),

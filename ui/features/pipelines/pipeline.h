@@ -4,6 +4,7 @@
 
 #include <QJsonValue>
 #include <QStringList>
+#include <optional>
 #include <vector>
 
 namespace ui {
@@ -27,7 +28,8 @@ struct Pipeline {
     QStringList topics;
     QString group;
     QString target; ///< The function's ARN, or "s3://BUCKET/PREFIX".
-    qint64 lag = 0, deliveredRecords = 0, failedRecords = 0, bufferedBytes = 0;
+    std::optional<qint64> lag;
+    qint64 deliveredRecords = 0, failedRecords = 0, bufferedBytes = 0;
     qint64 nextFlushMs = 0; ///< 0 if no delivery is scheduled.
     QString problem, fix;
     std::vector<PipelineBatch> batches; ///< Oldest first.

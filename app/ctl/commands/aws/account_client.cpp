@@ -122,6 +122,10 @@ AccountClient::pipeline_statuses(std::string_view kind) const {
     return all;
 }
 
+std::string pipeline_lag_text(const pipelines::PipelineStatus& status) {
+    return status.lag ? std::to_string(*status.lag) : "unknown";
+}
+
 std::string pipeline_log_text(const pipelines::PipelineStatus& status) {
     constexpr std::size_t max_lines = 20;
     std::string text = status.log.empty() ? "" : "\nLog:\n";

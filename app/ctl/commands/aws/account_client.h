@@ -46,6 +46,8 @@ private:
     std::vector<std::pair<std::string, std::string>> clusters_; ///< Names and ARNs.
 };
 
+/// Returns a number, or "unknown".
+std::string pipeline_lag_text(const pipelines::PipelineStatus& status);
 /// Returns the end of a pipeline's log under a heading, or an empty string if it has none.
 std::string pipeline_log_text(const pipelines::PipelineStatus& status);
 

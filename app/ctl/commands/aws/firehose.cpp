@@ -113,7 +113,7 @@ int firehose_list(const Invocation& call) {
         one.erase("log");
         json.push_back(std::move(one));
         table.row({status.id, status.state, status.topics.empty() ? "Direct PUT" : status.topics[0],
-                   status.target, std::to_string(status.lag), std::to_string(status.delivered_records),
+                   status.target, pipeline_lag_text(status), std::to_string(status.delivered_records),
                    std::to_string(status.failed_records),
                    status.problem.substr(0, status.problem.find(':'))});
     }
@@ -144,7 +144,7 @@ int firehose_describe(const Invocation& call) {
     line("Group:", status.group);
     line("Destination:", status.target);
     line("Records:", fmt::format("{} delivered, {} failed, lag {}", status.delivered_records,
-                                 status.failed_records, status.lag));
+                                 status.failed_records, pipeline_lag_text(status)));
     line("Buffer:", pluralize(status.buffered_bytes, "byte") +
                         (status.next_flush > 0 ? ", written by " + time_text(status.next_flush) : ""));
     line("Problem:", status.problem);
@@ -160,8 +160,9 @@ int firehose_describe(const Invocation& call) {
 int firehose_delete(const Invocation& call) {
     const auto stream = SelectedStream::find(call);
     if (!stream) return report_failure(stream.error().detail);
+    const auto lag = stream->status.lag;
     if (!confirm(call, fmt::format("Delete the stream {}? It has not delivered {}.", stream->status.id,
-                                   pluralize(stream->status.lag, "record"))))
+                                   lag ? pluralize(*lag, "record") : "an unknown number of records")))
         return exit_failed;
     const auto deleted = stream->send("DeleteDeliveryStream");
     if (!deleted) return report_failure(deleted.error().detail);

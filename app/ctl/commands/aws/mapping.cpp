@@ -138,7 +138,7 @@ int mapping_list(const Invocation& call) {
         one.erase("log");
         json.push_back(std::move(one));
         table.row({status.id, status.state, pipelines::function_name(status.target),
-                   fmt::format("{}", fmt::join(status.topics, ",")), std::to_string(status.lag),
+                   fmt::format("{}", fmt::join(status.topics, ",")), pipeline_lag_text(status),
                    std::to_string(status.delivered_records), std::to_string(status.failed_records),
                    status.problem.substr(0, status.problem.find(':'))});
     }
@@ -183,7 +183,7 @@ int mapping_describe(const Invocation& call) {
     line("Function:", status.target);
     line("On failure:", base::text_at(*configuration, "DestinationConfig.OnFailure.Destination"));
     line("Records:", fmt::format("{} delivered, {} failed, lag {}", status.delivered_records,
-                                 status.failed_records, status.lag));
+                                 status.failed_records, pipeline_lag_text(status)));
     line("Problem:", status.problem);
     line("Fix:", status.fix);
     Table table{"BATCH", "TIME", "RECORDS", "MS", "ATTEMPTS", "OFFSETS", "ERROR"};

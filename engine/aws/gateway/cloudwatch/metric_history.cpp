@@ -31,8 +31,8 @@ void MetricHistory::record(std::int64_t second, const std::vector<pipelines::Pip
     }
     std::erase_if(series_, [](const Series& one) { return one.samples.empty(); });
     for (const pipelines::PipelineStatus& status : statuses)
-        if (const auto metric = lag_metric_of(status))
-            add(status.region, *metric, {second, static_cast<double>(status.lag)});
+        if (const auto metric = lag_metric_of(status); metric && status.lag)
+            add(status.region, *metric, {second, static_cast<double>(*status.lag)});
 }
 
 void MetricHistory::add(const std::string& region, const CloudWatchMetric& metric,

@@ -187,18 +187,22 @@ private:
 
     void read_spool() {
         auto records = spool_.read();
-        for (const auto& [file, count] : spool_.take_losses()) report_loss(file, count);
+        for (const auto& [file, count] : spool_.take_losses()) report_damage(file, count);
         if (!records)
             problems_.read = {"InternalError", records.error().detail, "Make the account's folder readable."};
         if (!records || records->empty()) return pause();
         buffer_.add(std::move(*records), clock_.now());
     }
 
-    void report_loss(const std::filesystem::path& file, std::int64_t count) {
-        const std::string text = base::as_utf8(fmt::format(
+    void report_damage(const std::filesystem::path& file, std::int64_t count) {
+        const std::string text = fmt::format(
             "{} lost, because {} is damaged. The other records are delivered. Check the disk, and put the "
             "missing records again.",
-            count == 1 ? "1 record was" : fmt::format("Up to {} records were", count), file.string()));
+            count == 1 ? "1 record was" : fmt::format("Up to {} records were", count), file.string());
+        report_loss(count, base::as_utf8(text));
+    }
+
+    void report_loss(std::int64_t count, const std::string& text) {
         base::log::error("firehose", "{}: {}", stream_.name, text);
         log(text);
         const std::lock_guard lock(mutex_);
@@ -208,6 +212,7 @@ private:
 
     void poll_source(base::Duration timeout, std::size_t max_records) {
         PollResult polled = source_->poll(timeout, max_records);
+        for (const SourceLoss& loss : polled.losses) report_loss(loss.count, loss.message);
         for (const TopicPartition& lost : polled.revoked) {
             buffer_.drop(lost.partition);
             if (flush_) flush_->offsets.erase(lost.partition);
@@ -336,7 +341,8 @@ private:
         std::size_t bytes = buffer_.bytes();
         if (flush_)
             for (const Flush::Content& content : flush_->contents) bytes += content.bytes.size();
-        const std::int64_t lag = source_ ? source_->lag() : spool_.lag();
+        std::optional<std::int64_t> lag = source_ ? source_->lag() : std::nullopt;
+        if (stream_.cluster_arn.empty()) lag = spool_.lag();
         const std::lock_guard lock(mutex_);
         if (text != status_.problem) {
             const std::string line = problem ? text : "The problem is resolved.";

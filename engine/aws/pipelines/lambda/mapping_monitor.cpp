@@ -14,6 +14,7 @@ void MappingMonitor::add_batch(BatchSummary batch, BatchContent content) {
         batches.pop_back();
     }
     batch.can_replay = true;
+    last_call_failed_ = !batch.error.empty();
     contents_[batch.id] = std::make_shared<const BatchContent>(std::move(content));
     batches.push_back(std::move(batch));
     forget_old_batches();
@@ -59,7 +60,7 @@ void MappingMonitor::set_problem(base::TimestampMs time, const std::optional<Map
     status_.add_log(time, status_.problem);
 }
 
-void MappingMonitor::set_progress(std::int64_t lag, std::size_t buffered_bytes,
+void MappingMonitor::set_progress(std::optional<std::int64_t> lag, std::size_t buffered_bytes,
                                   base::TimestampMs next_flush) {
     const std::lock_guard lock(mutex_);
     status_.lag = lag;
@@ -72,14 +73,10 @@ PipelineStatus MappingMonitor::status() const {
     return status_;
 }
 
-std::int64_t MappingMonitor::lag() const {
-    const std::lock_guard lock(mutex_);
-    return status_.lag;
-}
-
 std::string MappingMonitor::last_result() const {
     const std::lock_guard lock(mutex_);
     if (problem_) return "PROBLEM: " + problem_->reason;
+    if (last_call_failed_) return "PROBLEM: Function call failed";
     return status_.delivered_records + status_.failed_records > 0 ? "OK" : "No records processed";
 }
 

@@ -35,11 +35,11 @@ public:
     void add_log(base::TimestampMs time, std::string_view text);
     /// Logs the problem if it is new. nullopt means that there is none.
     void set_problem(base::TimestampMs time, const std::optional<MappingProblem>& problem);
-    void set_progress(std::int64_t lag, std::size_t buffered_bytes, base::TimestampMs next_flush);
+    void set_progress(std::optional<std::int64_t> lag, std::size_t buffered_bytes,
+                      base::TimestampMs next_flush);
 
     /// The members that come from the mapping's configuration are empty.
     PipelineStatus status() const;
-    std::int64_t lag() const;
     /// Lambda's LastProcessingResult.
     std::string last_result() const;
     /// Returns null if the batch is no longer kept.
@@ -51,6 +51,7 @@ private:
     mutable std::mutex mutex_;
     PipelineStatus status_;
     std::optional<MappingProblem> problem_;
+    bool last_call_failed_ = false; ///< Unlike `problem_`, it stays while the mapping is disabled.
     std::map<std::int64_t, std::shared_ptr<const BatchContent>> contents_;
 };
 

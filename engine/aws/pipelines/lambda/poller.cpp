@@ -59,6 +59,10 @@ private:
     std::vector<SourceRecord> poll(base::Duration timeout, std::size_t max_records) {
         PollResult result = source_.poll(timeout, max_records);
         revoked_.insert(revoked_.end(), result.revoked.begin(), result.revoked.end());
+        for (const SourceLoss& loss : result.losses) {
+            monitor_.add_records(0, loss.count);
+            monitor_.add_log(clock_.wall_ms(), loss.message);
+        }
         return std::move(result.records);
     }
 
@@ -300,7 +304,7 @@ Poller::Poller(PollerConfig config, AwsClient aws, SchemaLookup lookup,
               monitor->set_problem(base::SystemClock().wall_ms(),
                                    MappingProblem{"The poller cannot run", ended.error().detail,
                                                   "Correct the mapping's settings or secrets."});
-          monitor->set_progress(monitor->lag(), 0, 0);
+          monitor->set_progress(std::nullopt, 0, 0);
           stopped_ = true;
           if (stop.stop_requested()) on_stopped();
       }) {}
