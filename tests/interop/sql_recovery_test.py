@@ -31,6 +31,10 @@ class SqlRecovery(unittest.TestCase):
             return {json.loads(line)['N'] for line in self.cluster.ctl('consume', topic).splitlines() if line.startswith('{')}
         until_equal(output, expected, TIMEOUT_SECONDS)
 
+    def set_enabled(self, enabled):
+        self.cluster.ctl('sql', 'enable' if enabled else 'disable')
+        until_equal(lambda: [server['state'] for server in self.cluster.servers()], ['running'] if enabled else [], TIMEOUT_SECONDS)
+
     def test_windows_over_old_events_survive_a_restart_and_expire_by_stream_time(self):
         old = (int(time.time() * 1000) // DAY_MS - 30) * DAY_MS
         self.create_stream('l')
@@ -47,9 +51,8 @@ class SqlRecovery(unittest.TestCase):
                       for name, query in self.cluster.queries().items()]
         until(lambda: all(topic in self.cluster.ctl('topic', 'list', '--internal') for topic in changelogs), 'the changelogs exist')
         until(lambda: all(self.cluster.ctl('consume', topic, '-o', 'json') for topic in changelogs), 'the changelogs are written')
-        for command, states in ('disable', []), ('enable', ['running']):
-            self.cluster.ctl('sql', command)
-            until_equal(lambda: [server['state'] for server in self.cluster.servers()], states, TIMEOUT_SECONDS)
+        self.set_enabled(False)
+        self.set_enabled(True)
         self.insert('l', old - 5 * DAY_MS, old + 2)
         self.insert('r', old + 3)
         for topic in 'HOURS', 'VISITS', 'PAIRS':
@@ -73,6 +76,21 @@ class SqlRecovery(unittest.TestCase):
         finally:
             os.kill(pid, signal.SIGCONT)
         self.await_output('COPY', {1, 2, 3, 4, 5})
+
+    def test_rows_that_are_deleted_before_a_query_reads_them_are_logged(self):
+        self.create_stream('trimmed')
+        self.insert('trimmed', 1)
+        self.addCleanup(self.cluster.execute, 'TERMINATE ALL;')
+        self.cluster.execute("""
+            CREATE TABLE newest (k VARCHAR PRIMARY KEY, t BIGINT) WITH (KAFKA_TOPIC='trimmed', VALUE_FORMAT='JSON');
+            CREATE TABLE kept AS SELECT k, t AS n FROM newest;""")
+        self.await_output('KEPT', {1})
+        self.set_enabled(False)
+        self.cluster.ctl('produce', 'trimmed', '--key', 'a', stdin='{"t":2}\n{"t":3}\n')
+        self.cluster.ctl('topic', 'delete-records', 'trimmed', '--partition', '0', '--offset', '2', '--yes')
+        self.set_enabled(True)
+        self.await_output('KEPT', {1, 3})
+        until(lambda: 'out of range for partition trimmed-0' in self.cluster.ctl('sql', 'logs'), 'the log has the gap')
 
     def test_insert_follows_the_partition_count(self):
         self.create_stream('wide', 7)

@@ -6,7 +6,6 @@ import io.riparium.sql.plan.Step;
 import io.riparium.sql.types.Row;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.streams.AutoOffsetReset;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
@@ -46,9 +45,6 @@ final class StepBuilder {
         String name = "source" + ++scans;
         Consumed<Row, Row> consumed = Consumed.with(codec.keys.serde(), codec.values).withName(name)
                 .withTimestampExtractor((record, partitionTime) -> time(codec, record));
-        if (source.table()) {
-            consumed = consumed.withOffsetResetPolicy(AutoOffsetReset.earliest());
-        }
         int[] unused = scan.unused().stream().mapToInt(Integer::intValue).toArray();
         return context.process(context.builder.stream(source.topic().name(), consumed), name + "-rows", (record, task) -> {
             context.diagnostics.read.increment();
