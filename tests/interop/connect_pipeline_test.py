@@ -79,6 +79,7 @@ class PipelineTest(unittest.TestCase):
             self.assertRegex(self.connectors()['in']['config']['history.servers'], r'^127\.')
             self.assertIn('No changes', self.ctl('apply', '-f', self.document))
             self.check_that_a_late_commit_rewinds_only_its_own_partition(server)
+            self.check_that_deleted_records_are_reported(server)
             self.document.write_text(self.document.read_text().replace('"partitions": 1', '"partitions": 2'))
             self.ctl('apply', '-f', self.document, '--prune')
             self.until(lambda: list(self.connectors()) == ['in'])
@@ -114,6 +115,13 @@ class PipelineTest(unittest.TestCase):
         self.until(lambda: self.sink.read_text().count('{id=16}') == 2)
         produce(18)
         self.await_ids(1, 2, 2, *range(3, 18), *range(9, 17), 18)
+
+    def check_that_deleted_records_are_reported(self, server):
+        self.stop_sink(server, [2, 8])
+        self.ctl('produce', 'lines', '--partition', 0, text='{"id":19}\n')
+        self.ctl('topic', 'delete-records', 'lines', '--partition', 0, '--offset', 9, '--yes')
+        self.ctl('connector', 'resume', 'out')
+        self.until(lambda: 'Offset 8 of lines-0 does not exist' in self.ctl('connector', 'status', 'out'))
 
     def stop_sink(self, server, expected_offsets):
         """Returns its committed offsets."""

@@ -18,6 +18,7 @@ struct TaskCounters {
     std::int64_t active_records = 0;
     std::optional<api::FailedRecord> failed_record;
     std::string notice, last_error;
+    std::string offset_reset; ///< Describes the last time that a sink's position was out of range.
 };
 
 /// The status of a task, or of the connector's own instance.

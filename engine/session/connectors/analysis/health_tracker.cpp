@@ -151,6 +151,7 @@ void HealthTracker::check_task(const InstanceReport& task, Evaluation& it) {
         it.status.notices.push_back((it.report.tasks.size() > 1 ? fmt::format("Task {}: ", task.id) : "") +
                                     it.secrets.mask(counters.notice));
     }
+    if (!counters.offset_reset.empty()) it.status.notices.push_back(counters.offset_reset);
     const bool retries = !counters.last_error.empty();
     const bool has_unwritten = it.report.type == api::ConnectorType::source && counters.active_records > 0;
     const base::Duration waited = task_timers_[task.id].update(

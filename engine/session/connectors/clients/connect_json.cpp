@@ -39,6 +39,7 @@ TaskCounters parse_counters(const base::JsonObject& json) {
     TaskCounters counters{count_at(json, "records"),       count_at(json, "skipped"),
                           count_at(json, "activeRecords"), {},
                           base::text_at(json, "notice"),   base::text_at(json, "lastError")};
+    counters.offset_reset = base::text_at(json, "offsetReset");
     if (const base::JsonObject& record = base::object_at(json, "failedRecord"); !record.empty())
         counters.failed_record = {base::text_at(record, "topic"), int32_at(record, "partition"),
                                   base::number_at(record, "offset")};

@@ -287,9 +287,11 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
         altered = call_connector(name, {command.reset ? "DELETE" : "PATCH", "/offsets", *body}, stop);
         return altered || altered.error().detail.find("haven't stopped completely") == std::string::npos;
     });
-    if (!altered && altered.error().detail.find("Failed to alter consumer group") != std::string::npos)
-        altered = base::Error(altered.error().code,
-                              altered.error().detail + " Check that each topic and partition exists.");
+    if (!altered && altered.error().detail.find("Failed to alter consumer group") != std::string::npos) {
+        std::string detail = altered.error().detail;
+        if (!detail.ends_with('.')) detail += '.';
+        altered = base::Error(altered.error().code, detail + " Check that each topic and partition exists.");
+    }
     const std::string state = base::text_at(members_of(before->json), "connector.state");
     if (state == "STOPPED") return outcome_of(altered);
     const auto restored = call_connector(name, {"PUT", state == "PAUSED" ? "/pause" : "/resume"}, stop);

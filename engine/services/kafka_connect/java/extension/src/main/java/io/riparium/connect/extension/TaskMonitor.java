@@ -22,9 +22,9 @@ import org.apache.kafka.connect.util.ConnectorTaskId;
 
 /** Tracks this worker's tasks. Any thread. Source: the metrics of KIP-196 and KIP-298. */
 final class TaskMonitor {
-    /** An element of the response to GET /riparium/tasks. The last four members may be null. */
+    /** An element of the response to GET /riparium/tasks. The last five members may be null. */
     record TaskReport(String connector, int task, long records, long skipped, long activeRecords, Long lastRecordMs,
-            TaskProgress.FailedRecord failedRecord, String notice, String lastError) {}
+            TaskProgress.FailedRecord failedRecord, String notice, String lastError, String offsetReset) {}
 
     private static final String SOURCE = "source-task-metrics", SINK = "sink-task-metrics";
     private final ConnectMetrics metrics;
@@ -41,7 +41,7 @@ final class TaskMonitor {
     static TaskMonitor attach(Worker worker) {
         TaskMonitor monitor = new TaskMonitor(worker);
         WorkerInternals.beforeEachTask(worker, () -> monitor.tasks.values().forEach(monitor::progressOf));
-        TaskErrorAppender.install(monitor::onError);
+        TaskErrorAppender.install(monitor::onError, monitor::onOffsetReset);
         Executors.newSingleThreadScheduledExecutor(ThreadUtils.createThreadFactory("riparium-task-monitor", true))
                 .scheduleWithFixedDelay(monitor::sample, 1, 1, TimeUnit.SECONDS);
         return monitor;
@@ -54,7 +54,8 @@ final class TaskMonitor {
             TaskProgress state = progressOf(task);
             long active = metric(id, SOURCE, "source-record-active-count") + metric(id, SINK, "sink-record-active-count");
             reports.add(new TaskReport(id.connector(), id.task(), state.records(), metric(id, "task-error-metrics", "total-records-skipped"),
-                    active, state.lastRecordMs(), state.failedRecord(), notice(id), state.repeatingError(System.currentTimeMillis())));
+                    active, state.lastRecordMs(), state.failedRecord(), notice(id), state.repeatingError(System.currentTimeMillis()),
+                    state.offsetReset()));
         });
         return reports;
     }
@@ -74,6 +75,10 @@ final class TaskMonitor {
 
     private void onError(ConnectorTaskId id, String error) {
         Optional.ofNullable(tasks.get(id)).ifPresent(task -> progressOf(task).onError(error, System.currentTimeMillis()));
+    }
+
+    private void onOffsetReset(ConnectorTaskId id, String description) {
+        Optional.ofNullable(tasks.get(id)).ifPresent(task -> progressOf(task).onOffsetReset(description));
     }
 
     private void sample() {

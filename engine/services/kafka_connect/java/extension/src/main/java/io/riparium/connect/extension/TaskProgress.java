@@ -15,6 +15,7 @@ final class TaskProgress {
     private long records;
     private Long lastRecordMs;
     private FailedRecord failedRecord;
+    private String offsetReset;
     private String error;
     private long firstErrorMs, lastErrorMs, longestIntervalMs;
 
@@ -39,6 +40,14 @@ final class TaskProgress {
 
     synchronized void onFailure(FailedRecord record) {
         failedRecord = record;
+    }
+
+    synchronized void onOffsetReset(String description) {
+        offsetReset = description;
+    }
+
+    synchronized String offsetReset() {
+        return offsetReset;
     }
 
     synchronized long records() {
