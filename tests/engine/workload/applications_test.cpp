@@ -195,7 +195,8 @@ private slots:
         QVERIFY(shop.wait_until("shop", [&](const auto& row) { return row.acknowledged > before + 100; }));
     }
     void acknowledged_records_lost_in_a_power_loss_are_reported_as_missing() {
-        Shop shop;
+        // With replicas, a slow machine syncs every record before it is acknowledged.
+        Shop shop("single");
         shop.produce("shop", 2'000, api::Delivery::plain);
         shop.consume("billing");
         QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.read > 1'000; }));
