@@ -6,6 +6,6 @@ add_test(NAME rules/runner COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_S
 add_test(NAME rules/config_keys COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/config_keys.py")
 set_tests_properties(rules/source rules/self rules/runner rules/config_keys PROPERTIES LABELS rules TIMEOUT 300)
 
-# Takes half an hour on two cores, so it runs only with `tests/run -L alone`.
+# Takes about an hour on two cores, so it runs only with `tests/run -L alone`.
 add_test(NAME rules/alone COMMAND "${Python3_EXECUTABLE}" -B "${CMAKE_CURRENT_SOURCE_DIR}/alone.py" "${CMAKE_SOURCE_DIR}")
-set_tests_properties(rules/alone PROPERTIES LABELS alone TIMEOUT 3600 RUN_SERIAL ON)
+set_tests_properties(rules/alone PROPERTIES LABELS alone TIMEOUT 10800 RUN_SERIAL ON)
