@@ -5,6 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "base/rng.h"
 #include "kafka/storage/disk/private_files.h"
 #include "kafka/wire/api_table.h"
 #include "services/capture/export.h"
