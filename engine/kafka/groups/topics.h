@@ -37,7 +37,12 @@ public:
     }
 };
 
-/// Hashes the ids and partition counts of the named topics to detect changes. Returns 0 if none exists.
-std::int64_t hash_topic_metadata(const std::set<std::string>& names, const Topics& topics);
+/// The topics of a subscription that exist, by name. Valid until the topics change.
+using SubscribedTopics = std::map<std::string_view, Topics::Topic>;
+
+void add_existing(SubscribedTopics& subscribed, const std::set<std::string>& names, const Topics& topics);
+
+/// Hashes the ids and partition counts to detect changes. Returns 0 if there is no topic.
+std::int64_t hash_topic_metadata(const SubscribedTopics& subscribed);
 
 } // namespace groups

@@ -224,17 +224,18 @@ bool ConsumerGroup::owned_by_other_member(const std::string& member, const base:
     });
 }
 
-std::set<std::string> ConsumerGroup::topics_of(const ConsumerMember& member) const {
-    std::set<std::string> topics = member.topics;
+SubscribedTopics ConsumerGroup::topics_of(const ConsumerMember& member, const Topics& topics) const {
+    SubscribedTopics subscribed;
+    add_existing(subscribed, member.topics, topics);
     if (const auto found = patterns_.find(member.pattern); found != patterns_.end())
-        topics.insert(found->second.begin(), found->second.end());
-    return topics;
+        add_existing(subscribed, found->second, topics);
+    return subscribed;
 }
 
-std::set<std::string> ConsumerGroup::subscribed_topics() const {
-    std::set<std::string> topics;
-    for (const auto& [id, member] : members_) topics.merge(topics_of(member));
-    return topics;
+SubscribedTopics ConsumerGroup::subscribed_topics(const Topics& topics) const {
+    SubscribedTopics subscribed;
+    for (const auto& [id, member] : members_) subscribed.merge(topics_of(member, topics));
+    return subscribed;
 }
 
 bool ConsumerGroup::subscribed_to(const std::string& topic) const {

@@ -86,8 +86,8 @@ public:
 
     /// Patterns that members subscribe to, and the topics that match.
     const std::map<std::string, std::set<std::string>>& patterns() const { return patterns_; }
-    std::set<std::string> topics_of(const ConsumerMember& member) const;
-    std::set<std::string> subscribed_topics() const;
+    SubscribedTopics topics_of(const ConsumerMember& member, const Topics& topics) const;
+    SubscribedTopics subscribed_topics(const Topics& topics) const;
     bool subscribed_to(const std::string& topic) const;
     /// Whether every member uses the classic protocol.
     bool all_classic() const;

@@ -266,7 +266,7 @@ void ConsumerSteps::on_subscriptions_changed(bool resubscribed) {
     draft_.topics_seen = topics_.version();
     const bool matches_others = resolve_patterns(topics_changed);
     wire::ConsumerGroupMetadataValue value;
-    value.metadata_hash = hash_topic_metadata(group_.subscribed_topics(), topics_);
+    value.metadata_hash = hash_topic_metadata(group_.subscribed_topics(topics_));
     if (!resubscribed && !matches_others && value.metadata_hash == group_.metadata_hash()) return;
     value.epoch = group_.epoch() + 1;
     draft_.write(Entry<wire::ConsumerGroupMetadataValue>{{}, value});
@@ -319,11 +319,10 @@ void ConsumerSteps::assign_if_due() {
     for (const auto& [id, member] : group_.members()) {
         Subscriber& subscriber =
             members.emplace_back(Subscriber{id, member.instance_id, {}, group_.target(id)});
-        for (const std::string& name : group_.topics_of(member))
-            if (const auto topic = topics_.find(name)) {
-                subscriber.topics.insert(topic->id);
-                sizes[topic->id] = topic->partitions;
-            }
+        for (const auto& [name, topic] : group_.topics_of(member, topics_)) {
+            subscriber.topics.insert(topic.id);
+            sizes[topic.id] = topic.partitions;
+        }
     }
     const std::string assignor = group_.preferred_assignor().value_or(settings_.consumer_assignors.at(0));
     const Assignment assignment =

@@ -20,13 +20,6 @@ bool still_owns(const Owned& owned, const HeldPartitions& revoked) {
     return false;
 }
 
-std::set<base::TopicId> topic_ids_of(const std::set<std::string>& names, const Topics& topics) {
-    std::set<base::TopicId> ids;
-    for (const std::string& name : names)
-        if (const auto topic = topics.find(name)) ids.insert(topic->id);
-    return ids;
-}
-
 void move_to_epoch(ConsumerMember& member, std::int32_t epoch) {
     member.previous_epoch = std::exchange(member.epoch, epoch);
 }
@@ -107,7 +100,8 @@ ConsumerMember without_unsubscribed(ConsumerMember member, const Owned& owned,
 ConsumerMember reconcile(const ConsumerGroup& group, const ConsumerMember& member, const Owned& owned,
                          bool resubscribed, const Topics& topics) {
     if (!resubscribed && member.reconciled_to(group.assignment_epoch())) return member;
-    const auto subscribed = topic_ids_of(group.topics_of(member), topics);
+    std::set<base::TopicId> subscribed;
+    for (const auto& [name, topic] : group.topics_of(member, topics)) subscribed.insert(topic.id);
     const bool settled = member.reconciled_to(group.assignment_epoch());
     const bool revokes =
         member.state == MemberState::unrevoked_partitions && still_owns(owned, member.revoking);

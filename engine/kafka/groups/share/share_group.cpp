@@ -164,10 +164,10 @@ const Partitions& ShareGroup::target(const std::string& member) const {
     return found == targets_.end() ? nothing : found->second;
 }
 
-std::set<std::string> ShareGroup::subscribed_topics() const {
-    std::set<std::string> topics;
-    for (const auto& [id, member] : members_) topics.insert(member.topics.begin(), member.topics.end());
-    return topics;
+SubscribedTopics ShareGroup::subscribed_topics(const Topics& topics) const {
+    SubscribedTopics subscribed;
+    for (const auto& [id, member] : members_) add_existing(subscribed, member.topics, topics);
+    return subscribed;
 }
 
 void ShareGroup::check_invariants() const {

@@ -64,7 +64,7 @@ public:
     /// The member's target assignment.
     const Partitions& target(const std::string& member) const;
     bool has_target(const std::string& member) const { return targets_.contains(member); }
-    std::set<std::string> subscribed_topics() const;
+    SubscribedTopics subscribed_topics(const Topics& topics) const;
     const ShareProgress& progress() const { return progress_; }
 
     /// Whether the log has no record of this group.

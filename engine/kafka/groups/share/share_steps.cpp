@@ -72,14 +72,11 @@ Result<> check_heartbeat(const ShareHeartbeat& request) {
 
 Partitions missing_partitions(const ShareGroup& group, const Partitions& initializing, const Topics& topics) {
     Partitions missing;
-    for (const std::string& name : group.subscribed_topics()) {
-        const auto topic = topics.find(name);
-        if (!topic) continue;
-        for (std::int32_t index = 0; index < topic->partitions; ++index)
-            if (!contains(group.progress().initialized, topic->id, index) &&
-                !contains(initializing, topic->id, index))
-                missing[topic->id].insert(index);
-    }
+    for (const auto& [name, topic] : group.subscribed_topics(topics))
+        for (std::int32_t index = 0; index < topic.partitions; ++index)
+            if (!contains(group.progress().initialized, topic.id, index) &&
+                !contains(initializing, topic.id, index))
+                missing[topic.id].insert(index);
     return missing;
 }
 
@@ -87,12 +84,10 @@ bool assignment_lags(const ShareGroup& group, const Topics& topics) {
     if (group.members().empty() || group.assignment_epoch() < group.epoch()) return false;
     Partitions assigned;
     for (const auto& [id, member] : group.members()) add_to_partitions(assigned, group.target(id));
-    for (const std::string& name : group.subscribed_topics()) {
-        const auto topic = topics.find(name);
-        const auto initialized =
-            topic ? group.progress().initialized.find(topic->id) : group.progress().initialized.end();
+    for (const auto& [name, topic] : group.subscribed_topics(topics)) {
+        const auto initialized = group.progress().initialized.find(topic.id);
         if (initialized == group.progress().initialized.end()) continue;
-        const auto given = assigned.find(topic->id);
+        const auto given = assigned.find(topic.id);
         if (given == assigned.end() || given->second != initialized->second) return true;
     }
     return false;
@@ -170,7 +165,7 @@ void ShareSteps::remove(const std::string& member) {
 bool ShareSteps::on_subscriptions_changed(bool resubscribed) {
     draft_.topics_seen = topics_.version();
     wire::ShareGroupMetadataValue value;
-    value.metadata_hash = hash_topic_metadata(group_.subscribed_topics(), topics_);
+    value.metadata_hash = hash_topic_metadata(group_.subscribed_topics(topics_));
     if (!resubscribed && value.metadata_hash == group_.metadata_hash() && !assignment_lags(group_, topics_))
         return false;
     value.epoch = group_.epoch() + 1;
