@@ -1,5 +1,5 @@
 #include "app/ctl/status_text.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"

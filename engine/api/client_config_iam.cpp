@@ -2,7 +2,7 @@
 #include "api/client_config.h"
 #include "api/commands/wire_commands.h"
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/properties.h"
 
 #include <fmt/format.h>

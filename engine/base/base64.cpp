@@ -1,5 +1,7 @@
 #include "base/base64.h"
 
+#include <algorithm>
+
 namespace base {
 namespace {
 
@@ -13,6 +15,21 @@ int sextet_of(char c) {
 }
 
 } // namespace
+
+std::string to_base64(Bytes bytes) {
+    constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    std::string out;
+    out.reserve((bytes.size() + 2) / 3 * 4);
+    for (; !bytes.empty(); bytes = bytes.subspan(std::min<std::size_t>(3, bytes.size()))) {
+        const auto at = [&](std::size_t i) { return i < bytes.size() ? std::uint32_t{bytes[i]} : 0U; };
+        const std::uint32_t group = at(0) << 16U | at(1) << 8U | at(2);
+        out += alphabet[group >> 18U];
+        out += alphabet[group >> 12U & 63U];
+        out += bytes.size() > 1 ? alphabet[group >> 6U & 63U] : '=';
+        out += bytes.size() > 2 ? alphabet[group & 63U] : '=';
+    }
+    return out;
+}
 
 std::optional<std::vector<Byte>> from_base64(std::string_view text) {
     constexpr std::size_t max_padding = 2;

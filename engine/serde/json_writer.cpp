@@ -1,7 +1,7 @@
 #include "serde/json_writer.h"
 
+#include "base/json/literals.h"
 #include "base/utf8.h"
-#include "kafka/wire/json.h"
 
 #include <chrono>
 #include <cmath>
@@ -27,7 +27,7 @@ void append_hex_digits(std::string& out, base::Bytes bytes) {
 
 template <class Number>
 void write_shortest_float(JsonWriter& out, Number value) {
-    if (!std::isfinite(value)) return out.raw(wire::json_number(value));
+    if (!std::isfinite(value)) return out.raw(base::json_number_text(value));
     char text[32];
     out.raw({text, fmt::format_to(text, "{}", value)});
 }
@@ -51,7 +51,7 @@ void JsonWriter::append_string(std::string_view text) {
         truncated_ = truncated_ || !rest.empty();
         text.remove_suffix(rest.size());
     }
-    if (!is_unescaped_ascii(text)) return wire::append_json_text(out_, text);
+    if (!is_unescaped_ascii(text)) return base::append_json_text(out_, text);
     out_ += '"';
     out_ += text;
     out_ += '"';

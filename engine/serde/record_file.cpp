@@ -1,6 +1,6 @@
 #include "serde/record_file.h"
 
-#include "kafka/wire/json.h"
+#include "base/json/literals.h"
 
 #include <algorithm>
 
@@ -149,13 +149,13 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
     std::string json = "{";
     const auto add = [&](std::string_view name, std::string_view raw) {
         json += json.size() > 1 ? "," : "";
-        wire::append_json_text(json, name);
+        base::append_json_text(json, name);
         json += ':';
         json += raw;
     };
     const auto quoted = [](std::string_view text) {
         std::string raw;
-        wire::append_json_text(raw, text);
+        base::append_json_text(raw, text);
         return raw;
     };
     if (!is_record) {

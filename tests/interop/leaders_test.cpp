@@ -1,7 +1,7 @@
 // Moves replicas and leaders on a running cluster, as kafka-reassign-partitions and kafka-leader-election do,
 // and checks that no record is lost.
+#include "base/base64.h"
 #include "interop/server_process.h"
-#include "kafka/wire/json.h"
 #include "kafka/wire/registry.h"
 #include "support/test_program.h"
 #include "support/wire_json.h"
@@ -94,7 +94,7 @@ private:
         return int_of(first(first(response, "topics"), "partitions"), "offset");
     }
     int produce(int broker, int records) const {
-        const std::string batch = wire::base64(interop::described_batch(fmt::format("n={}", records)));
+        const std::string batch = base::to_base64(interop::described_batch(fmt::format("n={}", records)));
         const Json response =
             call(broker, "Produce", 9,
                  R"({"acks":-1,"timeoutMs":5000,"topicData":[{"name":"moved","partitionData":[{"index":0,)"

@@ -1,8 +1,8 @@
 // Replays the edge-case requests of tests/data/answers.tsv.gz against a running cluster. Each response must
 // equal that of Apache Kafka 4.3.1, except for the differences listed here and in engine/FIDELITY.md.
+#include "base/base64.h"
 #include "interop/server_process.h"
 #include "kafka/wire/api_table.h"
-#include "kafka/wire/json.h"
 #include "kafka/wire/registry.h"
 #include "support/test_program.h"
 #include "support/vectors.h"
@@ -110,12 +110,12 @@ private:
     std::string text_of(const std::string& text) const {
         if (text.starts_with("@id:")) return ids_.at(text.substr(4));
         if (text == "@v:memberId") return member_id_;
-        if (text.starts_with("@bin:")) return wire::base64(base::as_bytes(text.substr(5)));
+        if (text.starts_with("@bin:")) return base::to_base64(base::as_bytes(text.substr(5)));
         if (text.starts_with("@b:")) {
             std::string description = text.substr(3);
             if (const auto at = description.find("@pid"); at != std::string::npos)
                 description.replace(at, 4, producer_id_);
-            return wire::base64(interop::described_batch(description));
+            return base::to_base64(interop::described_batch(description));
         }
         return text.starts_with('@') ? "RUN-" + text.substr(1) : text;
     }

@@ -7,7 +7,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
-#include "base/json_reader.h"
+#include "base/json/reader.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "services/metrics/broker_dimension.h"

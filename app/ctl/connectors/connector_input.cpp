@@ -2,7 +2,7 @@
 
 #include "app/ctl/input_file.h"
 #include "app/ctl/quantities.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/text.h"
 #include "session/contexts/properties_file.h"
 

@@ -1,7 +1,8 @@
 #include "app/ctl/records/record_text.h"
 #include "app/ctl/quantities.h"
+#include "base/base64.h"
+#include "base/json/literals.h"
 #include "base/utf8.h"
-#include "kafka/wire/json.h"
 #include "serde/record_draft.h"
 #include "serde/record_file.h"
 
@@ -43,9 +44,9 @@ void append_bytes(std::string& out, const std::optional<base::Bytes>& bytes) {
     if (!bytes) {
         out += "null";
     } else if (is_utf8(base::as_text(*bytes))) {
-        wire::append_json_text(out, base::as_text(*bytes));
+        base::append_json_text(out, base::as_text(*bytes));
     } else {
-        out += "{\"base64\":\"" + wire::base64(*bytes) + "\"}";
+        out += "{\"base64\":\"" + base::to_base64(*bytes) + "\"}";
     }
 }
 
@@ -58,8 +59,8 @@ void append_key_or_value_json(std::string& out, std::string_view name,
         std::ranges::replace_copy_if(
             read->text, std::back_inserter(out), [](char c) { return c == '\n' || c == '\r'; }, ' ');
     else
-        wire::append_json_text(out, read->text);
-    if (read->frame) out += fmt::format(R"(,"{}Base64":"{}")", name, wire::base64(buffer->bytes()));
+        base::append_json_text(out, read->text);
+    if (read->frame) out += fmt::format(R"(,"{}Base64":"{}")", name, base::to_base64(buffer->bytes()));
 }
 
 std::string headers_text(const client::ScanRecord& record) {
@@ -171,7 +172,7 @@ void RecordFormat::append(std::string& out, std::string_view topic, const client
 void append_json(std::string& out, std::string_view topic, const client::ScanRecord& record,
                  const DecodedKeyValue& read) {
     out += "{\"topic\":";
-    wire::append_json_text(out, topic);
+    base::append_json_text(out, topic);
     out += fmt::format(",\"partition\":{},\"offset\":{},\"timestamp\":{},\"key\":", record.partition,
                        record.offset, record.timestamp_ms);
     append_key_or_value_json(out, "key", record.key, read.key);
@@ -180,7 +181,7 @@ void append_json(std::string& out, std::string_view topic, const client::ScanRec
     out += ",\"headers\":[";
     for (const client::RecordHeader& header : record.headers) {
         out += &header == &record.headers.front() ? "[" : ",[";
-        wire::append_json_text(out, header.key);
+        base::append_json_text(out, header.key);
         out += ',';
         append_bytes(out, header.value ? std::optional<base::Bytes>(*header.value) : std::nullopt);
         out += ']';

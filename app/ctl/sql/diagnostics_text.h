@@ -2,7 +2,7 @@
 // Explains why a SQL query has no output. Pure.
 
 #include "api/commands/sql_commands.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace ctl {
 

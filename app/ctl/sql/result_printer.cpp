@@ -2,7 +2,7 @@
 
 #include "api/analysis/sql_script.h"
 #include "app/ctl/output.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -11,8 +11,7 @@ namespace ctl {
 namespace {
 
 std::string on_one_line(std::string text) {
-    std::ranges::replace_if(
-        text, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
+    std::ranges::replace_if(text, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
     return text;
 }
 

@@ -1,6 +1,6 @@
 #include "api/analysis/sql_script.h"
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/text.h"
 #include "base/utf8.h"
 

@@ -3,7 +3,7 @@
 // decision 0117.
 
 #include "api/commands/resource_commands.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace api {
 

@@ -12,7 +12,7 @@
 // - aws-emulator/: the state of that component.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 
 #include <filesystem>

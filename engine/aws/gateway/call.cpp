@@ -8,7 +8,6 @@
 #include "base/base64.h"
 #include "base/text.h"
 #include "io/net/tls/secure_random.h"
-#include "kafka/wire/json.h"
 
 #include <algorithm>
 #include <charconv>
@@ -181,7 +180,7 @@ std::string random_id(std::size_t length) {
 }
 
 std::string encode_blob(std::string_view bytes) {
-    return wire::base64(base::as_bytes(bytes));
+    return base::to_base64(base::as_bytes(bytes));
 }
 
 std::string decode_blob(const Call& call, std::string_view parameter) {

@@ -3,7 +3,7 @@
 
 #include "api/commands/command.h"
 #include "base/clock.h"
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include <functional>
 #include <memory>

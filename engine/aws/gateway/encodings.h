@@ -3,7 +3,7 @@
 // functions over untrusted text, fuzzed by tests/fuzz. Private to engine/aws/gateway; any thread.
 // Source: Smithy's "AWS protocols".
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 #include <string>
 #include <string_view>

@@ -3,7 +3,7 @@
 // Source: Smithy's "Simple types" and "Constraint traits".
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 #include "kafka/groups/topic_pattern.h"
 

@@ -1,6 +1,6 @@
 #include "aws/iam/aws_managed_policies.h"
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/text.h"
 
 #include <algorithm>

@@ -5,7 +5,6 @@
 #include "base/base64.h"
 #include "base/text.h"
 #include "kafka/security/digest.h"
-#include "kafka/wire/json.h"
 
 #include <fmt/format.h>
 
@@ -85,7 +84,7 @@ Credentials IdentityStore::issue_session_credentials(const std::string& arn, std
                                                      base::TimestampMs until) const {
     const std::string claim = fmt::format("{} {} {}", access_key, arn, until);
     return {std::move(access_key), sign_claim("secret", claim).substr(0, secret_length),
-            wire::base64(base::as_bytes(claim + ' ' + sign_claim("token", claim))), until};
+            base::to_base64(base::as_bytes(claim + ' ' + sign_claim("token", claim))), until};
 }
 
 boost::system::result<IdentityStore::Principal, IdentityStore::AuthError>

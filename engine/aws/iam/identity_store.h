@@ -11,7 +11,7 @@
 #pragma once
 
 #include "aws/iam/policy.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 #include <map>
 

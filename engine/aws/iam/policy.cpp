@@ -2,8 +2,8 @@
 
 #include "aws/iam/times.h"
 #include "aws/iam/unknown_resource.h"
-#include "base/json_members.h"
-#include "base/json_reader.h"
+#include "base/json/members.h"
+#include "base/json/reader.h"
 #include "base/text.h"
 
 #include <algorithm>

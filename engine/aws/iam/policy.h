@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 
 #include <optional>

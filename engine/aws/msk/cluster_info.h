@@ -3,7 +3,7 @@
 // Source: the Amazon MSK API Reference, "Clusters".
 #pragma once
 
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include <array>
 #include <map>

@@ -4,7 +4,7 @@
 
 #include "api/rows/security.h"
 #include "aws/msk/catalogue.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 #include <array>
 

@@ -3,7 +3,7 @@
 // "${var.subnets}". Private to engine/aws/msk. Source: HCL's native syntax specification.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 
 namespace msk {

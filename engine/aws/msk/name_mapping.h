@@ -1,7 +1,7 @@
 // Maps the member names of CreateClusterV2 to those of other tools. Private to engine/aws/msk.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace msk {
 

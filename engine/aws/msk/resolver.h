@@ -2,7 +2,7 @@
 // values that would need evaluation. Private to engine/aws/msk.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace msk {
 

@@ -3,7 +3,7 @@
 // are expanded. Short forms of intrinsic functions (!Ref, !Sub) become their long forms. Any thread.
 // Source: AWS CloudFormation User Guide, "Template formats".
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 
 #include <string_view>

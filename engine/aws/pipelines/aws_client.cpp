@@ -2,7 +2,7 @@
 
 #include "aws/iam/times.h"
 #include "aws/sdk/service_call.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/text.h"
 #include "base/utf8.h"
 

@@ -2,7 +2,7 @@
 
 #include "aws/iam/sigv4.h"
 #include "base/base64.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/process/helper_mark.h"
 #include "base/rng.h"
 #include "base/text.h"

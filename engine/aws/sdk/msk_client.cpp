@@ -2,9 +2,9 @@
 
 #include "aws/iam/times.h"
 #include "aws/sdk/service_call.h"
-#include "base/json_members.h"
+#include "base/base64.h"
+#include "base/json/members.h"
 #include "base/text.h"
-#include "kafka/wire/json.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -199,7 +199,7 @@ std::string msk_iam_token(const Credentials& credentials, const std::string& reg
     const std::string url =
         fmt::format("https://{}/?{}&User-Agent={}", host,
                     query_string(presign_connect(credentials, region, host, now_ms)), signer_user_agent);
-    std::string token = wire::base64(base::as_bytes(url));
+    std::string token = base::to_base64(base::as_bytes(url));
     std::ranges::replace(token, '+', '-');
     std::ranges::replace(token, '/', '_');
     std::erase(token, '=');

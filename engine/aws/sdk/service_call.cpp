@@ -1,7 +1,7 @@
 #include "aws/sdk/service_call.h"
 
 #include "aws/iam/times.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -168,8 +168,7 @@ std::string xml_text(std::string_view xml, std::string_view name) {
 
 std::string message_excerpt(std::string_view text) {
     std::string line(base::trimmed(text).substr(0, 400));
-    std::ranges::replace_if(
-        line, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+    std::ranges::replace_if(line, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
     if (line.ends_with('.')) line.pop_back();
     return line;
 }

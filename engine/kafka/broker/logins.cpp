@@ -1,6 +1,7 @@
 #include "kafka/broker/logins.h"
 
 #include "aws/iam/login.h"
+#include "base/base64.h"
 #include "base/log.h"
 #include "base/utf8.h"
 #include "io/net/peer_user.h"
@@ -11,7 +12,6 @@
 #include "kafka/metadata/scram_credentials.h"
 #include "kafka/node/codes.h"
 #include "kafka/node/token_secrets.h"
-#include "kafka/wire/json.h"
 #include "kafka/wire/messages/sasl.h"
 
 #include <algorithm>
@@ -292,7 +292,7 @@ std::optional<security::TokenAccount> Logins::token(ScramMechanism mechanism, co
     constexpr std::size_t salt_size = 24;
     if (fresh)
         at->second =
-            security::scram_credential(mechanism, wire::base64(token_secret_of_(id)),
+            security::scram_credential(mechanism, base::to_base64(token_secret_of_(id)),
                                        net::secure_random(salt_size), security::min_scram_iterations);
     return security::TokenAccount{*owner, found->second.expiration_timestamp, at->second};
 }

@@ -1,7 +1,6 @@
 // The SCRAM client and server. Like Kafka, they do not support channel binding.
 #include "base/base64.h"
 #include "kafka/security/sasl_mechanisms.h"
-#include "kafka/wire/json.h"
 
 #include <algorithm>
 #include <charconv>
@@ -102,7 +101,7 @@ private:
         credential_ = found ? *found : accounts_.decoy_credential(mechanism_, user_);
         nonce_ = first->nonce + nonce_;
         const std::string reply =
-            fmt::format("r={},s={},i={}", nonce_, wire::base64(credential_.salt), credential_.iterations);
+            fmt::format("r={},s={},i={}", nonce_, base::to_base64(credential_.salt), credential_.iterations);
         auth_message_ = fmt::format("{},{},", first->bare, reply);
         expects_ = Expects::proof;
         SaslResponse answer;
@@ -143,7 +142,7 @@ private:
         if (problem_ || !right) return refuse_login(problem_.value_or(LoginProblem::wrong_password), user_);
         const auto ours = hmac(digest_of(mechanism_), keys.server_key, base::as_bytes(auth_message_));
         SaslResponse answer;
-        answer.reply = to_bytes("v=" + wire::base64(ours));
+        answer.reply = to_bytes("v=" + base::to_base64(ours));
         answer.login = login_;
         return answer;
     }
@@ -201,12 +200,12 @@ private:
         const auto client_key = hmac(digest, salted, base::as_bytes("Client Key"));
         const ScramKeys keys = scram_keys(mechanism_, salted);
         const std::string without_proof =
-            fmt::format("c={},r={}", wire::base64(base::as_bytes(gs2_header)), *nonce);
+            fmt::format("c={},r={}", base::to_base64(base::as_bytes(gs2_header)), *nonce);
         const std::string all = fmt::format("{},{},{}", client_first_bare_, text, without_proof);
         server_signature_ = hmac(digest, keys.server_key, base::as_bytes(all));
         const auto signature = hmac(digest, keys.stored_key, base::as_bytes(all));
         return std::optional(
-            to_bytes(without_proof + ",p=" + wire::base64(xor_bytes(client_key, signature))));
+            to_bytes(without_proof + ",p=" + base::to_base64(xor_bytes(client_key, signature))));
     }
 
     base::Result<std::optional<std::vector<base::Byte>>> verify_server_signature(std::string_view text) {

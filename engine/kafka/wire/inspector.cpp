@@ -1,5 +1,7 @@
 #include "kafka/wire/inspector.h"
 
+#include "base/base64.h"
+#include "base/json/literals.h"
 #include "kafka/wire/decoder.h"
 #include "kafka/wire/json.h"
 
@@ -103,14 +105,14 @@ private:
     }
 
     static void describe(Field& field, bool v) { field.value = v ? "true" : "false"; }
-    static void describe(Field& field, double v) { field.value = json_number(v); }
+    static void describe(Field& field, double v) { field.value = base::json_number_text(v); }
     template <std::integral T>
     static void describe(Field& field, T v) {
         field.value = fmt::format("{}", v);
     }
     static void describe(Field& field, const base::Uuid& v) { field.value = v.text(); }
     static void describe(Field& field, const std::string& v) { field.value = v; }
-    static void describe(Field& field, const std::vector<Byte>& v) { field.value = base64(v); }
+    static void describe(Field& field, const std::vector<Byte>& v) { field.value = base::to_base64(v); }
     template <class T>
     static void describe(Field& field, const std::optional<T>& v) {
         if (v) {
@@ -168,7 +170,7 @@ void append_json(std::string& out, const Field& field) {
     case FieldKind::uuid:
     case FieldKind::bytes:
     case FieldKind::records:
-        append_json_text(out, field.value);
+        base::append_json_text(out, field.value);
         break;
     }
 }

@@ -1,9 +1,9 @@
 #include "kafka/wire/json.h"
 
-#include "base/utf8.h"
+#include "base/base64.h"
+#include "base/json/literals.h"
 #include "kafka/wire/visitor.h"
 
-#include <cmath>
 #include <fmt/format.h>
 
 namespace wire {
@@ -33,10 +33,12 @@ public:
     void visit(const char* name, std::int32_t& v, const FieldSpec&) override { number(name, v); }
     void visit(const char* name, std::uint32_t& v, const FieldSpec&) override { number(name, v); }
     void visit(const char* name, std::int64_t& v, const FieldSpec&) override { number(name, v); }
-    void visit(const char* name, double& v, const FieldSpec&) override { put(name) += json_number(v); }
+    void visit(const char* name, double& v, const FieldSpec&) override {
+        put(name) += base::json_number_text(v);
+    }
     void visit(const char* name, base::Uuid& v, const FieldSpec&) override { quoted(name, v.text()); }
     void visit(const char* name, std::string& v, const FieldSpec&) override {
-        append_json_text(put(name), v);
+        base::append_json_text(put(name), v);
     }
     void visit(const char* name, std::optional<std::string>& v, const FieldSpec& spec) override {
         if (v) {
@@ -45,7 +47,9 @@ public:
             null(name);
         }
     }
-    void visit(const char* name, std::vector<Byte>& v, const FieldSpec&) override { quoted(name, base64(v)); }
+    void visit(const char* name, std::vector<Byte>& v, const FieldSpec&) override {
+        quoted(name, base::to_base64(v));
+    }
     void visit(const char* name, std::optional<std::vector<Byte>>& v, const FieldSpec& spec) override {
         if (v) {
             visit(name, *v, spec);
@@ -63,7 +67,7 @@ public:
             for (const base::Buffer& b : v.parts)
                 content.insert(content.end(), b.bytes().begin(), b.bytes().end());
         }
-        quoted(name, base64(content));
+        quoted(name, base::to_base64(content));
     }
     void visit(const char* name, Struct& v, const FieldSpec&) override {
         put(name);
@@ -136,42 +140,6 @@ std::string json_name(std::string_view field_name) {
         capital = c == '_';
     }
     return out;
-}
-
-std::string base64(Bytes bytes) {
-    constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string out;
-    out.reserve((bytes.size() + 2) / 3 * 4);
-    for (; !bytes.empty(); bytes = bytes.subspan(std::min<std::size_t>(3, bytes.size()))) {
-        const auto at = [&](std::size_t i) { return i < bytes.size() ? std::uint32_t{bytes[i]} : 0U; };
-        const std::uint32_t group = at(0) << 16U | at(1) << 8U | at(2);
-        out += alphabet[group >> 18U];
-        out += alphabet[group >> 12U & 63U];
-        out += bytes.size() > 1 ? alphabet[group >> 6U & 63U] : '=';
-        out += bytes.size() > 2 ? alphabet[group & 63U] : '=';
-    }
-    return out;
-}
-
-void append_json_text(std::string& out, std::string_view text) {
-    out += '"';
-    while (!text.empty()) {
-        const char32_t c = base::take_utf8(text);
-        if (c == '"' || c == '\\') {
-            out += '\\';
-            out += static_cast<char>(c);
-        } else if (c < 0x20) {
-            fmt::format_to(std::back_inserter(out), "\\u{:04x}", static_cast<unsigned>(c));
-        } else {
-            base::append_utf8(out, c);
-        }
-    }
-    out += '"';
-}
-
-std::string json_number(double v) {
-    if (!std::isfinite(v)) return fmt::format("\"{}\"", v);
-    return fmt::format("{}", v);
 }
 
 } // namespace wire

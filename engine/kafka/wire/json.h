@@ -18,13 +18,4 @@ std::string to_json(const Message& message, std::int16_t version, RecordsAs reco
 /// Converts "leader_epoch" to "leaderEpoch".
 std::string json_name(std::string_view field_name);
 
-/// Padded standard base64.
-std::string base64(Bytes bytes);
-
-/// Appends `text` as a JSON string with quotes.
-void append_json_text(std::string& out, std::string_view text);
-
-/// Returns the shortest text that parses back to `v`. NaN and infinities become quoted strings.
-std::string json_number(double v);
-
 } // namespace wire

@@ -1,8 +1,8 @@
 #include "serde/json_schema/values.h"
 
+#include "base/json/literals.h"
 #include "base/rng.h"
 #include "base/utf8.h"
-#include "kafka/wire/json.h"
 
 #include <charconv>
 #include <fmt/format.h>
@@ -109,7 +109,7 @@ std::vector<std::uint64_t> value_hashes(const JsonTree& tree) {
 
 std::string json_string(std::string_view text) {
     std::string out;
-    wire::append_json_text(out, text);
+    base::append_json_text(out, text);
     return out;
 }
 

@@ -2,7 +2,6 @@
 
 #include "base/base64.h"
 #include "base/text.h"
-#include "kafka/wire/json.h"
 #include "serde/protobuf/compiler.h"
 #include "serde/protobuf/json_mapping.h"
 #include "serde/protobuf/schema_diff.h"
@@ -137,7 +136,7 @@ SchemaResult<std::string> ProtobufSchema::sample(base::Rng& rng, MessageIndex me
 }
 
 std::string ProtobufSchema::serialized() const {
-    return wire::base64(base::as_bytes(compiled_->descriptor));
+    return base::to_base64(base::as_bytes(compiled_->descriptor));
 }
 
 std::optional<MessageIndex> ProtobufSchema::index_of(const protobuf::MessageType* message) const {

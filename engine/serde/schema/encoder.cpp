@@ -1,6 +1,6 @@
 #include "serde/schema/encoder.h"
 
-#include "kafka/wire/json.h"
+#include "base/json/literals.h"
 #include "serde/protobuf/protobuf_schema.h"
 
 #include <fmt/format.h>
@@ -42,7 +42,7 @@ SchemaResult<std::vector<base::Byte>> Encoder::encode(std::string_view json) con
     auto payload = schema_->encode(json, message_);
     if (!payload && json.find_first_of("{[\"") != json.find_first_not_of(" \t\r\n")) {
         std::string quoted;
-        wire::append_json_text(quoted, json);
+        base::append_json_text(quoted, json);
         if (auto as_string = schema_->encode(quoted, message_)) payload = std::move(as_string);
     }
     if (!payload) return payload;

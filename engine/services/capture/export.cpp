@@ -1,6 +1,7 @@
 #include "services/capture/export.h"
 
 #include "base/enum_names.h"
+#include "base/json/literals.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/json.h"
 #include "services/capture/frames.h"
@@ -16,7 +17,7 @@ namespace {
 
 std::string in_quotes(std::string_view text) {
     std::string out;
-    wire::append_json_text(out, text);
+    base::append_json_text(out, text);
     return out;
 }
 

@@ -1,7 +1,7 @@
 #include "services/metrics/documents.h"
 
 #include "base/enum_names.h"
-#include "base/json_reader.h"
+#include "base/json/reader.h"
 #include "services/metrics/alarms.h"
 #include "services/metrics/broker_dimension.h"
 #include "services/metrics/catalogue.h"

@@ -3,7 +3,7 @@
 // but are never skipped. Pure; any thread. Source: KIP-382, KIP-545.
 #pragma once
 
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include <span>
 

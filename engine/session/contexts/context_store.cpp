@@ -2,7 +2,7 @@
 // are stored before the context that refers to them, so a crash never pairs a context with the wrong secrets.
 #include "session/contexts/context_store.h"
 
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 #include "base/log.h"
 #include "base/text.h"
 #include "io/net/tls/secure_random.h"

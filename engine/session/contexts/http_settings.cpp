@@ -1,8 +1,8 @@
 #include "session/contexts/http_settings.h"
 
 #include "aws/sdk/msk_client.h"
+#include "base/base64.h"
 #include "base/text.h"
-#include "kafka/wire/json.h"
 #include "session/contexts/files.h"
 #include "session/contexts/tls_material.h"
 
@@ -46,7 +46,7 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
     } else if (const std::string login = sdk::setting(own, "basic.auth.user.info"); !login.empty()) {
         if (login.find(':') == login.npos)
             return config_error(prefix + "basic.auth.user.info must be USER:PASSWORD.");
-        request.headers.emplace_back("authorization", "Basic " + wire::base64(base::as_bytes(login)));
+        request.headers.emplace_back("authorization", "Basic " + base::to_base64(base::as_bytes(login)));
     }
     const auto tls = read_tls_settings(own);
     const auto pem = tls ? load_tls_material(*tls) : tls.error();

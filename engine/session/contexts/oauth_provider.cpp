@@ -1,9 +1,9 @@
 // The client credentials grant. Source: RFC 6749, section 4.4; KIP-768.
-#include "base/json_members.h"
+#include "base/base64.h"
+#include "base/json/members.h"
 #include "io/http/client.h"
 #include "kafka/security/key_stores.h"
 #include "kafka/security/sasl_tokens.h"
-#include "kafka/wire/json.h"
 #include "session/contexts/expiring_cache.h"
 #include "session/contexts/files.h"
 #include "session/contexts/login_providers.h"
@@ -37,7 +37,7 @@ http::ClientRequest token_request(const OAuthLogin& login, const std::optional<n
     http::ClientRequest request;
     request.method = "POST";
     request.url = login.token_endpoint;
-    request.headers = {{"Authorization", "Basic " + wire::base64(base::as_bytes(user))},
+    request.headers = {{"Authorization", "Basic " + base::to_base64(base::as_bytes(user))},
                        {"Content-Type", "application/x-www-form-urlencoded"},
                        {"Accept", "application/json"}};
     request.body = "grant_type=client_credentials";

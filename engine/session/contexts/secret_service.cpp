@@ -3,7 +3,6 @@
 #include "base/base64.h"
 #include "base/clock.h"
 #include "base/text.h"
-#include "kafka/wire/json.h"
 #include "session/contexts/files.h"
 
 #include <algorithm>
@@ -141,7 +140,7 @@ bool is_keyring_available() {
 
 base::Result<std::int32_t> store_in_keyring(const std::string& id, const std::string& context,
                                             std::string_view secret) {
-    const std::string encoded = wire::base64(base::as_bytes(secret));
+    const std::string encoded = base::to_base64(base::as_bytes(secret));
     std::int32_t items = 0;
     for (std::size_t at = 0; at < encoded.size(); at += max_item_bytes) {
         const ToolResult result =

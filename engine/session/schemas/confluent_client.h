@@ -3,7 +3,7 @@
 // It falls back to older endpoints where a server lacks a newer one. Any thread that may block.
 // Source: the Schema Registry API reference in Confluent's documentation.
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "session/schemas/registry_client.h"
 
 namespace schemas {

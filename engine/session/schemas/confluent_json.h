@@ -1,7 +1,7 @@
 #pragma once
 // The bodies of Confluent's Schema Registry API, as a client writes and reads them. Pure; any thread.
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "session/schemas/registry_client.h"
 
 namespace schemas::confluent {

@@ -2,7 +2,7 @@
 // Endpoint sends a request to any SQL server of one service. It waits for starting servers and fails over,
 // but sends a change at most once. Thread: its loop. Source: decision 0100.
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "session/sql_client/servers.h"
 
 namespace sql_client {

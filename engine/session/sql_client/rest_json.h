@@ -3,7 +3,7 @@
 // another type gives a default. Pure; any thread.
 
 #include "api/commands/sql_commands.h"
-#include "base/json_containers.h"
+#include "base/json/containers.h"
 #include "base/result.h"
 
 namespace sql_client {

@@ -1,4 +1,4 @@
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include "support/test_program.h"
 

@@ -3,7 +3,7 @@
 
 #include "aws/iam/sigv4.h"
 #include "aws/iam/times.h"
-#include "kafka/wire/json.h"
+#include "base/base64.h"
 #include "support/test_program.h"
 
 #include <fmt/format.h>
@@ -27,7 +27,7 @@ std::string java_payload(std::string_view signature, std::string_view host = bro
 }
 
 std::string oauth_payload(std::string_view signature) {
-    std::string token = wire::base64(base::as_bytes(fmt::format(
+    std::string token = base::to_base64(base::as_bytes(fmt::format(
         "https://kafka.us-east-1.amazonaws.com/"
         "?Action=kafka-cluster%3AConnect&X-Amz-Algorithm=AWS4-HMAC-SHA256"
         "&X-Amz-Credential=AKIDEXAMPLE%2F20240102%2Fus-east-1%2Fkafka-cluster%2Faws4_request"

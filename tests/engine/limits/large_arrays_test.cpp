@@ -4,6 +4,7 @@
 // accepted.
 #ifndef Q_MOC_RUN
 #include "array_grower.h"
+#include "base/base64.h"
 #include "engine/broker/access_rows.h"
 #include "kafka/broker/api_handlers.h"
 #include "kafka/controller/api_handlers.h"
@@ -156,7 +157,7 @@ private:
             {"@id", topic_id_},
             {"@v", "0"},
             {"@n", std::to_string(++requests_)},
-            {"@batch", wire::base64(std::move(batch).build().bytes())}};
+            {"@batch", base::to_base64(std::move(batch).build().bytes())}};
         for (const auto& [mark, value] : marks)
             if (const auto at = json.find(mark); at != std::string::npos)
                 json.replace(at, mark.size(), value);

@@ -2,7 +2,7 @@
 #include "aws/sdk/msk_client.h"
 
 #include "aws/sdk/service_call.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "engine/http/test_server.h"
 #include "engine/sdk/aws_environment.h"
 #include "support/test_program.h"

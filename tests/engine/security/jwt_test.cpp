@@ -1,7 +1,7 @@
 // JSON Web Token validation: the examples of RFC 7515, and invalid tokens.
 #ifndef Q_MOC_RUN
+#include "base/base64.h"
 #include "kafka/security/jwt.h"
-#include "kafka/wire/json.h"
 #include "support/test_program.h"
 #endif
 
@@ -35,7 +35,7 @@ const std::string ec_keys =
 constexpr base::TimestampMs in_time = 1'300'819'380'000 - 1000, too_late = 1'300'819'380'000 + 30'000;
 
 std::string base64_unpadded(std::string text) {
-    text = wire::base64(base::as_bytes(text));
+    text = base::to_base64(base::as_bytes(text));
     while (text.ends_with('=')) text.pop_back();
     return text;
 }

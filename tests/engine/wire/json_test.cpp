@@ -1,5 +1,7 @@
 // The JSON form of messages, and the JSON comparison that the vector tests use.
 
+#include "base/base64.h"
+#include "base/json/literals.h"
 #include "kafka/wire/json.h"
 #include "kafka/wire/messages/admin/quotas.h"
 #include "kafka/wire/messages/fetch.h"
@@ -29,7 +31,7 @@ private slots:
         QCOMPARE(wire::json_name("topics"), std::string("topics"));
     }
     void bytes_are_padded_base64() {
-        const auto text = [](std::string_view bytes) { return wire::base64(base::as_bytes(bytes)); };
+        const auto text = [](std::string_view bytes) { return base::to_base64(base::as_bytes(bytes)); };
         QCOMPARE(text(""), std::string(""));
         QCOMPARE(text("f"), std::string("Zg=="));
         QCOMPARE(text("fo"), std::string("Zm8="));
@@ -50,8 +52,8 @@ private slots:
         partition.high_watermark = std::numeric_limits<std::int64_t>::max();
         QVERIFY(wire::to_json(response, 4).find("\"highWatermark\":9223372036854775807") !=
                 std::string::npos);
-        QCOMPARE(wire::json_number(0.1), std::string("0.1"));
-        QCOMPARE(wire::json_number(std::numeric_limits<double>::infinity()), std::string("\"inf\""));
+        QCOMPARE(base::json_number_text(0.1), std::string("0.1"));
+        QCOMPARE(base::json_number_text(std::numeric_limits<double>::infinity()), std::string("\"inf\""));
     }
     void records_are_omitted_by_default() {
         wire::ProduceRequest request;

@@ -3,7 +3,6 @@
 
 #include "base/base64.h"
 #include "base/text.h"
-#include "kafka/wire/json.h"
 #include "serde/byte_reader.h"
 #include "serde/json_writer.h"
 #include "serde/protobuf/protobuf_schema.h"
@@ -45,9 +44,9 @@ int main() {
             request.emplace_back(base::as_text(base::from_base64(argument).value()));
         try {
             const std::string result = respond(request);
-            std::cout << '+' << wire::base64(base::as_bytes(result)) << std::endl;
+            std::cout << '+' << base::to_base64(base::as_bytes(result)) << std::endl;
         } catch (const std::exception& error) {
-            std::cout << '-' << wire::base64(base::as_bytes(error.what())) << std::endl;
+            std::cout << '-' << base::to_base64(base::as_bytes(error.what())) << std::endl;
         }
     }
 }

@@ -5,7 +5,7 @@
 #include "app/ctl/command.h"
 #include "aws/pipelines/status.h"
 #include "base/clock.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 
 #include <filesystem>

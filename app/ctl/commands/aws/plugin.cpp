@@ -3,7 +3,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/progress.h"
 #include "app/ctl/table.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "services/components/installer.h"
 #include "services/kafka_connect/plugins/plugin_store.h"
 

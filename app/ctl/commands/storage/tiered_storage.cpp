@@ -9,7 +9,7 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/data_dir.h"

@@ -1,8 +1,8 @@
 #include "aws/gateway/cloudwatch/cbor.h"
 
+#include "base/base64.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
-#include "kafka/wire/json.h"
 
 #include <bit>
 #include <cmath>
@@ -121,7 +121,7 @@ private:
         case CborType::negative_integer:
             return fits ? base::Json(-1 - static_cast<std::int64_t>(it.argument)) : fail();
         case CborType::bytes:
-            return base::Json(wire::base64(base::as_bytes(string(it))));
+            return base::Json(base::to_base64(base::as_bytes(string(it))));
         case CborType::text:
             return base::Json(base::as_utf8(string(it)));
         case CborType::array: {

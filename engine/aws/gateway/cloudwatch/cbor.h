@@ -3,7 +3,7 @@
 // Source: RFC 8949 and Smithy's "Smithy RPC v2 CBOR protocol".
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace gateway {
 

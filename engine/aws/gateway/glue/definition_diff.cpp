@@ -1,6 +1,6 @@
 #include "aws/gateway/glue/definition_diff.h"
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/text.h"
 
 #include <algorithm>

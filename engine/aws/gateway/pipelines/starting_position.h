@@ -4,7 +4,7 @@
 #pragma once
 
 #include "aws/pipelines/kafka_source.h"
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 namespace gateway {
 

@@ -3,7 +3,7 @@
 
 #include "aws/pipelines/start_offsets.h"
 #include "base/clock.h"
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include <map>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 #include "serde/schema/definition.h"
 
 namespace gateway {

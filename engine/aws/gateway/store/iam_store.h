@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include <map>
 

@@ -7,7 +7,7 @@
 // Errors are those of storage::Disk, and name the path. Source: decision 0077.
 #pragma once
 
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 #include "kafka/storage/disk/disk.h"
 
 #include <map>

@@ -4,7 +4,7 @@
 
 #include "aws/gateway/store/iam_store.h"
 #include "base/clock.h"
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include <map>
 

@@ -3,7 +3,7 @@
 // Reference.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "io/http/message.h"
 
 namespace gateway {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "aws/pipelines/aws_client.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace gateway {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "aws/pipelines/firehose/time_zone.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace pipelines {
 

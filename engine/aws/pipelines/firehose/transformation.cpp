@@ -1,8 +1,7 @@
 #include "aws/pipelines/firehose/transformation.h"
 
 #include "base/base64.h"
-#include "base/json_members.h"
-#include "kafka/wire/json.h"
+#include "base/json/members.h"
 
 #include <fmt/format.h>
 #include <map>
@@ -61,7 +60,7 @@ std::string transformation_event(const TransformationContext& context,
             item["mskRecordMetadata"] = {{"offset", std::to_string(record.offset)},
                                          {"partitionId", std::to_string(record.partition)},
                                          {"approximateArrivalTimestamp", record.arrival}};
-        item[from_msk ? "kafkaRecordValue" : "data"] = wire::base64(base::as_bytes(record.data));
+        item[from_msk ? "kafkaRecordValue" : "data"] = base::to_base64(base::as_bytes(record.data));
     }
     base::JsonObject event{{"invocationId", context.invocation_id},
                            {"deliveryStreamArn", context.stream_arn},
@@ -78,7 +77,7 @@ ProcessedRecord failed_record(const FirehoseRecord& record, const DeliveryProble
                           {"errorCode", problem.code},
                           {"errorMessage", problem.message},
                           {"attemptEndingTimestamp", attempt.end},
-                          {"rawData", wire::base64(base::as_bytes(record.data))}};
+                          {"rawData", base::to_base64(base::as_bytes(record.data))}};
     if (!attempt.function_arn.empty()) line["lambdaArn"] = attempt.function_arn;
     return {ProcessedRecord::Result::failed, base::json_text(std::move(line)) + '\n'};
 }

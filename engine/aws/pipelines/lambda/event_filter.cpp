@@ -1,8 +1,8 @@
 #include "aws/pipelines/lambda/event_filter.h"
 
+#include "base/base64.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "kafka/wire/json.h"
 
 #include <algorithm>
 #include <arpa/inet.h>
@@ -175,7 +175,7 @@ Json filterable_record(const SourceRecord& record) {
                       {"offset", record.offset},
                       {"timestamp", record.timestamp},
                       {"timestampType", record.has_log_append_time ? "LOG_APPEND_TIME" : "CREATE_TIME"}};
-    if (record.key) fields["key"] = wire::base64(base::as_bytes(*record.key));
+    if (record.key) fields["key"] = base::to_base64(base::as_bytes(*record.key));
     if (!record.value) return fields;
     if (auto object = base::parse_object(*record.value))
         fields["value"] = std::move(*object);

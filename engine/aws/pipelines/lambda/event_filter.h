@@ -4,7 +4,7 @@
 #pragma once
 
 #include "aws/pipelines/kafka_source.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace pipelines {
 

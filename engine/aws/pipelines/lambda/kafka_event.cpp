@@ -1,9 +1,10 @@
 #include "aws/pipelines/lambda/kafka_event.h"
 
 #include "aws/iam/times.h"
-#include "base/json_members.h"
+#include "base/base64.h"
+#include "base/json/literals.h"
+#include "base/json/members.h"
 #include "base/text.h"
-#include "kafka/wire/json.h"
 
 #include <fmt/format.h>
 
@@ -23,7 +24,8 @@ std::map<TopicPartition, std::vector<const EventRecord*>> records_by_partition(E
 /// A null key or value has no member.
 void append_base64_member(std::string& json, std::string_view name, const std::optional<std::string>& bytes) {
     if (bytes)
-        json.append(",\"").append(name).append("\":\"").append(wire::base64(base::as_bytes(*bytes))) += '"';
+        json.append(",\"").append(name).append("\":\"").append(base::to_base64(base::as_bytes(*bytes))) +=
+            '"';
 }
 
 base::Error invalid_batch_response(std::string_view why) {
@@ -38,7 +40,7 @@ EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> s
     json.reserve(192 +
                  ((record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0)) / 3 * 4);
     json += "{\"topic\":";
-    wire::append_json_text(json, record.partition.topic);
+    base::append_json_text(json, record.partition.topic);
     json.append(",\"partition\":").append(std::to_string(record.partition.partition));
     json.append(",\"offset\":").append(std::to_string(record.offset));
     json.append(",\"timestamp\":").append(std::to_string(record.timestamp));
@@ -52,7 +54,7 @@ EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> s
     json += ",\"headers\":[";
     for (const auto& [name, value] : record.headers) {
         json += json.back() == '[' ? "{" : ",{";
-        wire::append_json_text(json, name);
+        base::append_json_text(json, name);
         json += ":[";
         // The bytes are signed, as in Java.
         for (const char byte : value)
@@ -68,14 +70,14 @@ std::string build_event(const EventSource& source, EventRecords records) {
     std::string event = R"({"eventSource":"SelfManagedKafka")";
     if (!source.cluster_arn.empty()) {
         event = R"({"eventSource":"aws:kafka","eventSourceArn":)";
-        wire::append_json_text(event, source.cluster_arn);
+        base::append_json_text(event, source.cluster_arn);
     }
     event += ",\"bootstrapServers\":";
-    wire::append_json_text(event, source.bootstrap_servers);
+    base::append_json_text(event, source.bootstrap_servers);
     event += ",\"records\":{";
     for (const auto& [partition, group] : records_by_partition(records)) {
         if (event.back() != '{') event += ',';
-        wire::append_json_text(event, partition_label(partition));
+        base::append_json_text(event, partition_label(partition));
         event += ":[";
         for (const EventRecord* record : group) event.append(record->json) += ',';
         event.back() = ']';

@@ -1,7 +1,7 @@
 #include "io/net/tls/secure_random.h"
 
 #include "base/assert.h"
-#include "kafka/wire/json.h"
+#include "base/base64.h"
 
 #include <openssl/rand.h>
 
@@ -16,7 +16,7 @@ std::vector<base::Byte> secure_random(std::size_t size) {
 
 std::string secure_nonce() {
     constexpr std::size_t without_padding = 18;
-    return wire::base64(secure_random(without_padding));
+    return base::to_base64(secure_random(without_padding));
 }
 
 } // namespace net

@@ -1,6 +1,6 @@
 #include "services/kafka_connect/plugins/plugin_store.h"
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/text.h"
 #include "services/components/installer.h"
 #include "services/components/jars/files.h"

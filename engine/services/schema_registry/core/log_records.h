@@ -2,7 +2,7 @@
 // The records of the topic `_schemas`. Keys and values are JSON, as Confluent's registry writes them. In
 // settings, an empty subject means the whole registry. Pure; any thread.
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 #include "serde/schema/definition.h"
 

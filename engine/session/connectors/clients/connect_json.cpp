@@ -1,9 +1,9 @@
 #include "session/connectors/clients/connect_json.h"
 
 #include "api/analysis/connector_plan.h"
+#include "base/base64.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "kafka/wire/json.h"
 
 #include <algorithm>
 
@@ -185,15 +185,15 @@ base::Result<base::JsonObject> offsets_json(const std::vector<api::ConnectorOffs
 
 base::JsonArray records_json(const std::vector<api::Record>& records) {
     const auto encoded = [](const std::optional<base::Buffer>& it) {
-        return it ? base::Json(wire::base64(it->bytes())) : base::Json();
+        return it ? base::Json(base::to_base64(it->bytes())) : base::Json();
     };
     base::JsonArray list;
     for (const api::Record& record : records) {
         base::JsonArray headers;
         for (const api::Header& it : record.headers)
-            headers.push_back(
-                base::JsonObject{{"key", base::as_utf8(it.key)},
-                                 {"value", it.value ? base::Json(wire::base64(*it.value)) : base::Json()}});
+            headers.push_back(base::JsonObject{
+                {"key", base::as_utf8(it.key)},
+                {"value", it.value ? base::Json(base::to_base64(*it.value)) : base::Json()}});
         list.push_back(base::JsonObject{{"partition", record.partition},
                                         {"offset", record.offset},
                                         {"timestamp", record.timestamp_ms},

@@ -2,7 +2,7 @@
 // The JSON of Kafka Connect's REST API and of Riparium's REST extension. A missing member gives a default,
 // and a document of another shape gives unexpected_response(). Pure; any thread.
 
-#include "base/json_containers.h"
+#include "base/json/containers.h"
 #include "session/connectors/clients/connect_client.h"
 
 namespace connectors {

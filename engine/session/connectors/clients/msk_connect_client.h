@@ -5,7 +5,7 @@
 
 #include "aws/sdk/credential_cache.h"
 #include "aws/sdk/service_call.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "session/connectors/analysis/config_secrets.h"
 #include "session/connectors/clients/connect_client.h"
 

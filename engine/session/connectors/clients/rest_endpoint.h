@@ -2,7 +2,7 @@
 // RestEndpoint sends a request to any worker of one Connect cluster. It fails over between the workers, waits
 // while they start or rebalance, and explains their errors without secrets. Any thread that may block.
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "session/connectors/analysis/config_secrets.h"
 #include "session/connectors/clients/connect_client.h"
 

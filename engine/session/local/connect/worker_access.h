@@ -2,7 +2,7 @@
 // Decides how Kafka Connect workers and SQL servers reach a local cluster, and whether workers may run.
 // Thread: control. Source: decision 0090.
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "services/kafka_connect/workers/worker_config.h"
 #include "session/local/cluster_context.h"
 

@@ -1,6 +1,6 @@
 #include "session/local/control/default_port.h"
 
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 #include "io/net/address.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/topology/address_registry.h"

@@ -4,7 +4,7 @@
 #include "api/analysis/summary.h"
 #include "api/rows/remote_store.h"
 #include "base/enum_names.h"
-#include "base/json_reader.h"
+#include "base/json/reader.h"
 #include "services/capture/rules.h"
 #include "services/metrics/catalogue.h"
 #include "services/metrics/documents.h"

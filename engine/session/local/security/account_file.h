@@ -4,7 +4,7 @@
 // decision 0055.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 
 #include <filesystem>

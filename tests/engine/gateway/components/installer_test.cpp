@@ -1,7 +1,7 @@
 #include "services/components/installer.h"
 
 #include "aws/gateway/account.h"
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "services/components/cache_layout.h"
 #include "services/components/child_process.h"
 #include "support/test_program.h"

@@ -1,7 +1,7 @@
 // Lenient access to a JSON value as an object or an array. Another type gives an empty one. Any thread.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 namespace base {
 

@@ -12,7 +12,7 @@
 // Any thread.
 #pragma once
 
-#include "base/json_members.h"
+#include "base/json/members.h"
 #include "base/result.h"
 
 #include <set>

@@ -1,4 +1,4 @@
-#include "base/json_fields.h"
+#include "base/json/fields.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -27,8 +27,7 @@ bool JsonFields::Location::require(bool holds, std::string_view expected) const 
         if (!at->name.empty())
             path = fmt::format("{}{}{}", at->name.substr(0, max_name_length), path.empty() ? "" : ".", path);
     // The keys of a map are untrusted, and the message may be printed on a terminal.
-    std::ranges::replace_if(
-        path, [](char c) { return c < ' ' || c > '~'; }, '?');
+    std::ranges::replace_if(path, [](char c) { return c < ' ' || c > '~'; }, '?');
     error = Error(kafka::ErrorCode::invalid_request,
                   fmt::format("{} must be {}.", path.empty() ? "The document" : path, expected));
     return false;

@@ -1,4 +1,4 @@
-#include "base/json_members.h"
+#include "base/json/members.h"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
