@@ -33,7 +33,7 @@ riparium_precompile(standard)
 riparium_precompile(asio LINKS riparium_asio HEADERS <boost/asio/as_tuple.hpp> <boost/asio/co_spawn.hpp> <boost/asio/io_context.hpp>
                     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/steady_timer.hpp> <boost/asio/use_awaitable.hpp>)
 
-foreach(folder base api serde io/net io/http
+foreach(folder base api serde io/crypto io/net io/http
                kafka/raft kafka/wire kafka/records kafka/storage kafka/metadata kafka/replica kafka/groups kafka/transactions
                kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/client kafka/node kafka/controller kafka/broker
                services/metrics services/capture services/workload services/monitoring services/replication services/components

@@ -1,8 +1,8 @@
 // Measures the server's CPU cost of TLS without sockets: per handshake, with and without a client
 // certificate, and per gigabyte in each direction. Its argument is an empty folder for the certificates.
 
+#include "io/crypto/certificates.h"
 #include "io/net/tls/tls_session.h"
-#include "kafka/security/certificates.h"
 
 #include <chrono>
 #include <cstdio>
@@ -95,15 +95,15 @@ std::pair<double, double> per_gigabyte(Session& from, Session& to) {
     return {out / gigabytes, in / gigabytes};
 }
 
-net::TlsFiles files(const std::string& folder, const security::Identity& ca, security::Usage usage,
-                    security::Period period) {
-    security::CertificateSpec spec;
+net::TlsFiles files(const std::string& folder, const crypto::Identity& ca, crypto::Usage usage,
+                    crypto::Period period) {
+    crypto::CertificateSpec spec;
     spec.subject = "CN=bench";
     spec.names = {"127.0.0.1"};
     spec.usage = usage;
     spec.period = period;
-    const auto issued = security::issue(ca, spec).value();
-    const std::string name = folder + (usage == security::Usage::node ? "/node" : "/client");
+    const auto issued = crypto::issue(ca, spec).value();
+    const std::string name = folder + (usage == crypto::Usage::node ? "/node" : "/client");
     std::ofstream(name + ".pem") << issued.certificates;
     std::ofstream(name + ".key") << issued.key;
     std::ofstream(folder + "/ca.pem") << ca.certificates;
@@ -116,10 +116,10 @@ int main(int argc, char** argv) {
     if (argc != 2) return std::fputs("usage: riparium_tls_bench FOLDER\n", stderr), 2;
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const auto period =
-        security::validity_period(std::chrono::duration_cast<std::chrono::milliseconds>(now).count(), 1);
-    const auto ca = security::create_ca("CN=Bench", period).value();
-    const net::TlsFiles node = files(argv[1], ca, security::Usage::node, period);
-    const net::TlsFiles app = files(argv[1], ca, security::Usage::client, period);
+        crypto::validity_period(std::chrono::duration_cast<std::chrono::milliseconds>(now).count(), 1);
+    const auto ca = crypto::create_ca("CN=Bench", period).value();
+    const net::TlsFiles node = files(argv[1], ca, crypto::Usage::node, period);
+    const net::TlsFiles app = files(argv[1], ca, crypto::Usage::client, period);
     const Context client = net::TlsContext::client(app).value();
     const Context open = net::TlsContext::server(node, net::ClientCertificate::none).value();
     const Context strict = net::TlsContext::server(node, net::ClientCertificate::required).value();

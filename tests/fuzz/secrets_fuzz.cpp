@@ -1,32 +1,32 @@
 #include "fuzz/secrets_fuzz.h"
 
 #include "base/assert.h"
-#include "kafka/security/certificates.h"
-#include "kafka/security/distinguished_name.h"
-#include "kafka/security/openssl.h"
+#include "io/crypto/certificates.h"
+#include "io/crypto/distinguished_name.h"
+#include "io/crypto/openssl.h"
+#include "io/crypto/sealed_blocks.h"
 #include "kafka/security/principal_rules.h"
-#include "kafka/security/sealed_blocks.h"
 
 namespace fuzz {
 namespace {
 
-using Name = security::Owned<X509_NAME, X509_NAME_free>;
+using Name = crypto::Owned<X509_NAME, X509_NAME_free>;
 
 void read_certificate(std::string_view text) {
-    (void)security::describe(text);
-    (void)security::revoked_serials(text);
-    (void)security::extract_private_key(text);
-    (void)security::signed_by(text, text);
+    (void)crypto::describe(text);
+    (void)crypto::revoked_serials(text);
+    (void)crypto::extract_private_key(text);
+    (void)crypto::signed_by(text, text);
 }
 
 void read_name(std::string_view text) {
     const Name name(X509_NAME_new()), again(X509_NAME_new());
-    if (!security::read_distinguished_name(text, *name)) return;
-    const std::string written = security::distinguished_name(*name);
+    if (!crypto::read_distinguished_name(text, *name)) return;
+    const std::string written = crypto::distinguished_name(*name);
     if (written.find("=#") != std::string::npos) return; // Hex-encoded values are written but never parsed.
-    RIPARIUM_ASSERT(security::read_distinguished_name(written, *again).has_value(),
+    RIPARIUM_ASSERT(crypto::read_distinguished_name(written, *again).has_value(),
                     "a formatted name does not parse");
-    RIPARIUM_ASSERT(security::distinguished_name(*again) == written, "a round trip changed a name");
+    RIPARIUM_ASSERT(crypto::distinguished_name(*again) == written, "a round trip changed a name");
 }
 
 void read_rules(std::string_view text) {
@@ -36,13 +36,13 @@ void read_rules(std::string_view text) {
 }
 
 void decrypt_forged_data(std::string_view text) {
-    static const auto key = security::SecretKey::random();
-    const security::SealedBlocks file(key, 1, "0.log");
-    std::vector<base::Byte> into(security::SealedBlocks::page);
+    static const auto key = crypto::SecretKey::random();
+    const crypto::SealedBlocks file(key, 1, "0.log");
+    std::vector<base::Byte> into(crypto::SealedBlocks::page);
     const auto opened = file.unseal(text.size() % 2, base::as_bytes(text), into);
-    RIPARIUM_ASSERT(opened.verdict != security::SealedBlocks::Verdict::good, "a forged page was decrypted");
-    RIPARIUM_ASSERT(!security::unseal(key, base::as_bytes(text), "x"), "forged data was decrypted");
-    RIPARIUM_ASSERT(!security::Keyring::parse(text, key), "a forged keyring was accepted");
+    RIPARIUM_ASSERT(opened.verdict != crypto::SealedBlocks::Verdict::good, "a forged page was decrypted");
+    RIPARIUM_ASSERT(!crypto::unseal(key, base::as_bytes(text), "x"), "forged data was decrypted");
+    RIPARIUM_ASSERT(!crypto::Keyring::parse(text, key), "a forged keyring was accepted");
 }
 
 } // namespace

@@ -3,8 +3,8 @@
 
 #include "base/rng.h"
 #include "fuzz/secrets_fuzz.h"
-#include "kafka/security/certificates.h"
-#include "kafka/security/keyring.h"
+#include "io/crypto/certificates.h"
+#include "io/crypto/keyring.h"
 #include "support/test_program.h"
 
 namespace {
@@ -19,16 +19,16 @@ std::uint64_t secrets_setting(const char* name, std::uint64_t or_else) {
 
 /// Valid inputs for each parser, as a starting point for mutation.
 std::vector<std::string> good_input(int reader) {
-    const auto ca = security::create_ca("CN=a", security::validity_period(0, 9)).value();
+    const auto ca = crypto::create_ca("CN=a", crypto::validity_period(0, 9)).value();
     switch (reader) {
     case 0:
-        return {ca.certificates, ca.key, *security::revocation_list(ca, {}, 0)};
+        return {ca.certificates, ca.key, *crypto::revocation_list(ca, {}, 0)};
     case 1:
         return {"CN=app,OU=x+UID=7,O=Acme\\, Inc.", "1.2.840.113549.1.9.1=a,C=DE", "CN=\\ a\\00\\e1\\ba\\bf"};
     case 2:
         return {"RULE:^CN=(.*?),O=(.*)$/$1@$2/L,DEFAULT\0CN=app,O=Acme"s, "RULE:(a+)+b/$0/\0aaaaaaaa"s};
     default:
-        return {security::Keyring(security::SecretKey::random(), 0).text(), std::string(4096, 'x')};
+        return {crypto::Keyring(crypto::SecretKey::random(), 0).text(), std::string(4096, 'x')};
     }
 }
 

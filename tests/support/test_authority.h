@@ -2,8 +2,8 @@
 // A CA for TLS tests. Its certificates are files in a temporary folder that is deleted with it.
 
 #include "base/assert.h"
+#include "io/crypto/certificates.h"
 #include "io/net/tls/tls.h"
-#include "kafka/security/certificates.h"
 
 #include <QTemporaryDir>
 #include <chrono>
@@ -17,7 +17,7 @@ public:
     static constexpr int days = 30;
 
     explicit TestAuthority(const std::string& subject = "CN=Test Authority")
-        : identity_(security::create_ca(subject, security::validity_period(now(), days)).value()) {
+        : identity_(crypto::create_ca(subject, crypto::validity_period(now(), days)).value()) {
         write("ca.pem", identity_.certificates);
         revoke({});
     }
@@ -25,18 +25,18 @@ public:
     /// Issues a certificate for 127.0.0.1, or for `names`. The result trusts this CA.
     net::TlsFiles node(const std::string& subject = "CN=broker-1",
                        const std::vector<std::string>& names = {"127.0.0.1", "localhost"}) {
-        return signed_files(subject, names, security::Usage::node, security::validity_period(now(), days));
+        return signed_files(subject, names, crypto::Usage::node, crypto::validity_period(now(), days));
     }
     net::TlsFiles client(const std::string& subject) {
-        return signed_files(subject, {}, security::Usage::client, security::validity_period(now(), days));
+        return signed_files(subject, {}, crypto::Usage::client, crypto::validity_period(now(), days));
     }
     net::TlsFiles expired_client(const std::string& subject) {
         constexpr base::TimestampMs day = 24 * 3600 * 1000;
-        return signed_files(subject, {}, security::Usage::client, {now() - 3 * day, now() - 2 * day});
+        return signed_files(subject, {}, crypto::Usage::client, {now() - 3 * day, now() - 2 * day});
     }
     net::TlsFiles expired_node() {
         constexpr base::TimestampMs day = 24 * 3600 * 1000;
-        return signed_files("CN=broker-1", {"127.0.0.1"}, security::Usage::node,
+        return signed_files("CN=broker-1", {"127.0.0.1"}, crypto::Usage::node,
                             {now() - 3 * day, now() - 2 * day});
     }
     /// The files of a client without a certificate.
@@ -49,8 +49,8 @@ public:
     void revoke(const std::vector<net::TlsFiles>& gone) {
         std::vector<std::string> serials;
         for (const net::TlsFiles& files : gone)
-            serials.push_back(security::describe(read(files.certificates)).value().serial);
-        write("ca.crl", security::revocation_list(identity_, serials, now()).value());
+            serials.push_back(crypto::describe(read(files.certificates)).value().serial);
+        write("ca.crl", crypto::revocation_list(identity_, serials, now()).value());
     }
     std::filesystem::path revocations() const { return path("ca.crl"); }
 
@@ -77,13 +77,13 @@ private:
         std::ofstream(path(name), std::ios::binary) << content;
     }
     net::TlsFiles signed_files(const std::string& subject, const std::vector<std::string>& names,
-                               security::Usage usage, security::Period period) {
-        security::CertificateSpec wanted;
+                               crypto::Usage usage, crypto::Period period) {
+        crypto::CertificateSpec wanted;
         wanted.subject = subject;
         wanted.names = names;
         wanted.usage = usage;
         wanted.period = period;
-        const security::Identity made = security::issue(identity_, wanted).value();
+        const crypto::Identity made = crypto::issue(identity_, wanted).value();
         const std::string name = std::to_string(++issued_);
         write(name + ".pem", made.certificates);
         write(name + ".key", made.key);
@@ -94,14 +94,14 @@ private:
     }
 
     QTemporaryDir folder_;
-    security::Identity identity_;
+    crypto::Identity identity_;
     int issued_ = 0;
 };
 
 /// The name is used as the subject.
 inline base::Result<net::TlsPeer> by_subject(const x509_st& certificate) {
     net::TlsPeer peer;
-    peer.principal.name = security::describe(certificate).subject;
+    peer.principal.name = crypto::describe(certificate).subject;
     return peer;
 }
 

@@ -5,7 +5,7 @@
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
-#include "kafka/security/caller.h"
+#include "base/caller.h"
 #include "kafka/wire/acl_codes.h"
 
 #include <algorithm>
@@ -240,7 +240,7 @@ int acl_test(const Invocation& call) {
     const auto operations = acl_operations_of(call);
     if (!operations) return exit_usage;
     const std::string principal = qualified_principal(call.value("--principal").value_or(""));
-    if (!security::parse_principal(principal) || operations->size() != 1 || resources.size() != 1)
+    if (!base::parse_principal(principal) || operations->size() != 1 || resources.size() != 1)
         return usage_error("acl test requires one principal, one operation and one resource, e.g. "
                            "--principal User:alice --operation write --topic orders.");
     const api::AccessQuery query{principal, call.value("--host").value_or("127.0.0.1"), operations->front(),

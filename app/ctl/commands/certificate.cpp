@@ -71,7 +71,7 @@ int issue_and_print(const Invocation& call, local::Secrets& secrets, const api::
     return print(text);
 }
 
-boost::json::object certificate_json(const security::CertificateInfo& info, bool revoked) {
+boost::json::object certificate_json(const crypto::CertificateInfo& info, bool revoked) {
     boost::json::object row{{"subject", info.subject},       {"issuer", info.issuer},
                             {"serial", info.serial},         {"from_ms", info.period.from},
                             {"until_ms", info.period.until}, {"revoked", revoked}};
@@ -150,7 +150,7 @@ int certificate_list(const Invocation& call) {
     boost::json::array all;
     Table table{"SUBJECT", "SERIAL", "UNTIL", "STATE"};
     const auto name = call.value("--name");
-    const auto add = [&](const security::CertificateInfo& info, bool revoked, const std::string& good) {
+    const auto add = [&](const crypto::CertificateInfo& info, bool revoked, const std::string& good) {
         if (name && info.subject != qualified_subject(*name)) return;
         all.push_back(certificate_json(info, revoked));
         table.row({info.subject, info.serial, date_text_of(info.period.until),
@@ -200,14 +200,14 @@ int certificate_import(const Invocation& call) {
     if (!key) return report_failure(key.error().detail);
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
-    const security::Identity identity{*certificates, *key};
+    const crypto::Identity identity{*certificates, *key};
     const auto broker = call.value("--broker");
     if (!broker && !confirm(call, replace_ca_prompt)) return exit_failed;
     if (!broker) return reload_and_print(call, secrets->import_authority(identity), ca_replaced_message);
     if (std::error_code error;
         !integer(*broker) || !fs::exists(fs::path(*data_dir_of(call)) / ("broker-" + *broker), error))
         return report_failure(fmt::format("There is no broker {}.", *broker));
-    const auto info = security::describe(*certificates);
+    const auto info = crypto::describe(*certificates);
     if (!info) return report_failure(info.error().detail);
     if (info->names.empty())
         return report_failure("The certificate has no subjectAltName, so clients would reject it.");

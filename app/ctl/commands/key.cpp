@@ -20,7 +20,7 @@ namespace ctl {
 namespace {
 
 using MaybeAtRest = boost::system::result<local::AtRest, int>;
-using security::Keyring;
+using crypto::Keyring;
 
 /// Returns the cluster's encryption state, or the exit code after printing the error.
 MaybeAtRest at_rest_of(const Invocation& call, bool must_be_stopped = false) {
@@ -35,11 +35,11 @@ MaybeAtRest at_rest_of(const Invocation& call, bool must_be_stopped = false) {
     return keys;
 }
 
-const char* key_state_label(const security::KeyMetadata& key) {
+const char* key_state_label(const crypto::KeyMetadata& key) {
     if (key.current) return "in use";
-    return key.state == security::KeyState::enabled    ? "reads"
-           : key.state == security::KeyState::disabled ? "disabled"
-                                                       : "to be deleted";
+    return key.state == crypto::KeyState::enabled    ? "reads"
+           : key.state == crypto::KeyState::disabled ? "disabled"
+                                                     : "to be deleted";
 }
 
 /// Runs `operation`, and shows how many files `at_rest` has rewritten.
@@ -73,8 +73,8 @@ int key_list(const Invocation& call) {
     else
         std::cerr << "Warning: The counts omit remote segments. " << remote.error().detail << '\n';
     Table table{"KEY", "SINCE", "STATE", "FILES", "DELETED AT"};
-    for (const security::KeyMetadata& key : ring->keys()) {
-        const bool goes = key.state == security::KeyState::pending_deletion;
+    for (const crypto::KeyMetadata& key : ring->keys()) {
+        const bool goes = key.state == crypto::KeyState::pending_deletion;
         all.push_back({{"key", key.id},
                        {"created_ms", key.created_ms},
                        {"state", key_state_label(key)},

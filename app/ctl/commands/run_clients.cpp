@@ -21,9 +21,9 @@ constexpr const char* default_client_name = "app";
 base::Result<> issue_client_certificate_into(const fs::path& folder, const std::string& data_dir) {
     const base::SystemClock clock;
     local::Secrets secrets(data_dir, clock);
-    security::CertificateSpec wanted;
+    crypto::CertificateSpec wanted;
     wanted.subject = std::string("CN=") + default_client_name;
-    wanted.period = security::validity_period(clock.wall_ms(), 365);
+    wanted.period = crypto::validity_period(clock.wall_ms(), 365);
     const auto made = secrets.issue(wanted);
     if (!made) return made.error();
     return storage::write_private_file(folder / "app.pem", made->key + made->certificates);

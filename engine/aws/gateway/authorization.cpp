@@ -96,7 +96,7 @@ void require_action(const Call& call, const std::string& action, const std::stri
 }
 
 /// Returns an empty string if the action is allowed.
-std::string cluster_denial(const iam::ClusterAccess& access, const security::Caller& caller,
+std::string cluster_denial(const iam::ClusterAccess& access, const base::Caller& caller,
                            const iam::ClusterAction& action, std::string_view name, base::TimestampMs now,
                            bool secure_transport) {
     const iam::Decision decision = access.decide(caller, action, name, now, secure_transport);

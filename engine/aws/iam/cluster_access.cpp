@@ -64,8 +64,8 @@ std::string resource_arn(std::string_view cluster_arn, Resource resource, std::s
                        cluster_arn.substr(cluster_arn.find('/', at)), name);
 }
 
-Decision ClusterAccess::decide(const security::Caller& caller, const ClusterAction& action,
-                               std::string_view name, base::TimestampMs now, bool secure_transport) const {
+Decision ClusterAccess::decide(const base::Caller& caller, const ClusterAction& action, std::string_view name,
+                               base::TimestampMs now, bool secure_transport) const {
     if (serverless && !action.on_serverless) return {false, true, "Serverless has no such action"};
     const std::string resource = resource_arn(arn, action.resource, name);
     return directory.decide({caller.principal.name,

@@ -38,7 +38,7 @@ struct ClusterAccess {
 
     /// Brokers, the AWS API and replicators all decide `kafka-cluster:` actions here. The IAM listener always
     /// uses TLS; the AWS endpoint passes false for `secure_transport`.
-    Decision decide(const security::Caller& caller, const ClusterAction& action, std::string_view name,
+    Decision decide(const base::Caller& caller, const ClusterAction& action, std::string_view name,
                     base::TimestampMs now, bool secure_transport = true) const;
 };
 

@@ -4,7 +4,7 @@
 #include "aws/iam/sigv4.h"
 #include "base/base64.h"
 #include "base/text.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 
 #include <fmt/format.h>
 
@@ -76,8 +76,8 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
 }
 
 std::string IdentityStore::sign_claim(std::string_view purpose, std::string_view text) const {
-    return hex_of(security::hmac(security::Digest::sha256, base::as_bytes(session_key_),
-                                 base::as_bytes(fmt::format("{}\n{}", purpose, text))));
+    return hex_of(crypto::hmac(crypto::Digest::sha256, base::as_bytes(session_key_),
+                               base::as_bytes(fmt::format("{}\n{}", purpose, text))));
 }
 
 Credentials IdentityStore::issue_session_credentials(const std::string& arn, std::string access_key,
@@ -99,8 +99,8 @@ IdentityStore::find_principal(const std::string& access_key, const std::string& 
     const std::vector<std::string> parts = base::split(base::as_text(bytes), ' ');
     if (parts.size() == 4 && parts[0] == access_key && !session_key_.empty()) {
         const std::string claim = fmt::format("{} {} {}", parts[0], parts[1], parts[2]);
-        if (security::constant_time_equal(base::as_bytes(parts[3]),
-                                          base::as_bytes(sign_claim("token", claim)))) {
+        if (crypto::constant_time_equal(base::as_bytes(parts[3]),
+                                        base::as_bytes(sign_claim("token", claim)))) {
             const base::TimestampMs until = std::stoll(parts[2]); // Safe, because we signed it.
             if (until <= now) return AuthError::expired_token;
             return Principal{parts[1], sign_claim("secret", claim).substr(0, secret_length), until};

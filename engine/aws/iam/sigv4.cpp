@@ -1,7 +1,7 @@
 #include "aws/iam/sigv4.h"
 
 #include "base/text.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 
 #include <algorithm>
 #include <charconv>
@@ -10,7 +10,7 @@
 namespace iam {
 
 using base::as_bytes;
-using security::Digest;
+using crypto::Digest;
 
 std::string percent_encoded(std::string_view text, std::string_view kept) {
     std::string coded;
@@ -57,7 +57,7 @@ std::string hex_of(base::Bytes bytes) {
 }
 
 std::string sha256_hex(std::string_view text) {
-    return hex_of(security::hash(Digest::sha256, as_bytes(text)));
+    return hex_of(crypto::hash(Digest::sha256, as_bytes(text)));
 }
 
 std::optional<Scope> parse_credential_scope(std::string_view credential) {
@@ -87,10 +87,10 @@ std::string canonical_request(const SignedRequest& request) {
 }
 
 std::string sign_text(const Scope& scope, std::string_view secret, std::string_view text) {
-    auto key = security::hmac(Digest::sha256, as_bytes("AWS4" + std::string(secret)), as_bytes(scope.date));
+    auto key = crypto::hmac(Digest::sha256, as_bytes("AWS4" + std::string(secret)), as_bytes(scope.date));
     for (const std::string_view next :
          std::initializer_list<std::string_view>{scope.region, scope.service, "aws4_request", text})
-        key = security::hmac(Digest::sha256, key, as_bytes(next));
+        key = crypto::hmac(Digest::sha256, key, as_bytes(next));
     return hex_of(key);
 }
 
@@ -113,7 +113,7 @@ std::string authorization_header(const SignedRequest& request, std::string_view 
 
 bool verify_signature(const SignedRequest& request, std::string_view secret, std::string_view signature) {
     return request.time.starts_with(request.scope.date + 'T') &&
-           security::constant_time_equal(as_bytes(compute_signature(request, secret)), as_bytes(signature));
+           crypto::constant_time_equal(as_bytes(compute_signature(request, secret)), as_bytes(signature));
 }
 
 } // namespace iam

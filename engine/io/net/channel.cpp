@@ -40,7 +40,7 @@ std::string_view foreign_protocol(base::Bytes bytes) {
 Channel::Channel(Listener::State& owner, boost::asio::ip::tcp::socket socket, Endpoint remote, Endpoint local,
                  Az az)
     : owner_(&owner), socket_(std::move(socket)), received_(owner.config.max_frame) {
-    const bool logs_in = security::requires_sasl(owner.config.protocol);
+    const bool logs_in = base::requires_sasl(owner.config.protocol);
     if (logs_in) received_.allow(std::min(owner.config.max_frame, owner.config.max_frame_before_login));
     if (owner.config.tls) tls_ = std::make_shared<TlsSession>(owner.config.tls, local.host);
     id_ = next_id.fetch_add(1, std::memory_order_relaxed);
@@ -188,8 +188,8 @@ void Channel::count_received(std::size_t bytes) {
 }
 
 void Channel::admit_if_authenticated() {
-    const bool logs_in = security::requires_sasl(owner_->config.protocol);
-    if ((tls_ && !handshake_done_) || (logs_in && caller.principal == security::Principal())) return;
+    const bool logs_in = base::requires_sasl(owner_->config.protocol);
+    if ((tls_ && !handshake_done_) || (logs_in && caller.principal == base::Principal())) return;
     admitted_ = true;
     received_.allow(owner_->config.max_frame);
 }

@@ -3,9 +3,9 @@
 // response. This layer handles bytes only, not Kafka messages. Thread: the listener's loop.
 
 #include "base/bytes.h"
+#include "base/caller.h"
 #include "base/clock.h"
 #include "io/net/refusal.h"
-#include "kafka/security/caller.h"
 
 #include <cstdint>
 #include <memory>
@@ -51,7 +51,7 @@ public:
     std::uint64_t bytes_out() const { return bytes_out_; }
 
     /// The peer's identity. The host is always set; the principal is set after TLS or SASL authentication.
-    security::Caller caller;
+    base::Caller caller;
     /// Per-connection handler state, such as the client software and fetch sessions.
     std::shared_ptr<void> user;
 

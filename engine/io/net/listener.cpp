@@ -194,7 +194,7 @@ void Listener::State::back_off() {
 void Listener::State::schedule_sweep() {
     base::Duration shortest = config.slow_reader_timeout;
     if (config.max_idle.count() > 0) shortest = std::min(shortest, config.max_idle);
-    const bool asks = config.tls || security::requires_sasl(config.protocol);
+    const bool asks = config.tls || base::requires_sasl(config.protocol);
     if (asks && config.login_timeout.count() > 0) shortest = std::min(shortest, config.login_timeout);
     const base::Duration period =
         std::clamp<base::Duration>(shortest / 4, std::chrono::milliseconds(5), std::chrono::seconds(30));

@@ -31,7 +31,7 @@ struct ListenerConfig {
     Links* links = nullptr;
 
     /// The security protocol. `tls` provides TLS; the handler performs SASL and sets the caller's principal.
-    security::Protocol protocol = security::Protocol::plaintext;
+    base::SecurityProtocol protocol = base::SecurityProtocol::plaintext;
     std::shared_ptr<const TlsContext> tls; ///< Null disables TLS.
     /// Limits before authentication: frame size (sasl.server.max.receive.size) and time (0 disables it).
     std::int32_t max_frame_before_login = 524'288;

@@ -245,10 +245,10 @@ void Broker::on_frame(net::Exchange exchange, base::Buffer frame) {
 }
 
 void Broker::serve(net::Exchange exchange, base::Buffer frame) {
-    const security::Caller& caller = exchange.connection().caller;
-    if (caller.protocol == security::Protocol::ssl && caller.principal != security::Principal())
+    const base::Caller& caller = exchange.connection().caller;
+    if (caller.protocol == base::SecurityProtocol::ssl && caller.principal != base::Principal())
         grants_.logged_in(caller, "SSL");
-    if (security::requires_sasl(caller.protocol) && !logins_->admit_request(exchange, frame)) return;
+    if (base::requires_sasl(caller.protocol) && !logins_->admit_request(exchange, frame)) return;
     net::RequestTiming* const timing = exchange.timing();
     if (timing && frame.size() >= 2 * sizeof(std::int16_t)) {
         // An unsupported API key aborts the request.

@@ -106,7 +106,7 @@ void Clients::read(base::Instant now, const std::function<void(const Client&)>& 
         if (client->wait_until + throttle_gap_tolerance > now)
             reading.throttle_ms =
                 static_cast<std::int32_t>(std::chrono::ceil<std::chrono::milliseconds>(client->wait).count());
-        const bool logs_in = name.listener.starts_with("SASL") && client->principal == security::Principal();
+        const bool logs_in = name.listener.starts_with("SASL") && client->principal == base::Principal();
         if (!logs_in && (reading.connections > 0 || reading.requests > 0)) visit(*client);
         reading = {.since = reading.since};
         std::erase_if(client->commits,

@@ -4,8 +4,8 @@
 // KIP-511 (client software name and version).
 
 #include "api/rows/rows.h"
+#include "base/caller.h"
 #include "kafka/broker/quotas/rate_meter.h"
-#include "kafka/security/caller.h"
 #include "kafka/wire/headers.h"
 #include "services/metrics/sample.h"
 
@@ -32,7 +32,7 @@ public:
         base::Instant wait_until{};
         std::string_view throttling_quota; ///< The quota that caused the throttling.
         api::ClientName name;
-        security::Principal principal;
+        base::Principal principal;
         metrics::ClientSample reading;                  ///< Counters for the current second.
         std::map<std::uint64_t, base::Instant> commits; ///< The time of the last commit, by connection.
     };

@@ -283,7 +283,7 @@ std::optional<security::TokenAccount> Logins::token(ScramMechanism mechanism, co
     const auto& tokens = broker_.image().tokens();
     const auto found = tokens.find(id);
     if (found == tokens.end() || !token_secret_of_) return std::nullopt;
-    const auto owner = security::parse_principal(found->second.owner);
+    const auto owner = base::parse_principal(found->second.owner);
     // Earlier versions also issued tokens to other principal types, which bypass ACLs.
     if (!owner || owner->type != "User") return std::nullopt;
     std::erase_if(token_credentials_,

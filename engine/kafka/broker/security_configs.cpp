@@ -31,7 +31,7 @@ void add_sasl_configs(metadata::StaticConfig& settings, const node::Config& conf
     const std::string of_iam = fmt::format("{},OAUTHBEARER", iam::msk_iam);
     bool has_iam = false, has_other = false;
     for (const node::Listener& listener : node::listeners_of(config)) {
-        if (!security::requires_sasl(listener.protocol)) continue;
+        if (!base::requires_sasl(listener.protocol)) continue;
         const bool is_iam = node::listener_kind(listener.name) == api::ListenerKind::iam;
         (is_iam ? has_iam : has_other) = true;
         settings[listener_scoped_key(listener.name, mechanisms_key)] = is_iam ? of_iam : enabled;
@@ -49,7 +49,7 @@ void add_tls_configs(metadata::StaticConfig& settings, const node::Config& confi
         settings[listener_scoped_key(listener.name, "ssl.client.auth")] = client_auth;
         if (listener.name == config.in_cluster_listener)
             settings["security.inter.broker.protocol"] = "SSL";
-        else if (listener.protocol == security::Protocol::ssl)
+        else if (listener.protocol == base::SecurityProtocol::ssl)
             settings["ssl.client.auth"] = client_auth;
     }
 }

@@ -1,2 +1,2 @@
-riparium_library(client ASIO LINKS riparium_net riparium_records riparium_serde)
+riparium_library(client ASIO LINKS riparium_net riparium_security riparium_serde)
 riparium_cold(riparium_client)

@@ -49,8 +49,8 @@ Decision make_access_event(const Request& request, wire::AclOperation operation,
     return event;
 }
 
-void explain_by_policies(const iam::ClusterAccess& access, const security::Caller& caller,
-                         base::TimestampMs now, api::AccessRefused& event) {
+void explain_by_policies(const iam::ClusterAccess& access, const base::Caller& caller, base::TimestampMs now,
+                         api::AccessRefused& event) {
     const auto type = static_cast<wire::ResourceType>(event.resource->kind);
     const iam::ClusterAction* action =
         iam::action_for(type, static_cast<wire::AclOperation>(*event.operation));
@@ -125,7 +125,7 @@ bool AccessControl::is_serverless(const Request& request) const {
     return is_by_iam(request.caller()) && account_->access()->serverless;
 }
 
-bool AccessControl::allows(const security::Caller& caller, Operation operation, wire::ResourceType type,
+bool AccessControl::allows(const base::Caller& caller, Operation operation, wire::ResourceType type,
                            std::string_view name) const {
     if (!is_by_iam(caller)) return authorizer_.decide(caller, operation, type, name).allowed;
     const iam::ClusterAction* action = iam::action_for(type, operation);
@@ -145,7 +145,7 @@ std::int32_t AccessControl::operations(const Request& request, wire::ResourceTyp
 
 kafka::ErrorCode AccessControl::decide(const Request& request, Operation operation, wire::ResourceType type,
                                        std::string_view name) {
-    const security::Caller& caller = request.caller();
+    const base::Caller& caller = request.caller();
     const security::Verdict verdict = is_by_iam(caller)
                                           ? security::Verdict{allows(caller, operation, type, name)}
                                           : authorizer_.decide(caller, operation, type, name);
@@ -189,7 +189,7 @@ kafka::ErrorCode AccessControl::check_reserved_name(const Request& request, Oper
 }
 
 void AccessControl::report_denial(const Request& request, api::AccessRefused event) {
-    const security::Caller& caller = request.caller();
+    const base::Caller& caller = request.caller();
     if (!request.forwarded()) event.listener = listener_kind(request.connection().listener());
     event.host = caller.host;
     event.client_id = request.header().client_id.value_or("");
@@ -199,7 +199,7 @@ void AccessControl::report_denial(const Request& request, api::AccessRefused eve
 
 kafka::ErrorCode AccessControl::authorize_producer_id(const Request& request) {
     // IAM cannot search policies for some writable topic. As on MSK, WriteData must cover every topic.
-    const security::Caller& caller = request.caller();
+    const base::Caller& caller = request.caller();
     const bool writes = is_by_iam(caller) ? allows(caller, Operation::write, wire::ResourceType::topic, "*")
                                           : authorizer_.allows_any_resource(caller, Operation::write,
                                                                             wire::ResourceType::topic);

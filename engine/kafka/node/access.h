@@ -69,7 +69,7 @@ public:
         return is_allowed(request, operation, wire::ResourceType::cluster, wire::cluster_resource);
     }
     /// Like is_allowed(), for a decision that is made after the request has been answered.
-    bool allows(const security::Caller& caller, Operation operation, wire::ResourceType type,
+    bool allows(const base::Caller& caller, Operation operation, wire::ResourceType type,
                 std::string_view name) const;
     /// Whether the caller is currently allowed everything, apart from service topics.
     bool allows_everything(const Request& request) const {
@@ -82,7 +82,7 @@ public:
     std::int32_t operations(const Request& request, wire::ResourceType type, std::string_view name) const;
 
 private:
-    static bool is_by_iam(const security::Caller& caller) { return caller.principal.type == "IAM"; }
+    static bool is_by_iam(const base::Caller& caller) { return caller.principal.type == "IAM"; }
     kafka::ErrorCode authorize(const Request& request, Operation operation, wire::ResourceType type,
                                std::string_view name) {
         const kafka::ErrorCode code = check_reserved_name(request, operation, type, name);

@@ -18,7 +18,7 @@ constexpr char peer_separator = '/';
 
 } // namespace
 
-void encode_caller(const security::Caller& caller, wire::EnvelopeRequest& envelope, net::PeerKind peer) {
+void encode_caller(const base::Caller& caller, wire::EnvelopeRequest& envelope, net::PeerKind peer) {
     wire::DefaultPrincipal principal;
     principal.type = caller.node ? node_type : std::string_view(caller.principal.type);
     if (peer != net::PeerKind::stranger)
@@ -35,7 +35,7 @@ void encode_caller(const security::Caller& caller, wire::EnvelopeRequest& envelo
         envelope.client_host_address.assign(address.begin(), address.end());
 }
 
-base::Result<security::Caller> decode_caller(const wire::EnvelopeRequest& envelope, net::PeerKind* peer) {
+base::Result<base::Caller> decode_caller(const wire::EnvelopeRequest& envelope, net::PeerKind* peer) {
     const auto unreadable = [] {
         return base::Error(kafka::ErrorCode::principal_deserialization_failure,
                            "the principal or address of the forwarded request cannot be decoded");
@@ -50,7 +50,7 @@ base::Result<security::Caller> decode_caller(const wire::EnvelopeRequest& envelo
         if (peer) *peer = static_cast<net::PeerKind>(type.back() - '0');
         type.resize(type.size() - 2);
     }
-    security::Caller caller;
+    base::Caller caller;
     caller.node = principal.type == node_type;
     caller.principal.name = std::move(principal.name);
     if (!caller.node) caller.principal.type = std::move(principal.type);

@@ -4,7 +4,7 @@
 
 namespace node {
 
-bool Grants::should_report(const security::Caller& caller, std::size_t action_key, std::string_view name) {
+bool Grants::should_report(const base::Caller& caller, std::size_t action_key, std::string_view name) {
     constexpr std::size_t max_per_minute = 1000;
     if (caller.node) return false;
     if (loop_.turn_time() - window_start_ >= std::chrono::minutes(1)) {
@@ -17,14 +17,14 @@ bool Grants::should_report(const security::Caller& caller, std::size_t action_ke
     return reported_.size() < max_per_minute && reported_.insert(action_key).second;
 }
 
-void Grants::publish(const security::Caller& caller, api::AccessGranted granted) {
+void Grants::publish(const base::Caller& caller, api::AccessGranted granted) {
     granted.broker = self_.value;
     granted.host = caller.host;
     granted.principal = caller.principal.text();
     observer_.granted(granted);
 }
 
-void Grants::logged_in(const security::Caller& caller, std::string_view mechanism) {
+void Grants::logged_in(const base::Caller& caller, std::string_view mechanism) {
     if (!should_report(caller, 0, mechanism)) return;
     api::AccessGranted granted;
     granted.mechanism = mechanism;

@@ -7,7 +7,7 @@
 namespace node {
 namespace {
 
-const char* security_protocol_name(security::Protocol protocol) {
+const char* security_protocol_name(base::SecurityProtocol protocol) {
     constexpr const char* names[] = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"};
     return names[static_cast<std::size_t>(protocol)];
 }
@@ -26,9 +26,9 @@ std::vector<std::pair<std::string_view, std::string>> identity_settings(const Co
         protocols = "PLAINTEXT:PLAINTEXT,";
     }
     const bool secure = own.in_cluster_listener != plaintext_listener;
-    protocols +=
-        fmt::format("{}:{}", controller_listener,
-                    security_protocol_name(secure ? security::Protocol::ssl : security::Protocol::plaintext));
+    protocols += fmt::format(
+        "{}:{}", controller_listener,
+        security_protocol_name(secure ? base::SecurityProtocol::ssl : base::SecurityProtocol::plaintext));
     std::string voters;
     for (const ControllerEndpoint& entry : own.controllers)
         voters += fmt::format("{}{}@{}", voters.empty() ? "" : ",", entry.id.value, entry.endpoint.text());

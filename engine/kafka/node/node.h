@@ -2,6 +2,7 @@
 // The inputs of every node in a local cluster: its identity, addresses and folder, and the services that all
 // nodes share. Plain values, read on the node's loop.
 
+#include "base/caller.h"
 #include "base/clock.h"
 #include "base/types.h"
 #include "base/uuid.h"
@@ -10,7 +11,6 @@
 #include "io/net/loop.h"
 #include "kafka/node/account.h"
 #include "kafka/node/volumes.h"
-#include "kafka/security/caller.h"
 
 #include <filesystem>
 #include <map>
@@ -52,7 +52,7 @@ inline constexpr std::string_view public_suffix = "_PUBLIC";
 /// One of a node's listeners.
 struct Listener {
     std::string name = plaintext_listener;
-    security::Protocol protocol = security::Protocol::plaintext;
+    base::SecurityProtocol protocol = base::SecurityProtocol::plaintext;
     net::Endpoint endpoint;
     std::shared_ptr<const net::TlsContext> tls; ///< Set if the protocol uses TLS.
 };

@@ -40,7 +40,7 @@ Request::Request(net::Exchange exchange, wire::RequestHeader header, base::Buffe
     : exchange_(std::move(exchange)), header_(std::move(header)), frame_(std::move(frame)),
       body_(std::move(body)) {}
 
-Request::Request(Request envelope, security::Caller caller, net::PeerKind peer, wire::RequestHeader header,
+Request::Request(Request envelope, base::Caller caller, net::PeerKind peer, wire::RequestHeader header,
                  base::Buffer frame, base::Buffer body)
     : envelope_(std::make_unique<Request>(std::move(envelope))), forwarded_for_(std::move(caller)),
       peer_(peer), header_(std::move(header)), frame_(std::move(frame)), body_(std::move(body)) {}
@@ -49,7 +49,7 @@ net::Connection& Request::connection() const {
     return envelope_ ? envelope_->connection() : exchange_.connection();
 }
 
-const security::Caller& Request::caller() const {
+const base::Caller& Request::caller() const {
     return envelope_ ? forwarded_for_ : exchange_.connection().caller;
 }
 

@@ -17,7 +17,7 @@ public:
     Request(net::Exchange exchange, wire::RequestHeader header, base::Buffer frame, base::Buffer body);
     /// A request that a broker forwarded in `envelope` for `caller`. Its response goes in the Envelope
     /// response.
-    Request(Request envelope, security::Caller caller, net::PeerKind peer, wire::RequestHeader header,
+    Request(Request envelope, base::Caller caller, net::PeerKind peer, wire::RequestHeader header,
             base::Buffer frame, base::Buffer body);
 
     std::int16_t key() const { return header_.request_api_key; }
@@ -30,7 +30,7 @@ public:
     /// The connection that the request arrived on. REQUIRES: no response was sent yet.
     net::Connection& connection() const;
     /// The original client, even for a forwarded request. REQUIRES: no response was sent yet.
-    const security::Caller& caller() const;
+    const base::Caller& caller() const;
     /// Whether the original client is the owner, a helper or somebody else. The first call for a connection
     /// can take milliseconds. REQUIRES: no response was sent yet.
     net::PeerKind peer() const;
@@ -65,7 +65,7 @@ private:
 
     net::Exchange exchange_;
     std::unique_ptr<Request> envelope_;
-    security::Caller forwarded_for_;
+    base::Caller forwarded_for_;
     mutable std::optional<net::PeerKind> peer_; ///< Cached, or what the Envelope claims.
     wire::RequestHeader header_;
     base::Buffer frame_;

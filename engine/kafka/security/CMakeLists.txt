@@ -1,2 +1,2 @@
-riparium_library(security LINKS riparium_records PRIVATE_LINKS OpenSSL::Crypto)
+riparium_library(security LINKS riparium_crypto riparium_records PRIVATE_LINKS OpenSSL::Crypto)
 riparium_cold(riparium_security)

@@ -89,7 +89,7 @@ bool Authorizer::has_acls(ResourceType type, std::string_view name) const {
     return any;
 }
 
-Verdict Authorizer::decide(const Caller& caller, AclOperation operation, ResourceType type,
+Verdict Authorizer::decide(const base::Caller& caller, AclOperation operation, ResourceType type,
                            std::string_view name) const {
     if (caller.node) return {true, DecisionReason::node};
     const std::string who = caller.principal.text();
@@ -111,7 +111,8 @@ Verdict Authorizer::decide(const Caller& caller, AclOperation operation, Resourc
     return {settings_.allow_without_acl, DecisionReason::no_acl};
 }
 
-bool Authorizer::allows_any_resource(const Caller& caller, AclOperation operation, ResourceType type) const {
+bool Authorizer::allows_any_resource(const base::Caller& caller, AclOperation operation,
+                                     ResourceType type) const {
     // Like Kafka, try a dummy name first. This catches super users and wildcard ACLs.
     if (decide(caller, operation, type, "hardcode").allowed) return true;
     std::vector<const Acl*> denying, allowing;
@@ -138,7 +139,8 @@ bool Authorizer::allows_any_resource(const Caller& caller, AclOperation operatio
     });
 }
 
-std::int32_t Authorizer::operations(const Caller& caller, ResourceType type, std::string_view name) const {
+std::int32_t Authorizer::operations(const base::Caller& caller, ResourceType type,
+                                    std::string_view name) const {
     std::int32_t bits = 0;
     for (const AclOperation operation : wire::operations_on(type))
         if (open() || decide(caller, operation, type, name).allowed) bits |= 1 << static_cast<int>(operation);

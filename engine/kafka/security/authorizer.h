@@ -2,8 +2,8 @@
 // Authorizer evaluates Kafka ACLs. They are indexed by principal and resource, so a decision costs a few
 // lookups regardless of their number. Not thread-safe. Source: Apache Kafka's StandardAuthorizer.
 
+#include "base/caller.h"
 #include "base/uuid.h"
-#include "kafka/security/caller.h"
 #include "kafka/security/patterns.h"
 
 #include <set>
@@ -62,13 +62,13 @@ public:
 
     /// A matching DENY wins over any ALLOW. Allowing READ, WRITE, DELETE or ALTER implies DESCRIBE, and
     /// ALTER_CONFIGS implies DESCRIBE_CONFIGS. A DENY implies nothing.
-    Verdict decide(const Caller& caller, AclOperation operation, ResourceType type,
+    Verdict decide(const base::Caller& caller, AclOperation operation, ResourceType type,
                    std::string_view name) const;
     /// Whether the operation is allowed on at least one resource of this type (Kafka's
     /// authorizeByResourceType).
-    bool allows_any_resource(const Caller& caller, AclOperation operation, ResourceType type) const;
+    bool allows_any_resource(const base::Caller& caller, AclOperation operation, ResourceType type) const;
     /// Returns the authorized operations as a bit field (KIP-430).
-    std::int32_t operations(const Caller& caller, ResourceType type, std::string_view name) const;
+    std::int32_t operations(const base::Caller& caller, ResourceType type, std::string_view name) const;
 
 private:
     struct Acls : std::vector<const Acl*> {};

@@ -62,9 +62,9 @@ SaslAuthenticator::Step SaslAuthenticator::step(base::Bytes message, const Momen
     Step step;
     step.reply = std::move(response.reply);
     if (!response.login) return step;
-    const Principal& is = response.login->principal;
+    const base::Principal& is = response.login->principal;
     if (login_ && login_->principal != is) {
-        const Principal& was = login_->principal;
+        const base::Principal& was = login_->principal;
         return fail({LoginProblem::identity_changed, is.name,
                      fmt::format("Cannot change principals during re-authentication from {}.{}: {}.{}",
                                  was.type, was.name, is.type, is.name)});

@@ -170,9 +170,9 @@ base::Result<PrincipalRules> PrincipalRules::parse(std::string_view text) {
     return parsed;
 }
 
-std::optional<Principal> PrincipalRules::principal(std::string_view subject) const {
+std::optional<base::Principal> PrincipalRules::principal(std::string_view subject) const {
     for (const Rule& rule : *rules_)
-        if (auto name = rule.apply(subject)) return Principal{"User", std::move(*name)};
+        if (auto name = rule.apply(subject)) return base::Principal{"User", std::move(*name)};
     return std::nullopt;
 }
 

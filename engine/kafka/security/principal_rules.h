@@ -3,8 +3,8 @@
 // tried in order: "DEFAULT" keeps the subject, and "RULE:pattern/replacement/[L|U]" rewrites it, optionally
 // in lower or upper case. Immutable; any thread. Source: KIP-371, Kafka's SslPrincipalMapper.
 
+#include "base/caller.h"
 #include "base/result.h"
-#include "kafka/security/caller.h"
 
 #include <memory>
 #include <optional>
@@ -26,7 +26,7 @@ public:
 
     /// Maps a subject in the format of distinguished_name(). Returns nothing if no rule matches; reject the
     /// client then.
-    std::optional<Principal> principal(std::string_view subject) const;
+    std::optional<base::Principal> principal(std::string_view subject) const;
 
 private:
     struct Rule;

@@ -3,9 +3,9 @@
 // sides are safe on untrusted input. The caller supplies time and nonces. Not thread-safe. Source: RFC 4422,
 // 5802, 7677, 4616, 7628; KIP-43, KIP-84, KIP-255.
 
+#include "base/caller.h"
 #include "base/clock.h"
 #include "base/result.h"
-#include "kafka/security/caller.h"
 #include "kafka/security/scram.h"
 
 #include <memory>
@@ -36,7 +36,7 @@ enum class LoginProblem {
 
 /// The result of successful authentication.
 struct Login {
-    Principal principal;
+    base::Principal principal;
     std::optional<base::TimestampMs> until; ///< The credential's expiry, if any.
     bool by_token = false;                  ///< A delegation token was used; it cannot create others.
 };
@@ -56,7 +56,7 @@ struct SaslResponse {
 
 /// The server's record of a delegation token.
 struct TokenAccount {
-    Principal owner;
+    base::Principal owner;
     base::TimestampMs expires = 0;
     ScramCredential credential;
 };

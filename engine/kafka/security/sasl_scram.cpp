@@ -135,12 +135,13 @@ private:
             return refuse_login(LoginProblem::malformed, user_);
         auth_message_ += without_proof;
         const auto& keys = credential_.keys;
-        const auto signature = hmac(digest_of(mechanism_), keys.stored_key, base::as_bytes(auth_message_));
+        const auto signature =
+            crypto::hmac(digest_of(mechanism_), keys.stored_key, base::as_bytes(auth_message_));
         if (proof->size() != signature.size()) return refuse_login(LoginProblem::malformed, user_);
-        const bool right =
-            constant_time_equal(hash(digest_of(mechanism_), xor_bytes(*proof, signature)), keys.stored_key);
+        const bool right = crypto::constant_time_equal(
+            crypto::hash(digest_of(mechanism_), xor_bytes(*proof, signature)), keys.stored_key);
         if (problem_ || !right) return refuse_login(problem_.value_or(LoginProblem::wrong_password), user_);
-        const auto ours = hmac(digest_of(mechanism_), keys.server_key, base::as_bytes(auth_message_));
+        const auto ours = crypto::hmac(digest_of(mechanism_), keys.server_key, base::as_bytes(auth_message_));
         SaslResponse answer;
         answer.reply = to_bytes("v=" + base::to_base64(ours));
         answer.login = login_;
@@ -195,15 +196,15 @@ private:
         if (iterations < min_scram_iterations || iterations > max_client_iterations)
             return failed(fmt::format("the server requested {} SCRAM iterations; {} to {} are accepted",
                                       iterations, min_scram_iterations, max_client_iterations));
-        const Digest digest = digest_of(mechanism_);
+        const crypto::Digest digest = digest_of(mechanism_);
         const auto salted = salted_password(mechanism_, password_, *salt_bytes, iterations);
-        const auto client_key = hmac(digest, salted, base::as_bytes("Client Key"));
+        const auto client_key = crypto::hmac(digest, salted, base::as_bytes("Client Key"));
         const ScramKeys keys = scram_keys(mechanism_, salted);
         const std::string without_proof =
             fmt::format("c={},r={}", base::to_base64(base::as_bytes(gs2_header)), *nonce);
         const std::string all = fmt::format("{},{},{}", client_first_bare_, text, without_proof);
-        server_signature_ = hmac(digest, keys.server_key, base::as_bytes(all));
-        const auto signature = hmac(digest, keys.stored_key, base::as_bytes(all));
+        server_signature_ = crypto::hmac(digest, keys.server_key, base::as_bytes(all));
+        const auto signature = crypto::hmac(digest, keys.stored_key, base::as_bytes(all));
         return std::optional(
             to_bytes(without_proof + ",p=" + base::to_base64(xor_bytes(client_key, signature))));
     }
@@ -211,7 +212,7 @@ private:
     base::Result<std::optional<std::vector<base::Byte>>> verify_server_signature(std::string_view text) {
         const auto signature = take_attribute(text, "v");
         const auto bytes = signature ? base::from_base64(*signature) : std::nullopt;
-        if (!bytes || !constant_time_equal(*bytes, server_signature_))
+        if (!bytes || !crypto::constant_time_equal(*bytes, server_signature_))
             return failed("the server's SCRAM signature is invalid, so its identity is unverified");
         return std::optional<std::vector<base::Byte>>();
     }

@@ -43,9 +43,10 @@ std::vector<base::Byte> salted_password(ScramMechanism mechanism, std::string_vi
 }
 
 ScramKeys scram_keys(ScramMechanism mechanism, base::Bytes salted_password) {
-    const Digest digest = digest_of(mechanism);
-    const auto client_key = hmac(digest, salted_password, base::as_bytes("Client Key"));
-    return {hash(digest, client_key), hmac(digest, salted_password, base::as_bytes("Server Key"))};
+    const crypto::Digest digest = digest_of(mechanism);
+    const auto client_key = crypto::hmac(digest, salted_password, base::as_bytes("Client Key"));
+    return {crypto::hash(digest, client_key),
+            crypto::hmac(digest, salted_password, base::as_bytes("Server Key"))};
 }
 
 ScramCredential scram_credential(ScramMechanism mechanism, std::string_view password,
@@ -59,11 +60,11 @@ ScramCredential scram_credential(ScramMechanism mechanism, std::string_view pass
 
 bool is_password_of(ScramMechanism mechanism, const ScramCredential& credential, std::string_view password) {
     const auto salted = salted_password(mechanism, password, credential.salt, credential.iterations);
-    return constant_time_equal(scram_keys(mechanism, salted).stored_key, credential.keys.stored_key);
+    return crypto::constant_time_equal(scram_keys(mechanism, salted).stored_key, credential.keys.stored_key);
 }
 
 ScramCredential scram_decoy(ScramMechanism mechanism, std::string_view name, const ScramCredential& model) {
-    const Digest digest = digest_of(mechanism);
+    const crypto::Digest digest = digest_of(mechanism);
     ScramCredential decoy;
     decoy.iterations = model.iterations;
     decoy.keys.stored_key.assign(key_size(mechanism), 0); // No known input hashes to zero.
@@ -71,13 +72,13 @@ ScramCredential scram_decoy(ScramMechanism mechanism, std::string_view name, con
     // Java clients generate salts of lower-case letters and digits.
     const bool readable = std::ranges::all_of(model.salt, [](base::Byte b) { return std::isalnum(b) != 0; });
     constexpr std::string_view alphabet = "0123456789abcdefghijklmnopqrstuvwxyz";
-    auto block = hmac(digest, model.keys.server_key, base::as_bytes(name));
+    auto block = crypto::hmac(digest, model.keys.server_key, base::as_bytes(name));
     while (decoy.salt.size() < model.salt.size()) {
         for (const base::Byte b : block) {
             if (decoy.salt.size() == model.salt.size()) break;
             decoy.salt.push_back(readable ? static_cast<base::Byte>(alphabet[b % alphabet.size()]) : b);
         }
-        block = hmac(digest, model.keys.server_key, block);
+        block = crypto::hmac(digest, model.keys.server_key, block);
     }
     return decoy;
 }

@@ -2,7 +2,7 @@
 // Derives SCRAM credentials, the salted keys that a server stores instead of a password. Any thread. Source:
 // RFC 5802, 7677; KIP-84.
 
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 
 #include <optional>
 #include <string>
@@ -14,8 +14,8 @@ namespace security {
 /// The values are Kafka's mechanism ids, as stored in the metadata log.
 enum class ScramMechanism : std::int8_t { sha256 = 1, sha512 = 2 };
 
-constexpr Digest digest_of(ScramMechanism mechanism) {
-    return mechanism == ScramMechanism::sha256 ? Digest::sha256 : Digest::sha512;
+constexpr crypto::Digest digest_of(ScramMechanism mechanism) {
+    return mechanism == ScramMechanism::sha256 ? crypto::Digest::sha256 : crypto::Digest::sha512;
 }
 std::string_view name_of(ScramMechanism mechanism);
 std::optional<ScramMechanism> scram_mechanism(std::string_view name);

@@ -1,7 +1,7 @@
 #include "services/components/installer.h"
 
 #include "base/text.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/components/cache_layout.h"
 #include "services/components/child_process.h"
@@ -70,7 +70,7 @@ bool is_downloaded(const Requirement& requirement, const fs::path& wheels) {
     for (const fs::directory_entry& wheel : fs::directory_iterator(wheels)) {
         if (!base::lower_case(wheel.path().filename().string()).starts_with(prefix)) continue;
         const std::string content = file_content(wheel.path());
-        const auto digest = security::hash(security::Digest::sha256, base::as_bytes(content));
+        const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(content));
         if (requirement.line.find(fmt::format("{:02x}", fmt::join(digest, ""))) != std::string::npos)
             return true;
         fs::remove(wheel.path());

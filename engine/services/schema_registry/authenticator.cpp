@@ -41,12 +41,12 @@ void Authenticator::check(const http::Request& request, const UserLookup& users,
 
     Attempt attempt{request.remote, user_info.substr(0, colon), user_info.substr(colon + 1)};
     attempt.credentials = users(attempt.user);
-    attempt.proof = security::hmac(security::Digest::sha256, proof_key_, *decoded);
+    attempt.proof = crypto::hmac(crypto::Digest::sha256, proof_key_, *decoded);
     for (const auto& [mechanism, credential] : attempt.credentials)
         attempt.proof.insert(attempt.proof.end(), credential.keys.stored_key.begin(),
                              credential.keys.stored_key.end());
     if (const auto known = accepted_proofs_.find(attempt.remote);
-        known != accepted_proofs_.end() && security::constant_time_equal(known->second, attempt.proof))
+        known != accepted_proofs_.end() && crypto::constant_time_equal(known->second, attempt.proof))
         return done(Outcome::accepted);
     accepted_proofs_.erase(attempt.remote);
     if (pending_ == max_pending_logins) return done(Outcome::overloaded);

@@ -103,8 +103,8 @@ api::AccessVerdict to_api_verdict(const security::Verdict& from) {
 }
 
 api::AccessVerdict decide(const security::Authorizer& authorizer, const api::AccessQuery& query) {
-    security::Caller caller;
-    caller.principal = security::parse_principal(query.principal).value_or(security::Principal());
+    base::Caller caller;
+    caller.principal = base::parse_principal(query.principal).value_or(base::Principal());
     caller.host = query.host;
     const auto operation = static_cast<wire::AclOperation>(query.operation);
     const auto resource = static_cast<wire::ResourceType>(query.resource.kind);

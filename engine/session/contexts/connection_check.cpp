@@ -1,8 +1,8 @@
 #include "session/contexts/connection_check.h"
 
 #include "aws/sdk/msk_client.h"
+#include "io/crypto/certificates.h"
 #include "io/http/client.h"
-#include "kafka/security/certificates.h"
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/metadata.h"
@@ -92,8 +92,7 @@ bool is_kafka_2_8_or_later(const client::Connection& connection) {
 /// Shortens a broker's text and replaces what is not printable ASCII.
 std::string displayable(std::string_view text) {
     std::string shown(text.substr(0, 255));
-    std::ranges::replace_if(
-        shown, [](unsigned char c) { return c < ' ' || c >= 0x7F; }, '?');
+    std::ranges::replace_if(shown, [](unsigned char c) { return c < ' ' || c >= 0x7F; }, '?');
     return shown;
 }
 
@@ -109,7 +108,7 @@ api::ConnectionStepResult check_settings(const api::Context& context, const Clie
     }
     if (!settings.tls || settings.tls->key.property.empty()) return result;
     const auto pem = load_tls_material(*settings.tls);
-    const auto certificate = security::describe(pem ? pem->certificates : "");
+    const auto certificate = crypto::describe(pem ? pem->certificates : "");
     if (certificate && certificate->period.until < base::SystemClock().wall_ms()) {
         result.outcome = StepOutcome::warning;
         result.detail +=

@@ -1,8 +1,8 @@
 // The client credentials grant. Source: RFC 6749, section 4.4; KIP-768.
 #include "base/base64.h"
 #include "base/json/members.h"
+#include "io/crypto/key_stores.h"
 #include "io/http/client.h"
-#include "kafka/security/key_stores.h"
 #include "kafka/security/sasl_tokens.h"
 #include "session/contexts/expiring_cache.h"
 #include "session/contexts/files.h"
@@ -112,7 +112,7 @@ base::Result<std::shared_ptr<client::LoginProvider>> oauth_provider(const OAuthL
                                                                     const ClientSettings& settings) {
     if (!login.ca_file.empty()) {
         const auto text = read_small_file(login.ca_file);
-        if (!text || security::store_format(*text) != security::StoreFormat::pem)
+        if (!text || crypto::store_format(*text) != crypto::StoreFormat::pem)
             return config_error(fmt::format("The CA file of the token endpoint ({}) cannot be used: {}. Set "
                                             "https.ca.location to a PEM file.",
                                             login.ca_file,

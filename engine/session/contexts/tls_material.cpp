@@ -1,6 +1,6 @@
 #include "session/contexts/tls_material.h"
 
-#include "kafka/security/key_stores.h"
+#include "io/crypto/key_stores.h"
 #include "session/contexts/files.h"
 
 #include <fmt/format.h>
@@ -23,8 +23,8 @@ std::string pem_files_in(const fs::path& folder) {
     for (fs::directory_iterator at(folder, error), end; !error && at != end && all.size() < max_bytes;
          at.increment(error))
         if (const auto text = read_small_file(at->path());
-            text && security::store_format(*text) == security::StoreFormat::pem)
-            if (const auto content = security::read_store(*text, "")) all += content->certificates;
+            text && crypto::store_format(*text) == crypto::StoreFormat::pem)
+            if (const auto content = crypto::read_store(*text, "")) all += content->certificates;
     return all;
 }
 
@@ -56,19 +56,19 @@ base::Error must_convert(const StoreSource& source, std::string_view type) {
 
 enum class StoreRole { certificates, key };
 
-base::Result<security::Identity> load_store(const StoreSource& source, StoreRole role) {
-    if (source.property.empty()) return security::Identity();
+base::Result<crypto::Identity> load_store(const StoreSource& source, StoreRole role) {
+    if (source.property.empty()) return crypto::Identity();
     const auto bytes = bytes_of(source);
     if (!bytes) return bytes.error();
-    const security::StoreFormat format = security::store_format(*bytes);
+    const crypto::StoreFormat format = crypto::store_format(*bytes);
     const bool is_key = role == StoreRole::key;
-    if (is_key && format == security::StoreFormat::jks) return must_convert(source, "JKS");
-    if (is_key && format == security::StoreFormat::jceks) return must_convert(source, "JCEKS");
-    auto content = security::read_store(*bytes, source.password);
+    if (is_key && format == crypto::StoreFormat::jks) return must_convert(source, "JKS");
+    if (is_key && format == crypto::StoreFormat::jceks) return must_convert(source, "JCEKS");
+    auto content = crypto::read_store(*bytes, source.password);
     if (!content) {
-        const char* const password_key = !is_key                                   ? "ssl.truststore.password"
-                                         : format == security::StoreFormat::pkcs12 ? "ssl.keystore.password"
-                                                                                   : "ssl.key.password";
+        const char* const password_key = !is_key                                 ? "ssl.truststore.password"
+                                         : format == crypto::StoreFormat::pkcs12 ? "ssl.keystore.password"
+                                                                                 : "ssl.key.password";
         const bool by_password = content.error().detail.find("password") != std::string::npos;
         return unusable_source(source, content.error().detail,
                                by_password ? fmt::format("Check {}.", password_key) : "Export it again.");

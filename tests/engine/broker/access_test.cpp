@@ -35,7 +35,7 @@ public:
         caller.principal.name = name;
         caller.host = "10.9.8.7";
         caller.node = is_node;
-        caller.protocol = security::Protocol::sasl_ssl; // Delegation token requests require SASL.
+        caller.protocol = base::SecurityProtocol::sasl_ssl; // Delegation token requests require SASL.
         remote_ = {caller.host, 1};
         listener_ = node::plaintext_listener;
         id_ = UINT64_MAX;

@@ -1,4 +1,4 @@
-#include "kafka/security/key_stores.h"
+#include "io/crypto/key_stores.h"
 
 #include "engine/contexts/fixtures.h"
 #include "session/contexts/client_options.h"
@@ -25,7 +25,7 @@ private slots:
             const auto pem =
                 load({{"ssl.truststore.location", store(name)}, {"ssl.truststore.password", "changeit"}});
             QVERIFY2(pem, error_of(pem).c_str());
-            QCOMPARE(security::describe(pem->authorities).value().subject, std::string("CN=fixture"));
+            QCOMPARE(crypto::describe(pem->authorities).value().subject, std::string("CN=fixture"));
         }
     }
 
@@ -34,7 +34,7 @@ private slots:
             const auto pem =
                 load({{"ssl.keystore.location", store(name)}, {"ssl.keystore.password", "changeit"}});
             QVERIFY2(pem, error_of(pem).c_str());
-            QVERIFY(!security::extract_private_key(pem->key).empty());
+            QVERIFY(!crypto::extract_private_key(pem->key).empty());
             VERIFY_CONTAINS(
                 error_of(load({{"ssl.keystore.location", store(name)}, {"ssl.keystore.password", "x"}})),
                 "the password is wrong");
@@ -49,7 +49,7 @@ private slots:
                                {"ssl.keystore.certificate.chain", text},
                                {"ssl.key.password", "changeit"}});
         QVERIFY2(pem, error_of(pem).c_str());
-        QCOMPARE(security::describe(pem->certificates).value().subject, std::string("CN=fixture"));
+        QCOMPARE(crypto::describe(pem->certificates).value().subject, std::string("CN=fixture"));
     }
 
     void a_jks_key_store_gets_the_command_that_converts_it() {
@@ -81,7 +81,7 @@ private slots:
             std::string hostile = original;
             hostile[at - 21] = 18;
             hostile.replace(at - 2, 6, "\x02\x04\x7F\xFF\xFF\xFF");
-            VERIFY_CONTAINS(error_of(security::read_store(hostile, "changeit")), "iterations");
+            VERIFY_CONTAINS(error_of(crypto::read_store(hostile, "changeit")), "iterations");
         }
         QCOMPARE(changed, 3); // The key, the certificates and the MAC.
     }
@@ -90,7 +90,7 @@ private slots:
         constexpr std::size_t digest_size = 20;
         const std::string whole = TestAuthority::read(store("truststore.jks"));
         for (std::size_t size = 0; size < whole.size() - digest_size; size += 7)
-            QVERIFY(!security::read_store(whole.substr(0, size), ""));
+            QVERIFY(!crypto::read_store(whole.substr(0, size), ""));
     }
 };
 

@@ -1,6 +1,6 @@
 // Encryption at rest: enabling it for a data folder, master keys, and conversion of existing files.
 #ifndef Q_MOC_RUN
-#include "kafka/security/sealed_blocks.h"
+#include "io/crypto/sealed_blocks.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/data_dir.h"
@@ -25,17 +25,17 @@ struct LockedFolder {
     LockedFolder() { fs::create_directories(data / "broker-1"); }
 };
 
-QString open_error(const base::Result<security::Keyring>& opened) {
+QString open_error(const base::Result<crypto::Keyring>& opened) {
     return QString::fromStdString(opened ? "(opened)" : opened.error().detail);
 }
 
 /// Writes a file in the first encrypted format, which records no name.
-void write_unnamed_file(const fs::path& path, const security::Keyring& ring, std::string_view text) {
+void write_unnamed_file(const fs::path& path, const crypto::Keyring& ring, std::string_view text) {
     std::vector<base::Byte> head{'R', 'I', 'P', 'E', 'N', 'C', 0, 1, 0, 0, 0, 1, 0, 0, 0, 0};
-    head.resize(security::SealedBlocks::head, 7);
+    head.resize(crypto::SealedBlocks::head, 7);
     const base::Bytes part = base::as_bytes(text);
     storage::PosixDisk plain;
-    const base::Buffer stored = security::SealedBlocks(**ring.key(1), head).seal(0, {&part, 1});
+    const base::Buffer stored = crypto::SealedBlocks(**ring.key(1), head).seal(0, {&part, 1});
     QVERIFY(storage::write_new_file(plain, path, stored.bytes()));
 }
 
@@ -64,7 +64,7 @@ private slots:
 
     void a_copy_of_the_master_key_does_not_displace_the_keyrings_entry() {
         LockedFolder fixture;
-        const std::string secret = security::SecretKey::random().text();
+        const std::string secret = crypto::SecretKey::random().text();
         fixture.at_rest.set_master_key({{{}, "shop"}, secret});
         QVERIFY(fixture.at_rest.open_and_encrypt());
         QVERIFY(storage::write_private_file(fixture.master, secret));
@@ -88,7 +88,7 @@ private slots:
         QVERIFY(open_error(AtRest(fixture.data, fixture.data / "gone", fixture.clock).open())
                     .contains("is missing"));
         QVERIFY(!fs::exists(fixture.data / "gone"));
-        QVERIFY(storage::write_private_file(fixture.master, security::SecretKey::random().text()));
+        QVERIFY(storage::write_private_file(fixture.master, crypto::SecretKey::random().text()));
         QVERIFY(open_error(fixture.at_rest.open()).contains("does not match the keyring"));
         QVERIFY(storage::write_private_file(fixture.master, "password\n"));
         QVERIFY(open_error(fixture.at_rest.open()).contains("64 hexadecimal digits"));
@@ -102,7 +102,7 @@ private slots:
         SharedKeyring running(*fixture.at_rest.open());
         QVERIFY(fixture.at_rest.refresh(running));
         AtRest other(fixture.data, fixture.master, fixture.clock);
-        QVERIFY(other.change([](security::Keyring& ring) {
+        QVERIFY(other.change([](crypto::Keyring& ring) {
             ring.rotate(0);
             return ring.disable(1);
         }));

@@ -26,7 +26,7 @@ struct EncryptedDiskFixture {
     storage::PosixDisk plain;
     EncryptedDisk disk{plain};
     std::shared_ptr<SharedKeyring> keys =
-        std::make_shared<SharedKeyring>(security::Keyring(security::SecretKey::random(), 0));
+        std::make_shared<SharedKeyring>(crypto::Keyring(crypto::SecretKey::random(), 0));
 
     EncryptedDiskFixture() {
         disk.enable_encryption(keys, data);
@@ -112,7 +112,7 @@ private slots:
                 model.file = *fixture.disk.open(fixture.log, OpenMode::read_write);
                 break;
             case 4:
-                fixture.keys->with([](security::Keyring& ring) { return ring.rotate(0); });
+                fixture.keys->with([](crypto::Keyring& ring) { return ring.rotate(0); });
                 break;
             default:
                 model.write(rng, size);
@@ -227,14 +227,14 @@ private slots:
     void a_disabled_key_locks_its_files() {
         EncryptedDiskFixture fixture;
         append(**fixture.disk.open(fixture.log, OpenMode::create), "old");
-        fixture.keys->with([](security::Keyring& ring) {
+        fixture.keys->with([](crypto::Keyring& ring) {
             ring.rotate(0);
             return ring.disable(1).has_value();
         });
         const auto refused = fixture.disk.open(fixture.log, OpenMode::read);
         QVERIFY(!refused);
         QVERIFY(QString::fromStdString(refused.error().detail).contains("Key 1 is disabled"));
-        fixture.keys->with([](security::Keyring& ring) { return ring.enable(1).has_value(); });
+        fixture.keys->with([](crypto::Keyring& ring) { return ring.enable(1).has_value(); });
         QCOMPARE(text_of(fixture.disk, fixture.log), "old");
     }
 

@@ -170,7 +170,7 @@ private slots:
     void an_interrupted_decryption_keeps_the_keys_while_a_segment_is_missing() {
         const fs::path segment = *logs_below(remote_).begin(), backup = data_ / "backup";
         keys_.open_and_encrypt().value();
-        QVERIFY(keys_.change([](security::Keyring& ring) {
+        QVERIFY(keys_.change([](crypto::Keyring& ring) {
             ring.set_enforced(false); // The first step of a decryption.
             return base::Result<>();
         }));

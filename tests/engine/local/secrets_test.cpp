@@ -25,10 +25,10 @@ struct SecretsFolderFixture {
 
     SecretsFolderFixture() { QVERIFY(secrets.prepare()); }
 
-    security::Identity client(const std::string& subject) {
-        security::CertificateSpec spec;
+    crypto::Identity client(const std::string& subject) {
+        crypto::CertificateSpec spec;
         spec.subject = subject;
-        spec.period = security::validity_period(clock.wall_ms(), 365);
+        spec.period = crypto::validity_period(clock.wall_ms(), 365);
         return secrets.issue(spec).value();
     }
 };
@@ -38,8 +38,8 @@ std::string text_in(const fs::path& path) {
     return text ? *text : std::string();
 }
 
-security::CertificateInfo certificate_info(const fs::path& path) {
-    return security::describe(text_in(path)).value();
+crypto::CertificateInfo certificate_info(const fs::path& path) {
+    return crypto::describe(text_in(path)).value();
 }
 
 const std::vector<std::string> names{"127.10.1.1", "localhost"};
@@ -52,16 +52,16 @@ class SecretsTest : public QObject {
 private slots:
     void a_cluster_in_an_account_uses_its_ca_but_cannot_sign_client_certificates() {
         const SecretsFolderFixture account;
-        const security::Identity ca{text_in(account.secrets.authority()),
-                                    text_in(account.secrets.folder() / "ca.key")};
+        const crypto::Identity ca{text_in(account.secrets.authority()),
+                                  text_in(account.secrets.folder() / "ca.key")};
         const base::TimestampMs now = account.clock.wall_ms();
         const QTemporaryDir folder;
         Secrets cluster(folder.path().toStdString(), account.clock);
         QVERIFY(cluster.join_account(ca));
         const std::string chain = text_in(cluster.node("broker-1", names)->certificates);
-        QVERIFY(security::check_chain(chain, ca.certificates, security::Side::server, now));
-        QVERIFY(security::check_chain(chain, text_in(cluster.authority()), security::Side::client, now));
-        QVERIFY(!security::check_chain(chain, ca.certificates, security::Side::client, now));
+        QVERIFY(crypto::check_chain(chain, ca.certificates, crypto::Side::server, now));
+        QVERIFY(crypto::check_chain(chain, text_in(cluster.authority()), crypto::Side::client, now));
+        QVERIFY(!crypto::check_chain(chain, ca.certificates, crypto::Side::client, now));
         const std::string own = text_in(cluster.authority());
         QVERIFY(cluster.join_account(ca));
         QCOMPARE(text_in(cluster.authority()), own);
@@ -70,9 +70,9 @@ private slots:
     void joining_removes_a_stored_account_key_and_keeps_issued_certificates() {
         // Its CA stands in for the account's, which older versions copied into each cluster.
         SecretsFolderFixture fixture;
-        const security::Identity ca{text_in(fixture.secrets.authority()),
-                                    text_in(fixture.secrets.folder() / "ca.key")};
-        const security::Identity client = fixture.client("CN=app");
+        const crypto::Identity ca{text_in(fixture.secrets.authority()),
+                                  text_in(fixture.secrets.folder() / "ca.key")};
+        const crypto::Identity client = fixture.client("CN=app");
         fixture.client("CN=gone");
         QVERIFY(fixture.secrets.revoke("CN=gone"));
         QVERIFY(fixture.secrets.import_authority(ca)); // Leaves a second copy in former-ca-*.key.
@@ -80,16 +80,16 @@ private slots:
         QVERIFY(fixture.secrets.join_account(ca));
         for (const auto& entry : fs::recursive_directory_iterator(fixture.secrets.folder()))
             QVERIFY2(text_in(entry.path()) != ca.key, entry.path().c_str());
-        QVERIFY(security::check_chain(client.certificates, text_in(fixture.secrets.client_authorities()),
-                                      security::Side::client, fixture.clock.wall_ms()));
-        QCOMPARE(security::revoked_serials(text_in(fixture.secrets.revocations()))->size(), 1U);
+        QVERIFY(crypto::check_chain(client.certificates, text_in(fixture.secrets.client_authorities()),
+                                    crypto::Side::client, fixture.clock.wall_ms()));
+        QCOMPARE(crypto::revoked_serials(text_in(fixture.secrets.revocations()))->size(), 1U);
         QCOMPARE(*fixture.secrets.revoke("CN=app"), 1U);
     }
 
     void joining_removes_node_keys_that_the_accounts_ca_certified() {
         SecretsFolderFixture fixture;
-        const security::Identity ca{text_in(fixture.secrets.authority()),
-                                    text_in(fixture.secrets.folder() / "ca.key")};
+        const crypto::Identity ca{text_in(fixture.secrets.authority()),
+                                  text_in(fixture.secrets.folder() / "ca.key")};
         const Secrets::Files old = fixture.secrets.node("owner", names).value();
         const fs::path exported = fixture.data / "kafka/broker-1.served.pem";
         QVERIFY(storage::make_private_folder(exported.parent_path()));
@@ -107,7 +107,7 @@ private slots:
         SecretsFolderFixture fixture;
         QVERIFY(fixture.secrets.node("broker-1", names));
         fixture.client("CN=app");
-        struct stat status {};
+        struct stat status{};
         QCOMPARE(::stat(fixture.secrets.folder().c_str(), &status), 0);
         QCOMPARE(status.st_mode & 0777U, 0700U);
         int files = 0;
@@ -155,8 +155,8 @@ private slots:
         QVERIFY(files);
         QVERIFY(storage::write_private_file(files->key, "rubbish"));
         QVERIFY(fixture.secrets.node("broker-1", names));
-        QVERIFY(security::check_identity({text_in(files->certificates), text_in(files->key)},
-                                         fixture.clock.wall_ms()));
+        QVERIFY(crypto::check_identity({text_in(files->certificates), text_in(files->key)},
+                                       fixture.clock.wall_ms()));
     }
 
     void a_key_readable_by_others_is_rejected() {
@@ -186,7 +186,7 @@ private slots:
         QVERIFY(!fixture.secrets.renew(serial, 30));
         all = fixture.secrets.issued();
         QCOMPARE(std::ranges::count_if(*all, [](const auto& each) { return each.revoked; }), 2);
-        QCOMPARE(security::revoked_serials(text_in(fixture.secrets.revocations()))->size(), 2U);
+        QCOMPARE(crypto::revoked_serials(text_in(fixture.secrets.revocations()))->size(), 2U);
     }
 
     void an_imported_ca_replaces_the_generated_one() {
@@ -195,7 +195,7 @@ private slots:
         QVERIFY(before);
         fixture.client("CN=app");
         const auto imported =
-            security::create_ca("CN=Acme", security::validity_period(fixture.clock.wall_ms(), 1000));
+            crypto::create_ca("CN=Acme", crypto::validity_period(fixture.clock.wall_ms(), 1000));
         QVERIFY(imported);
         QVERIFY(fixture.secrets.import_authority(*imported));
         const auto after = fixture.secrets.node("broker-1", names);
@@ -211,13 +211,13 @@ private slots:
     void a_broker_can_serve_an_imported_certificate() {
         SecretsFolderFixture fixture;
         const auto root =
-            security::create_ca("CN=Acme", security::validity_period(fixture.clock.wall_ms(), 1000));
-        security::CertificateSpec spec;
+            crypto::create_ca("CN=Acme", crypto::validity_period(fixture.clock.wall_ms(), 1000));
+        crypto::CertificateSpec spec;
         spec.subject = "CN=kafka.acme.example";
         spec.names = {"kafka.acme.example"};
-        spec.usage = security::Usage::node;
-        spec.period = security::validity_period(fixture.clock.wall_ms(), 90);
-        const auto imported = security::issue(*root, spec);
+        spec.usage = crypto::Usage::node;
+        spec.period = crypto::validity_period(fixture.clock.wall_ms(), 90);
+        const auto imported = crypto::issue(*root, spec);
         QVERIFY(imported);
         QVERIFY(!fixture.secrets.import_server_certificate("broker-1", *imported,
                                                            text_in(fixture.secrets.authority())));
@@ -253,7 +253,7 @@ private slots:
         QVERIFY(renew_client_files(out, *next, trusted, default_store_password));
         QCOMPARE(text_in(out / "my_app_1.pem"), identity.key + *next);
         const auto other =
-            security::create_ca("CN=my app/1", security::validity_period(fixture.clock.wall_ms(), 9));
+            crypto::create_ca("CN=my app/1", crypto::validity_period(fixture.clock.wall_ms(), 9));
         QVERIFY(!renew_client_files(out, other->certificates, trusted,
                                     default_store_password)); // Certificate of another key.
     }

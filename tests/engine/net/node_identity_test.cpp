@@ -78,7 +78,7 @@ private slots:
     void over_tls_a_registered_socket_without_a_node_certificate_is_a_client() {
         test_support::TestAuthority ca;
         net::ListenerConfig config = listener();
-        config.protocol = security::Protocol::ssl;
+        config.protocol = base::SecurityProtocol::ssl;
         config.tls = net::TlsContext::server(ca.node(), net::ClientCertificate::none).value();
         net_test::Server server(report_identity, config);
         net_test::TlsClient client(server.endpoint(), net::TlsContext::client(ca.anonymous_client()).value(),

@@ -30,7 +30,8 @@ public:
         loop_.start();
         config.name = "SSL";
         config.endpoint = {"127.0.0.1", 0};
-        if (config.protocol == security::Protocol::plaintext) config.protocol = security::Protocol::ssl;
+        if (config.protocol == base::SecurityProtocol::plaintext)
+            config.protocol = base::SecurityProtocol::ssl;
         config.tls = context;
         listener_ = net::Listener::open(loop_, std::move(config), *this).value();
     }
@@ -309,7 +310,7 @@ private slots:
 
     void request_size_is_limited_before_authentication() {
         net::ListenerConfig config;
-        config.protocol = security::Protocol::sasl_ssl;
+        config.protocol = base::SecurityProtocol::sasl_ssl;
         const auto login = [](net::Exchange exchange, const base::Buffer& body) {
             if (body.size() == 5) exchange.connection().caller.principal.name = "alice";
             exchange.respond(buffers_of(std::to_string(body.size())));

@@ -12,7 +12,7 @@ class ForwardingTest : public QObject {
 private slots:
     void an_envelope_carries_the_principal_and_host() {
         for (const char* host : {"127.10.1.7", "::1"}) {
-            security::Caller alice;
+            base::Caller alice;
             alice.principal.name = "alice";
             alice.host = host;
             wire::EnvelopeRequest envelope;
@@ -26,7 +26,7 @@ private slots:
 
     void an_envelope_preserves_whether_the_caller_is_a_node() {
         for (const bool own : {true, false}) {
-            security::Caller caller;
+            base::Caller caller;
             caller.host = "127.0.0.1";
             caller.node = own;
             wire::EnvelopeRequest envelope;

@@ -49,7 +49,7 @@ struct TestKeys {
         return {[this] { return std::pair(ring.current(), *ring.key(ring.current())); },
                 [this](std::uint32_t id) { return ring.key(id); }};
     }
-    security::Keyring ring{security::SecretKey::random(), 0};
+    crypto::Keyring ring{crypto::SecretKey::random(), 0};
 };
 
 } // namespace stores_test

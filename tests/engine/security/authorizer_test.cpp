@@ -14,8 +14,8 @@ namespace {
 
 using Op = AclOperation;
 
-Caller caller_named(const std::string& name, const std::string& host = "10.0.0.1") {
-    Caller caller;
+base::Caller caller_named(const std::string& name, const std::string& host = "10.0.0.1") {
+    base::Caller caller;
     caller.principal.name = name;
     caller.host = host;
     return caller;
@@ -57,7 +57,7 @@ private:
 };
 
 /// A reference implementation that scans the whole ACL list.
-bool decided_by_scan(const std::vector<Acl>& acls, bool open, const Caller& caller, Op operation,
+bool decided_by_scan(const std::vector<Acl>& acls, bool open, const base::Caller& caller, Op operation,
                      const std::string& topic) {
     bool any = false, allowed = false;
     for (const Acl& acl : acls) {
@@ -167,7 +167,7 @@ private slots:
         QVERIFY(acls.allows("admin", Op::write, "orders"));
         QVERIFY(acls.allows("CN=ops,O=Acme", Op::write, "orders"));
         QVERIFY(!acls.allows("CN=ops", Op::write, "orders"));
-        Caller node = caller_named("ANONYMOUS");
+        base::Caller node = caller_named("ANONYMOUS");
         node.node = true;
         QCOMPARE(acls.decide(node, Op::write, ResourceType::topic, "orders").reason, DecisionReason::node);
     }
@@ -238,7 +238,7 @@ private slots:
             }
             std::vector<Acl> all;
             for (const auto& [id, acl] : kept) all.push_back(acl);
-            const Caller caller = caller_named(users[1 + rng.below(2)], hosts[1 + rng.below(2)]);
+            const base::Caller caller = caller_named(users[1 + rng.below(2)], hosts[1 + rng.below(2)]);
             const Op operation = operations[1 + rng.below(3)];
             const std::string topic = names[1 + rng.below(5)];
             QCOMPARE(authorizer.decide(caller, operation, ResourceType::topic, topic).allowed,

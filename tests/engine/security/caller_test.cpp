@@ -1,17 +1,15 @@
 // Parsing of principal names.
 #ifndef Q_MOC_RUN
-#include "kafka/security/caller.h"
+#include "base/caller.h"
 #include "support/test_program.h"
 #endif
-
-using namespace security;
 
 class CallerTest : public QObject {
     Q_OBJECT
 
 private slots:
     void a_principal_round_trips_through_text() {
-        const auto bob = parse_principal("User:CN=bob:7,O=Acme");
+        const auto bob = base::parse_principal("User:CN=bob:7,O=Acme");
         QVERIFY(bob);
         QCOMPARE(bob->type, "User");
         QCOMPARE(bob->name, "CN=bob:7,O=Acme");
@@ -19,7 +17,8 @@ private slots:
     }
 
     void a_principal_needs_a_type_and_a_name() {
-        for (const char* text : {"", "bob", ":bob", "User:", ":"}) QVERIFY2(!parse_principal(text), text);
+        for (const char* text : {"", "bob", ":bob", "User:", ":"})
+            QVERIFY2(!base::parse_principal(text), text);
     }
 };
 

@@ -1,14 +1,14 @@
 // The cluster's certificate authority (CA), checked with OpenSSL's verifier.
 #ifndef Q_MOC_RUN
-#include "kafka/security/certificates.h"
-#include "kafka/security/openssl.h"
-#include "kafka/security/pkcs12.h"
+#include "io/crypto/certificates.h"
+#include "io/crypto/openssl.h"
+#include "io/crypto/pkcs12.h"
 #include "support/test_program.h"
 
 #include <openssl/pkcs12.h>
 #endif
 
-using namespace security;
+using namespace crypto;
 
 namespace {
 

@@ -1,11 +1,11 @@
 // Distinguished names as text. The expected values were recorded from Java 17's X500Principal.getName().
 #ifndef Q_MOC_RUN
-#include "kafka/security/distinguished_name.h"
-#include "kafka/security/openssl.h"
+#include "io/crypto/distinguished_name.h"
+#include "io/crypto/openssl.h"
 #include "support/test_program.h"
 #endif
 
-using namespace security;
+using namespace crypto;
 
 namespace {
 

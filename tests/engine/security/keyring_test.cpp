@@ -1,11 +1,11 @@
 // The keys for encryption at rest.
 #ifndef Q_MOC_RUN
-#include "kafka/security/keyring.h"
-#include "kafka/security/sealed_blocks.h"
+#include "io/crypto/keyring.h"
+#include "io/crypto/sealed_blocks.h"
 #include "support/test_program.h"
 #endif
 
-using namespace security;
+using namespace crypto;
 
 namespace {
 

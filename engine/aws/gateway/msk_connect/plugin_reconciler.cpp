@@ -5,7 +5,7 @@
 #include "aws/gateway/upstream/upstream.h"
 #include "aws/iam/sigv4.h"
 #include "base/utf8.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "services/components/installer.h"
 #include "services/kafka_connect/plugins/plugin_archive.h"
 #include "services/kafka_connect/plugins/plugin_store.h"
@@ -57,7 +57,7 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
     if (const auto made = disk.make_folder(file.parent_path()); !made) return made.error();
     if (const auto written = storage::replace_file(disk, file, content, false); !written)
         return written.error();
-    return PluginFile{iam::hex_of(security::md5(content)), std::ssize(content)};
+    return PluginFile{iam::hex_of(crypto::md5(content)), std::ssize(content)};
 }
 
 base::Result<PluginFile> copy_plugin(const pipelines::AwsClient& aws, const CustomPlugin& plugin,

@@ -61,8 +61,8 @@ DeliveryProblem source_denial(AwsGateway& gateway, const DeliveryStream& stream,
                       topic = text_at(stream.msk_source, "TopicName");
     if (role.empty()) return {};
     const auto access = gateway.cluster_access(cluster);
-    const security::Caller caller{{std::string(iam::principal_type), role_session_arn(role, "pipeline")},
-                                  "127.0.0.1"};
+    const base::Caller caller{{std::string(iam::principal_type), role_session_arn(role, "pipeline")},
+                              "127.0.0.1"};
     for (const iam::ClusterAction* action : {iam::action_for(ResourceType::cluster, AclOperation::unknown),
                                              iam::action_for(ResourceType::topic, AclOperation::describe),
                                              iam::action_for(ResourceType::topic, AclOperation::read)})

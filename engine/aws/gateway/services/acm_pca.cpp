@@ -3,7 +3,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "base/text.h"
-#include "kafka/security/csr/signing_request.h"
+#include "io/crypto/signing_request.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/security/secrets.h"
 
@@ -34,7 +34,7 @@ std::string authority_file(const Call& call, const char* name) {
     return std::move(*text);
 }
 
-security::Identity account_authority(const Call& call) {
+crypto::Identity account_authority(const Call& call) {
     return {authority_file(call, "ca.pem"), authority_file(call, "ca.key")};
 }
 
@@ -68,7 +68,7 @@ JsonObject ca_json(const Call& call, const PrivateCa& authority) {
     make_at(out, "RevocationConfiguration.OcspConfiguration.Enabled") = false;
     base::merge(out, authority.settings);
     if (authority.restorable_until) out["RestorableUntil"] = call.time(*authority.restorable_until);
-    if (const auto info = security::describe(authority_file(call, "ca.pem")))
+    if (const auto info = crypto::describe(authority_file(call, "ca.pem")))
         base::merge(out, {{"Serial", base::lower_case(info->serial)},
                           {"NotBefore", call.time(info->period.from)},
                           {"NotAfter", call.time(info->period.until)}});
@@ -113,7 +113,7 @@ JsonObject restore_authority(Call& call) {
 JsonObject authority_signing_request(Call& call) {
     PrivateCa& authority = requested_private_ca(call);
     if (authority.signing_request.empty()) {
-        const auto request = security::signing_request(account_authority(call));
+        const auto request = crypto::signing_request(account_authority(call));
         if (!request) throw ApiError{500, "InternalFailure", request.error().detail, {}};
         authority.signing_request = *request;
     }
@@ -124,7 +124,7 @@ JsonObject import_authority_certificate(Call& call) {
     PrivateCa& authority = requested_private_ca(call);
     authority.imported_certificate = decode_blob(call, "Certificate");
     authority.imported_chain = decode_blob(call, "CertificateChain");
-    if (const auto valid = security::check_identity(
+    if (const auto valid = crypto::check_identity(
             {authority.imported_certificate, authority_file(call, "ca.key")}, call.now);
         !valid)
         throw_api_error("CertificateMismatchException", valid.error().detail);
@@ -161,9 +161,9 @@ JsonObject issue_certificate(Call& call) {
     const std::string request = decode_blob(call, "Csr");
     const auto certificate = call.text("TemplateArn").find("CACertificate") != std::string::npos
                                  ? certify_authority(call, request)
-                                 : security::issue_from_csr(account_authority(call), request,
-                                                            security::validity_period(call.now, days));
-    const auto info = certificate ? security::describe(*certificate) : certificate.error();
+                                 : crypto::issue_from_csr(account_authority(call), request,
+                                                          crypto::validity_period(call.now, days));
+    const auto info = certificate ? crypto::describe(*certificate) : certificate.error();
     if (!info) throw_api_error("MalformedCSRException", info.error().detail);
     if (local::is_node_principal(info->subject))
         throw_api_error(

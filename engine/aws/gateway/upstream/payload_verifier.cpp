@@ -1,7 +1,7 @@
 #include "aws/gateway/upstream/payload_verifier.h"
 
 #include "base/text.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 
 #include <charconv>
 #include <fmt/format.h>
@@ -77,7 +77,7 @@ bool PayloadVerifier::finish_chunk() {
                                          signature_.time, scope.date, scope.region, signature_.value,
                                          iam::sha256_hex({}), iam::hex_of(hash_.finish()));
     signature_.value = iam::sign_text(scope, *signature_.secret, text);
-    return security::constant_time_equal(base::as_bytes(signature_.value), base::as_bytes(chunk_signature_));
+    return crypto::constant_time_equal(base::as_bytes(signature_.value), base::as_bytes(chunk_signature_));
 }
 
 } // namespace gateway

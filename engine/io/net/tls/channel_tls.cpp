@@ -96,7 +96,7 @@ bool Channel::do_handshake() {
     }
     handshake_done_ = true;
     const TlsPeer& peer = tls_->peer();
-    if (peer.principal != security::Principal()) caller.principal = peer.principal;
+    if (peer.principal != base::Principal()) caller.principal = peer.principal;
     caller.node = peer.node;
     admit_if_authenticated();
     return true;

@@ -1,7 +1,7 @@
 #include "io/net/tls/tls.h"
 
-#include "kafka/security/certificates.h"
-#include "kafka/security/parsed_pem.h"
+#include "io/crypto/certificates.h"
+#include "io/crypto/parsed_pem.h"
 
 #include <fmt/format.h>
 #include <fstream>
@@ -46,11 +46,11 @@ std::string pem_text(const fs::path& file) {
     return text.str();
 }
 
-/// Parses `file` through the cache of kafka/security/parsed_pem.h. Empty unless it holds only valid
+/// Parses `file` through the cache of io/crypto/parsed_pem.h. Empty unless it holds only valid
 /// certificates; OpenSSL's own file loaders then handle the other content, or report the error.
 std::vector<std::shared_ptr<X509>> cached_certificates(const fs::path& file) {
     const std::string text = pem_text(file);
-    auto certificates = security::parse_certificates(text);
+    auto certificates = crypto::parse_certificates(text);
     std::size_t blocks = 0;
     for (std::size_t at = 0; (at = text.find("-----BEGIN", at)) != std::string::npos; ++at) ++blocks;
     if (blocks != certificates.size()) certificates.clear();
@@ -60,7 +60,7 @@ std::vector<std::shared_ptr<X509>> cached_certificates(const fs::path& file) {
 
 bool use_cached_identity(SSL_CTX* context, const TlsFiles& files) {
     const auto certificates = cached_certificates(files.certificates);
-    const auto key = security::parse_private_key(pem_text(files.key));
+    const auto key = crypto::parse_private_key(pem_text(files.key));
     bool used = key && !certificates.empty() &&
                 SSL_CTX_use_cert_and_key(context, certificates[0].get(), key.get(), nullptr, 1) == 1;
     for (std::size_t i = 1; used && i < certificates.size(); ++i)
@@ -110,7 +110,7 @@ int verify_mode(bool server, ClientCertificate clients) {
 /// Reduces the cost of inter-node handshakes, of which a starting cluster makes dozens (decision 0049).
 void tune_for_node(SSL_CTX* context, bool server, ClientCertificate clients) {
     const X509* const own = SSL_CTX_get0_certificate(context);
-    if (!own || !security::describe(*own).node || (server && clients != ClientCertificate::required)) return;
+    if (!own || !crypto::describe(*own).node || (server && clients != ClientCertificate::required)) return;
     SSL_CTX_set_mode(context, SSL_MODE_NO_AUTO_CHAIN); // The peer already has the root certificate.
     // The caller offers the cheapest group first. The server keeps the system's list, so a policy that
     // forbids a group still holds.
@@ -158,8 +158,8 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
 }
 
 Result<> use_pem_identity(SSL_CTX* context, const TlsPem& pem) {
-    const auto certificates = security::parse_certificates(pem.certificates);
-    const auto key = security::parse_private_key(pem.key);
+    const auto certificates = crypto::parse_certificates(pem.certificates);
+    const auto key = crypto::parse_private_key(pem.key);
     ERR_clear_error();
     if (certificates.empty() || !key)
         return Error(ErrorCode::invalid_request, "The client certificate or its key is damaged.");
@@ -173,7 +173,7 @@ Result<> use_pem_identity(SSL_CTX* context, const TlsPem& pem) {
 
 Result<> trust_pem_authorities(SSL_CTX* context, const std::string& pem) {
     if (pem.empty()) return load_trusted_cas(context, {}, false);
-    const auto authorities = security::parse_certificates(pem);
+    const auto authorities = crypto::parse_certificates(pem);
     ERR_clear_error();
     if (authorities.empty()) return Error(ErrorCode::invalid_request, "The CA certificate is damaged.");
     X509_STORE* const store = SSL_CTX_get_cert_store(context);

@@ -2,9 +2,9 @@
 // TlsContext holds the TLS 1.2 and 1.3 configuration of a listener or client: certificate, key and trusted
 // CAs. reload() affects new connections only. Any thread. Source: RFC 8446, RFC 5280.
 
+#include "base/caller.h"
 #include "base/result.h"
 #include "io/net/refusal.h"
-#include "kafka/security/caller.h"
 
 #include <filesystem>
 #include <functional>
@@ -37,7 +37,7 @@ enum class ClientCertificate { none, requested, required };
 
 /// The identity from a peer's certificate.
 struct TlsPeer {
-    security::Principal principal;
+    base::Principal principal;
     bool node = false; ///< The peer is a node of this cluster.
 };
 

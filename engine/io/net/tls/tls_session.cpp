@@ -1,8 +1,8 @@
 #include "io/net/tls/tls_session.h"
 
 #include "base/assert.h"
-#include "kafka/security/certificates.h"
-#include "kafka/security/distinguished_name.h"
+#include "io/crypto/certificates.h"
+#include "io/crypto/distinguished_name.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -139,9 +139,8 @@ struct TlsSession::BioCallbacks {
         const auto* ssl =
             static_cast<SSL*>(X509_STORE_CTX_get_ex_data(state, SSL_get_ex_data_X509_STORE_CTX_idx()));
         std::string subject =
-            security::distinguished_name(*X509_get_subject_name(X509_STORE_CTX_get0_cert(state)));
-        std::ranges::replace_if(
-            subject, [](unsigned char c) { return c < ' '; }, '?');
+            crypto::distinguished_name(*X509_get_subject_name(X509_STORE_CTX_get0_cert(state)));
+        std::ranges::replace_if(subject, [](unsigned char c) { return c < ' '; }, '?');
         if (subject.size() <= max_subject_length) of(SSL_get_rbio(ssl)).refused_subject_ = std::move(subject);
         return 0;
     }
@@ -150,7 +149,7 @@ struct TlsSession::BioCallbacks {
     static void skip_ticket_for_node(X509_STORE_CTX* state) {
         auto* ssl =
             static_cast<SSL*>(X509_STORE_CTX_get_ex_data(state, SSL_get_ex_data_X509_STORE_CTX_idx()));
-        if (SSL_is_server(ssl) && security::describe(*X509_STORE_CTX_get0_cert(state)).node)
+        if (SSL_is_server(ssl) && crypto::describe(*X509_STORE_CTX_get0_cert(state)).node)
             SSL_set_num_tickets(ssl, 0);
     }
 

@@ -9,6 +9,7 @@
 // the broker's own snapshots. controller_calls.cpp: requests.
 
 #include "api/rows/rows.h"
+#include "base/caller.h"
 #include "kafka/broker/coordinators/producer_ids.h"
 #include "kafka/metadata/controller/unclean_recovery.h"
 #include "kafka/metadata/image.h"
@@ -16,7 +17,6 @@
 #include "kafka/node/metadata_snapshots.h"
 #include "kafka/node/node.h"
 #include "kafka/node/request.h"
-#include "kafka/security/caller.h"
 #include "kafka/wire/messages/admin/cluster.h"
 
 #include <boost/asio/awaitable.hpp>

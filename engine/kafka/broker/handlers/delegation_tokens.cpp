@@ -13,9 +13,9 @@ namespace {
 
 /// Token requests need a principal that authenticated without a token, on a listener other than PLAINTEXT.
 bool token_requests_allowed(BrokerContext& broker, const node::Request& request) {
-    const security::Caller& caller = request.caller();
-    const bool known = caller.principal != security::Principal();
-    return caller.protocol != security::Protocol::plaintext && known &&
+    const base::Caller& caller = request.caller();
+    const bool known = caller.principal != base::Principal();
+    return caller.protocol != base::SecurityProtocol::plaintext && known &&
            !broker.logins().used_delegation_token(request.connection());
 }
 

@@ -35,7 +35,7 @@ base::Result<GroupShard*> check_group_quota(BrokerContext& broker, const node::R
 }
 
 /// ACLs depend on the principal and on the host. `access` stays valid while the broker handles requests.
-groups::TopicAccess topic_access_of(const node::AccessControl& access, const security::Caller& caller) {
+groups::TopicAccess topic_access_of(const node::AccessControl& access, const base::Caller& caller) {
     // IAM policies are replaced as a whole, so their memory address identifies their version. The callback
     // keeps them alive, so that a later version cannot reuse the address while the coordinator holds it.
     const auto policies = caller.principal.type == iam::principal_type ? access.account().access() : nullptr;

@@ -1,6 +1,6 @@
 #include "kafka/remote_storage/stores/encrypting_store.h"
 
-#include "kafka/security/sealed_blocks.h"
+#include "io/crypto/sealed_blocks.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -8,8 +8,8 @@
 namespace remote_storage {
 
 using base::Result;
+using crypto::SealedBlocks;
 using kafka::ErrorCode;
-using security::SealedBlocks;
 
 Result<> EncryptingStore::put(const std::string& key, const ObjectSource& source, std::stop_token stop) {
     const auto current = keys_.current();

@@ -1,11 +1,11 @@
 #pragma once
-// EncryptingStore encrypts the objects of another store in the format of security::SealedBlocks, which allows
+// EncryptingStore encrypts the objects of another store in the format of crypto::SealedBlocks, which allows
 // ranged reads. An object that is unencrypted, modified or was written under another object key gives
 // CORRUPT_MESSAGE. One that was cut between two pages only looks shorter, so callers must know its size.
 // Sizes are those of the plaintext. Threads and errors: see ObjectStore. Source: decision 0103.
 
+#include "io/crypto/keyring.h"
 #include "kafka/remote_storage/object_store.h"
-#include "kafka/security/keyring.h"
 
 #include <map>
 #include <mutex>
@@ -14,7 +14,7 @@ namespace remote_storage {
 
 /// Thread-safe access to a keyring. It is used for every call, so that key changes apply at once.
 struct DataKeys {
-    using Key = std::shared_ptr<const security::SecretKey>;
+    using Key = std::shared_ptr<const crypto::SecretKey>;
     std::function<std::pair<std::uint32_t, Key>()> current;
     std::function<base::Result<Key>(std::uint32_t id)> find;
 };

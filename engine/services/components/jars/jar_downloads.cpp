@@ -1,6 +1,6 @@
 #include "services/components/jars/jar_downloads.h"
 
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "services/components/descriptor.h"
 #include "services/components/jars/maven.h"
 
@@ -21,8 +21,7 @@ bool has_pinned_content(const fs::path& file, const PinnedJar& jar) {
     const Descriptor opened(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
     void* const mapped = ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, opened.get(), 0);
     if (mapped == MAP_FAILED) return false;
-    const auto digest =
-        security::hash(security::Digest::sha256, {static_cast<const base::Byte*>(mapped), size});
+    const auto digest = crypto::hash(crypto::Digest::sha256, {static_cast<const base::Byte*>(mapped), size});
     ::munmap(mapped, size);
     return fmt::format("{:02x}", fmt::join(digest, "")) == jar.sha256;
 }

@@ -1,6 +1,6 @@
 #include "services/kafka_connect/workers/worker_launcher.h"
 
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@ namespace {
 /// link.
 base::Result<std::string> plugin_path_entry(const std::filesystem::path& plugin,
                                             const std::filesystem::path& scratch) {
-    const auto digest = security::hash(security::Digest::sha256, base::as_bytes(plugin.native()));
+    const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(plugin.native()));
     const auto parent =
         scratch / "plugin-path" / fmt::format("{:02x}", fmt::join(std::span(digest).first(12), ""));
     std::error_code error;

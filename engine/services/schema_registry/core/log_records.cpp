@@ -1,7 +1,7 @@
 #include "services/schema_registry/core/log_records.h"
 #include "serde/schema/guid.h"
 
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "serde/schema/schema.h"
 #include "services/schema_registry/core/errors.h"
 
@@ -214,7 +214,7 @@ base::Uuid guid_of(const serde::SchemaDefinition& definition) {
         input.append(reference.name).append(reference.subject).append(base::as_text(version));
     }
     base::Uuid guid;
-    std::ranges::copy(security::md5(base::as_bytes(input)), guid.bytes.begin());
+    std::ranges::copy(crypto::md5(base::as_bytes(input)), guid.bytes.begin());
     return guid;
 }
 

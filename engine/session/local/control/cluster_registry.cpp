@@ -1,7 +1,7 @@
 #include "session/local/control/cluster_registry.h"
 
 #include "base/log.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/control/control_socket.h"
@@ -21,7 +21,7 @@ namespace {
 
 /// Whether `path` itself, not the target of a link, has this file type and belongs to this user.
 bool is_own_file(const fs::path& path, mode_t type) {
-    struct stat status {};
+    struct stat status{};
     return ::lstat(path.c_str(), &status) == 0 && (status.st_mode & S_IFMT) == type &&
            status.st_uid == ::geteuid();
 }
@@ -60,7 +60,7 @@ void ClusterRegistry::add(const fs::path& data_dir) const {
     if (!error) fs::create_directories(root_, error);
     if (!error) {
         (void)storage::make_private_folder(root_);
-        const auto digest = security::hash(security::Digest::sha256, base::as_bytes(target.native()));
+        const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(target.native()));
         fs::create_symlink(target, root_ / fmt::format("{:02x}", fmt::join(digest, "")), error);
     }
     if (error && error != std::errc::file_exists)

@@ -1,7 +1,7 @@
 #include "session/local/security/approval_store.h"
 
 #include "base/log.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/topology/address_registry.h"
@@ -21,8 +21,7 @@ namespace fs = std::filesystem;
 namespace {
 
 std::string approval_digest(std::string_view text) {
-    return fmt::format("{:02x}",
-                       fmt::join(security::hash(security::Digest::sha256, base::as_bytes(text)), ""));
+    return fmt::format("{:02x}", fmt::join(crypto::hash(crypto::Digest::sha256, base::as_bytes(text)), ""));
 }
 
 /// Equivalent paths give the same digest, whether or not the folder exists yet.

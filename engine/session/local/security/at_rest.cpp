@@ -1,7 +1,7 @@
 #include "session/local/security/at_rest.h"
 
 #include "base/log.h"
-#include "kafka/security/sealed_blocks.h"
+#include "io/crypto/sealed_blocks.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/data_dir.h"
@@ -40,8 +40,8 @@ bool AtRest::is_encrypted() const {
     return !data_dir_.empty() && fs::exists(file_, error);
 }
 
-base::Result<security::SecretKey> AtRest::load_master_key() const {
-    if (!master_key_.place.entry.empty()) return security::SecretKey::parse(master_key_.secret);
+base::Result<crypto::SecretKey> AtRest::load_master_key() const {
+    if (!master_key_.place.entry.empty()) return crypto::SecretKey::parse(master_key_.secret);
     if (master_key_.place.file.empty())
         return Error(
             ErrorCode::kafka_storage_error,
@@ -58,28 +58,28 @@ base::Result<security::SecretKey> AtRest::load_master_key() const {
                 master_key_.place.file, data_dir_.string()));
     const auto text = storage::read_private_file(master_key_.place.file);
     if (!text) return text.error();
-    auto key = security::SecretKey::parse(*text);
+    auto key = crypto::SecretKey::parse(*text);
     if (!key)
         return Error(key.error().code, fmt::format("{}: {}", master_key_.place.file, key.error().detail));
     return key;
 }
 
 /// An existing key file is reused, so that several clusters can share one master key.
-base::Result<security::SecretKey> AtRest::load_or_create_master() const {
+base::Result<crypto::SecretKey> AtRest::load_or_create_master() const {
     std::error_code error;
     if (master_key_.place.file.empty() || fs::exists(master_key_.place.file, error)) return load_master_key();
-    const auto key = security::SecretKey::random();
+    const auto key = crypto::SecretKey::random();
     if (auto written = storage::write_private_file(master_key_.place.file, key.text()); !written)
         return written.error();
     return key;
 }
 
-base::Result<security::Keyring> AtRest::read() const {
+base::Result<crypto::Keyring> AtRest::read() const {
     const auto key = load_master_key();
     if (!key) return key.error();
     const auto text = storage::read_private_file(file_);
     if (!text) return text.error();
-    auto ring = security::Keyring::parse(*text, *key);
+    auto ring = crypto::Keyring::parse(*text, *key);
     if (!ring)
         return Error(
             ring.error().code,
@@ -87,7 +87,7 @@ base::Result<security::Keyring> AtRest::read() const {
     return ring;
 }
 
-base::Result<security::Keyring> AtRest::open() const {
+base::Result<crypto::Keyring> AtRest::open() const {
     if (is_encrypted()) return read();
     if (const auto whole = check_keyring(); !whole) return whole.error();
     if (const auto reachable = check_remote_objects_reachable(data_dir_); !reachable)
@@ -96,12 +96,12 @@ base::Result<security::Keyring> AtRest::open() const {
     if (!key) return key.error();
     if (auto made = storage::make_private_folder(file_.parent_path()); !made) return made.error();
     if (auto noted = save_key_location(); !noted) return noted.error();
-    security::Keyring ring(*key, clock_.wall_ms());
+    crypto::Keyring ring(*key, clock_.wall_ms());
     if (auto written = storage::write_private_file(file_, ring.text()); !written) return written.error();
     return ring;
 }
 
-base::Result<> AtRest::modify_keyring(const std::function<base::Result<>(security::Keyring&)>& with) const {
+base::Result<> AtRest::modify_keyring(const std::function<base::Result<>(crypto::Keyring&)>& with) const {
     if (!is_encrypted())
         return Error(ErrorCode::resource_not_found,
                      fmt::format("The cluster in {} is not encrypted", data_dir_.string()));
@@ -115,7 +115,7 @@ base::Result<> AtRest::modify_keyring(const std::function<base::Result<>(securit
 
 base::Result<> AtRest::change_key(const api::ChangeKey& command) const {
     if (command.action == api::KeyAction::re_encrypt && is_encrypted()) return re_encrypt();
-    return change([&](security::Keyring& ring) -> base::Result<> {
+    return change([&](crypto::Keyring& ring) -> base::Result<> {
         switch (command.action) {
         case api::KeyAction::disable:
             return ring.disable(command.id);
@@ -151,11 +151,11 @@ std::optional<api::AtRestRow> AtRest::row() const {
             line->substr(0, line->rfind('\n'));
     const auto ring = read();
     if (!ring) return result;
-    for (const security::KeyMetadata& key : ring->keys()) {
-        const auto use = key.current                                 ? api::KeyUse::writes
-                         : key.state == security::KeyState::enabled  ? api::KeyUse::reads
-                         : key.state == security::KeyState::disabled ? api::KeyUse::disabled
-                                                                     : api::KeyUse::to_be_deleted;
+    for (const crypto::KeyMetadata& key : ring->keys()) {
+        const auto use = key.current                               ? api::KeyUse::writes
+                         : key.state == crypto::KeyState::enabled  ? api::KeyUse::reads
+                         : key.state == crypto::KeyState::disabled ? api::KeyUse::disabled
+                                                                   : api::KeyUse::to_be_deleted;
         result.keys.push_back({key.id, key.created_ms, use, key.delete_at_ms});
     }
     return result;
@@ -168,7 +168,7 @@ base::Result<> AtRest::refresh(SharedKeyring& keys) {
     keyring_modified_at_ = now;
     auto ring = read();
     if (!ring) return ring.error();
-    keys.with([&](security::Keyring& known) { return known = std::move(*ring), 0; });
+    keys.with([&](crypto::Keyring& known) { return known = std::move(*ring), 0; });
     return {};
 }
 
@@ -218,7 +218,7 @@ base::Result<> read_to_end(storage::Disk& disk, const fs::path& path) {
 
 base::Result<std::vector<base::Byte>> read_encryption_header(storage::Disk& plain, const fs::path& path) {
     const auto file = plain.open(path, storage::OpenMode::read);
-    std::vector<base::Byte> head(security::SealedBlocks::head);
+    std::vector<base::Byte> head(crypto::SealedBlocks::head);
     const auto got = file ? (*file)->pread(head, 0) : file.error();
     if (!got) return got.error();
     head.resize(*got);
@@ -227,7 +227,7 @@ base::Result<std::vector<base::Byte>> read_encryption_header(storage::Disk& plai
 
 /// Returns nullopt for a file that is unencrypted or deleted.
 std::optional<std::uint32_t> key_of_file(storage::Disk& plain, const fs::path& path) {
-    if (const auto head = read_encryption_header(plain, path)) return security::SealedBlocks::key_id(*head);
+    if (const auto head = read_encryption_header(plain, path)) return crypto::SealedBlocks::key_id(*head);
     return plain.exists(path) ? std::optional(AtRest::unreadable) : std::nullopt;
 }
 
@@ -240,7 +240,7 @@ public:
     using Goal = RewriteGoal;
     /// Once encryption is enforced, an unencrypted file or one from elsewhere is an error, because rewriting
     /// it would make it look authentic.
-    FolderRewriter(const fs::path& data_dir, security::Keyring ring, Goal goal)
+    FolderRewriter(const fs::path& data_dir, crypto::Keyring ring, Goal goal)
         : data_dir_(data_dir), goal_(goal), ring_(ring),
           encrypted_(plain_, ring.enforced() && goal != Goal::decrypt ? EncryptedDisk::Accept::own_files
                                                                       : EncryptedDisk::Accept::any_file) {
@@ -295,9 +295,9 @@ private:
         }
         const auto head = read_encryption_header(plain_, path);
         if (!head) return unreadable(path.parent_path(), head.error());
-        const auto key = security::SealedBlocks::key_id(*head);
+        const auto key = crypto::SealedBlocks::key_id(*head);
         if (goal_ == Goal::decrypt ? !key
-                                   : key == ring_.current() && !security::SealedBlocks::is_unnamed(*head))
+                                   : key == ring_.current() && !crypto::SealedBlocks::is_unnamed(*head))
             return {};
         count_file();
         const auto rewritten = goal_ == Goal::decrypt ? rewrite_file(encrypted_, plain_, path)
@@ -314,7 +314,7 @@ private:
 
     const fs::path data_dir_;
     const Goal goal_;
-    const security::Keyring ring_;
+    const crypto::Keyring ring_;
     storage::PosixDisk plain_;
     EncryptedDisk encrypted_;
     AtRest::ProgressCallback on_progress_;
@@ -323,7 +323,7 @@ private:
 };
 
 base::Result<> set_enforced(const AtRest& keys, bool enforced) {
-    return keys.change([enforced](security::Keyring& ring) {
+    return keys.change([enforced](crypto::Keyring& ring) {
         ring.set_enforced(enforced);
         return base::Result<>();
     });
@@ -331,7 +331,7 @@ base::Result<> set_enforced(const AtRest& keys, bool enforced) {
 
 } // namespace
 
-base::Result<security::Keyring> AtRest::open_and_encrypt() const {
+base::Result<crypto::Keyring> AtRest::open_and_encrypt() const {
     if (const std::string& key = master_key_.place.file; !key.empty() && is_inside_folder(key, data_dir_))
         return Error(ErrorCode::invalid_request,
                      fmt::format("{} is inside the data folder, where it protects nothing and could itself "
@@ -399,7 +399,7 @@ base::Result<> AtRest::check_readable() const {
     if (!is_encrypted()) return {};
     const auto ring = read();
     if (!ring) return {}; // Running nodes already have their keys.
-    for (const security::KeyMetadata& key : ring->keys())
+    for (const crypto::KeyMetadata& key : ring->keys())
         if (const auto usable = ring->key(key.id); !usable && files_by_key().contains(key.id))
             return usable.error();
     return {};

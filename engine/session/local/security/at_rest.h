@@ -29,10 +29,10 @@ public:
     bool is_encrypted() const;
     /// Returns the keyring. For an unencrypted cluster with a master key, creates the keyring and, if needed,
     /// the key file. Fails if the master key is missing, wrong or readable by other users.
-    base::Result<security::Keyring> open() const;
+    base::Result<crypto::Keyring> open() const;
     /// Like open(), but also encrypts plaintext files and old-format files, which record no name, unless
     /// encryption is already enforced. Resumes after a crash. REQUIRES: the caller holds DataDir::lock().
-    base::Result<security::Keyring> open_and_encrypt() const;
+    base::Result<crypto::Keyring> open_and_encrypt() const;
     /// Returns nullopt if the cluster is not encrypted. Reads small files.
     std::optional<api::AtRestRow> row() const;
     base::Result<> change_key(const api::ChangeKey& command) const;
@@ -47,7 +47,7 @@ public:
     /// Modifies the keyring under a lock. A running cluster reloads it within a second.
     template <class Change>
     base::Result<> change(Change&& with) const {
-        return modify_keyring(std::function<base::Result<>(security::Keyring&)>(std::forward<Change>(with)));
+        return modify_keyring(std::function<base::Result<>(crypto::Keyring&)>(std::forward<Change>(with)));
     }
 
     /// Reloads the keyring if another process has changed it. On an error, `keys` is unchanged.
@@ -56,13 +56,13 @@ public:
     const std::filesystem::path& file() const { return file_; }
 
 private:
-    base::Result<> modify_keyring(const std::function<base::Result<>(security::Keyring&)>& with) const;
-    base::Result<security::SecretKey> load_master_key() const;
-    base::Result<security::SecretKey> load_or_create_master() const;
+    base::Result<> modify_keyring(const std::function<base::Result<>(crypto::Keyring&)>& with) const;
+    base::Result<crypto::SecretKey> load_master_key() const;
+    base::Result<crypto::SecretKey> load_or_create_master() const;
     base::Result<> save_key_location() const;
     base::Result<> re_encrypt() const;
     base::Result<> check_unused(std::uint32_t key) const;
-    base::Result<security::Keyring> read() const;
+    base::Result<crypto::Keyring> read() const;
 
     std::filesystem::path data_dir_, file_;
     api::UseMasterKey master_key_;

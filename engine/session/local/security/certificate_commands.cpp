@@ -14,7 +14,7 @@ api::ResponseBody failed(const base::Error& error) {
     return api::Failed{error.code, error.detail};
 }
 
-api::Certificate to_api_certificate(const security::CertificateInfo& info) {
+api::Certificate to_api_certificate(const crypto::CertificateInfo& info) {
     api::Certificate certificate;
     certificate.subject = info.subject;
     certificate.issuer = info.issuer;
@@ -52,9 +52,9 @@ struct CertificateHandlers {
     }
     Body operator()(const api::IssueCertificate& command) const {
         if (const auto ready = secrets.prepare(); !ready) return failed(ready.error());
-        security::CertificateSpec wanted;
+        crypto::CertificateSpec wanted;
         wanted.subject = command.subject;
-        wanted.period = security::validity_period(base::SystemClock().wall_ms(), command.days);
+        wanted.period = crypto::validity_period(base::SystemClock().wall_ms(), command.days);
         const auto made = secrets.issue(wanted);
         if (!made) return failed(made.error());
         return export_files(command.folder, [&](const std::string& trusted) {
@@ -99,7 +99,7 @@ struct CertificateHandlers {
 private:
     /// Discards a certificate that could not be delivered, so that it is not listed as valid.
     void discard(const std::string& certificate) const {
-        if (const auto info = security::describe(certificate)) secrets.discard(info->serial);
+        if (const auto info = crypto::describe(certificate)) secrets.discard(info->serial);
     }
     template <class Write>
     Body export_files(const std::string& folder, Write write) const {

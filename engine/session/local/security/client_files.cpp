@@ -1,6 +1,6 @@
 #include "session/local/security/client_files.h"
 
-#include "kafka/security/pkcs12.h"
+#include "io/crypto/pkcs12.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 
@@ -34,18 +34,17 @@ base::Result<> add_store(std::vector<ClientFile>& files, std::string name,
 }
 
 base::Result<std::vector<std::string>> write_files(const fs::path& folder, const std::string& name,
-                                                   const security::Identity& identity,
+                                                   const crypto::Identity& identity,
                                                    const std::string& trusted, const std::string& password) {
     std::vector<ClientFile> files{{name + ".pem", identity.key + identity.certificates}};
     if (!password.empty()) {
-        if (auto added = add_store(files, name + ".p12", security::key_store(identity, name, password));
-            !added)
+        if (auto added = add_store(files, name + ".p12", crypto::key_store(identity, name, password)); !added)
             return added.error();
         // Another client in this folder may open ca.p12 with another password.
         const auto there = storage::read_private_file(folder / "ca.p12");
-        const bool own = there && !security::can_open_store(base::as_bytes(*there), password);
+        const bool own = there && !crypto::can_open_store(base::as_bytes(*there), password);
         if (auto added =
-                add_store(files, own ? name + "-ca.p12" : "ca.p12", security::trust_store(trusted, password));
+                add_store(files, own ? name + "-ca.p12" : "ca.p12", crypto::trust_store(trusted, password));
             !added)
             return added.error();
     }
@@ -77,10 +76,10 @@ std::string file_name_for(const std::string& subject) {
 }
 
 base::Result<std::vector<std::string>> write_client_files(const fs::path& folder,
-                                                          const security::Identity& identity,
+                                                          const crypto::Identity& identity,
                                                           const std::string& trusted,
                                                           const std::string& password) {
-    const auto facts = security::describe(identity.certificates);
+    const auto facts = crypto::describe(identity.certificates);
     if (!facts) return facts.error();
     const std::string name = file_name_for(facts->subject);
     if (auto made = make_folders(folder); !made) return made.error();
@@ -98,7 +97,7 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
                                                           const std::string& certificate,
                                                           const std::string& trusted,
                                                           const std::string& password) {
-    const auto facts = security::describe(certificate);
+    const auto facts = crypto::describe(certificate);
     if (!facts) return facts.error();
     const std::string name = file_name_for(facts->subject);
     std::error_code error;
@@ -112,14 +111,14 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
             fmt::format("{}.p12 would keep the old certificate: renew it as PKCS12 too.", name));
     if (const auto store = storage::read_private_file(folder / (name + ".p12"));
         store && password == default_store_password &&
-        !security::can_open_store(base::as_bytes(*store), password))
+        !crypto::can_open_store(base::as_bytes(*store), password))
         return base::Error(
             ErrorCode::invalid_request,
             fmt::format("{}.p12 has a different password. Specify it with --password-stdin.", name));
     const auto kept = storage::read_private_file(folder / (name + ".pem"));
     if (!kept) return kept.error();
-    const security::Identity identity{certificate, security::extract_private_key(*kept)};
-    if (auto fits = security::check_identity(identity, facts->period.from); !fits)
+    const crypto::Identity identity{certificate, crypto::extract_private_key(*kept)};
+    if (auto fits = crypto::check_identity(identity, facts->period.from); !fits)
         return base::Error(fits.error().code,
                            fmt::format("{}: {}", (folder / (name + ".pem")).string(), fits.error().detail));
     return write_files(folder, name, identity, trusted, password);

@@ -7,7 +7,7 @@
 //
 // The PEM keys are not encrypted, so a PKCS #12 password adds no protection. It defaults to Java's.
 
-#include "kafka/security/certificates.h"
+#include "io/crypto/certificates.h"
 
 #include <filesystem>
 #include <string>
@@ -23,7 +23,7 @@ std::string file_name_for(const std::string& subject);
 /// Creates the folder if needed and returns the file names. Fails rather than overwrite an existing key.
 /// `trusted` is PEM. With an empty `password`, no PKCS #12 files are written.
 base::Result<std::vector<std::string>> write_client_files(const std::filesystem::path& folder,
-                                                          const security::Identity& identity,
+                                                          const crypto::Identity& identity,
                                                           const std::string& trusted,
                                                           const std::string& password);
 

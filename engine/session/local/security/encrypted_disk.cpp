@@ -1,6 +1,6 @@
 #include "session/local/security/encrypted_disk.h"
 
-#include "kafka/security/sealed_blocks.h"
+#include "io/crypto/sealed_blocks.h"
 #include "kafka/storage/tiered/tier_checkpoint.h"
 
 #include <algorithm>
@@ -15,8 +15,8 @@ namespace local {
 namespace fs = std::filesystem;
 using base::Byte;
 using base::Bytes;
+using crypto::SealedBlocks;
 using kafka::ErrorCode;
-using security::SealedBlocks;
 
 namespace {
 

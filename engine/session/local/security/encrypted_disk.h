@@ -3,11 +3,11 @@
 // the metadata log. Each file records its name, and a file that is unencrypted or was written under another
 // name is rejected with KAFKA_STORAGE_ERROR (decision 0035). meta.properties and the files directly in the
 // data folder stay unencrypted, because they identify the cluster before a key is available. Threads: as
-// storage::Disk. Format: kafka/security/sealed_blocks.h.
+// storage::Disk. Format: io/crypto/sealed_blocks.h.
 
 #include "kafka/storage/disk/disk.h"
 
-#include "kafka/security/keyring.h"
+#include "io/crypto/keyring.h"
 
 #include <functional>
 #include <mutex>
@@ -20,9 +20,9 @@ bool is_stray_or_deleted(const std::filesystem::path& folder);
 /// A thread-safe wrapper of the keyring.
 class SharedKeyring {
 public:
-    explicit SharedKeyring(security::Keyring ring) : ring_(std::move(ring)) {}
+    explicit SharedKeyring(crypto::Keyring ring) : ring_(std::move(ring)) {}
 
-    using Key = std::shared_ptr<const security::SecretKey>;
+    using Key = std::shared_ptr<const crypto::SecretKey>;
     /// Returns the ID and the key for new files.
     std::pair<std::uint32_t, Key> current() const;
     base::Result<Key> key(std::uint32_t id) const;
@@ -35,7 +35,7 @@ public:
 
 private:
     mutable std::mutex mutex_;
-    security::Keyring ring_;
+    crypto::Keyring ring_;
 };
 
 class EncryptedDisk final : public storage::Disk {

@@ -1,7 +1,7 @@
 #include "session/local/security/node_tls.h"
 
 #include "base/log.h"
-#include "kafka/security/certificates.h"
+#include "io/crypto/certificates.h"
 #include "kafka/security/principal_rules.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/security/admin_connection.h"
@@ -26,7 +26,7 @@ bool uses_tls(const node::Config& node) {
 
 /// Inter-node listeners accept only node certificates, regardless of the signer.
 Result<net::TlsPeer> verify_node_peer(const x509_st& certificate) {
-    const security::CertificateInfo facts = security::describe(certificate);
+    const crypto::CertificateInfo facts = crypto::describe(certificate);
     if (!facts.node)
         return Error(
             ErrorCode::cluster_authorization_failed,
@@ -41,7 +41,7 @@ Result<net::TlsPeer> verify_node_peer(const x509_st& certificate) {
 /// Reads the file each time, because the CA can be replaced while the cluster runs.
 bool is_signed_by_ca(const x509_st& certificate, const std::filesystem::path& ca_file) {
     const auto ca = storage::read_private_file(ca_file);
-    return ca && security::signed_by(certificate, *ca);
+    return ca && crypto::signed_by(certificate, *ca);
 }
 
 /// Maps client certificates to principals by ssl.principal.mapping.rules. Client listeners also trust the
@@ -50,7 +50,7 @@ bool is_signed_by_ca(const x509_st& certificate, const std::filesystem::path& ca
 net::TlsContext::Identify rule_based_principal_mapper(security::PrincipalRules rules,
                                                       const std::filesystem::path& own_ca) {
     return [rules = std::move(rules), own_ca](const x509_st& certificate) -> Result<net::TlsPeer> {
-        const security::CertificateInfo facts = security::describe(certificate);
+        const crypto::CertificateInfo facts = crypto::describe(certificate);
         if (facts.node && !is_signed_by_ca(certificate, own_ca))
             return Error(
                 ErrorCode::cluster_authorization_failed,

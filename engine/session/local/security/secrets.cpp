@@ -23,26 +23,25 @@ constexpr const char* cross_certificate_file = "ca.cross";
 constexpr const char* client_cas_file = "client-cas.pem";
 
 /// Whether the certificate is not valid yet or has less than a third of its lifetime left.
-bool is_due_for_renewal(const security::Period& period, base::TimestampMs now) {
+bool is_due_for_renewal(const crypto::Period& period, base::TimestampMs now) {
     return now < period.from || period.until - now < (period.until - period.from) / 3;
 }
 
 /// The subject includes the time, so that the CAs of two clusters can share a trust store.
-base::Result<security::Identity> generate_cluster_ca(base::TimestampMs now) {
-    return security::create_ca(fmt::format("CN=Riparium,OU={:%Y-%m-%d %H:%M:%S}.{:03}",
-                                           fmt::gmtime(static_cast<std::time_t>(now / 1000)), now % 1000),
-                               security::validity_period(now, ca_validity_days));
+base::Result<crypto::Identity> generate_cluster_ca(base::TimestampMs now) {
+    return crypto::create_ca(fmt::format("CN=Riparium,OU={:%Y-%m-%d %H:%M:%S}.{:03}",
+                                         fmt::gmtime(static_cast<std::time_t>(now / 1000)), now % 1000),
+                             crypto::validity_period(now, ca_validity_days));
 }
 
 /// Checks that certificates signed by this CA work for both TLS servers and clients.
-base::Result<> validate_ca(const security::Identity& authority, base::TimestampMs now) {
-    const auto made = security::issue(authority, {"CN=broker-1",
-                                                  {"127.10.1.1", "localhost"},
-                                                  security::Usage::node,
-                                                  security::validity_period(now, 1)});
+base::Result<> validate_ca(const crypto::Identity& authority, base::TimestampMs now) {
+    const auto made = crypto::issue(
+        authority,
+        {"CN=broker-1", {"127.10.1.1", "localhost"}, crypto::Usage::node, crypto::validity_period(now, 1)});
     if (!made) return made.error();
-    for (const auto side : {security::Side::server, security::Side::client})
-        if (const auto good = security::check_chain(made->certificates, authority.certificates, side, now);
+    for (const auto side : {crypto::Side::server, crypto::Side::client})
+        if (const auto good = crypto::check_chain(made->certificates, authority.certificates, side, now);
             !good)
             return base::Error(good.error().code,
                                "Broker certificates signed by this CA would be rejected: " +
@@ -57,18 +56,18 @@ bool same_names(std::vector<std::string> some, std::vector<std::string> others) 
 }
 
 base::Result<> write_identity(const fs::path& certificates, const fs::path& key,
-                              const security::Identity& identity) {
+                              const crypto::Identity& identity) {
     // Write the key first. A concurrent reader that sees a mismatched pair reads again.
     if (auto done = storage::write_private_file(key, identity.key); !done) return done;
     return storage::write_private_file(certificates, identity.certificates);
 }
 
-base::Result<security::Identity> read_identity(const fs::path& certificates, const fs::path& key) {
+base::Result<crypto::Identity> read_identity(const fs::path& certificates, const fs::path& key) {
     auto text = storage::read_private_file(certificates);
     if (!text) return text.error();
     auto secret = storage::read_private_file(key);
     if (!secret) return secret.error();
-    return security::Identity{std::move(*text), std::move(*secret)};
+    return crypto::Identity{std::move(*text), std::move(*secret)};
 }
 
 /// Removes the node certificates in `folder` that `ca` signed, and their keys.
@@ -77,8 +76,8 @@ base::Result<> remove_nodes_signed_by(const fs::path& folder, const std::string&
     for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() != ".pem") continue;
         const auto text = storage::read_private_file(at->path());
-        const auto info = text ? security::describe(*text) : text.error();
-        if (!info || !info->node || !security::signed_by(*text, ca)) continue;
+        const auto info = text ? crypto::describe(*text) : text.error();
+        if (!info || !info->node || !crypto::signed_by(*text, ca)) continue;
         for (const fs::path& file : {fs::path(at->path()).replace_extension(".key"), at->path()})
             if (!fs::remove(file, error) && error)
                 return base::Error(
@@ -117,11 +116,11 @@ base::Result<> Secrets::prepare() {
 }
 
 /// Writes the certificate last, so that its presence implies that all other files exist.
-base::Result<> Secrets::install_ca(const security::Identity& made) {
+base::Result<> Secrets::install_ca(const crypto::Identity& made) {
     // Keep the revocations, because the same CA may be renewed or imported again.
     const auto before = revoked();
     const auto list =
-        security::revocation_list(made, before ? *before : std::vector<std::string>(), clock_.wall_ms());
+        crypto::revocation_list(made, before ? *before : std::vector<std::string>(), clock_.wall_ms());
     if (!list) return list.error();
     if (auto done = storage::make_private_folder(folder_ / "issued"); !done) return done;
     if (auto done = storage::write_private_file(folder_ / "ca.key", made.key); !done) return done;
@@ -142,10 +141,10 @@ base::Result<> Secrets::write_trusted(const std::string& own) const {
     return storage::write_private_file(trusted(), all);
 }
 
-base::Result<security::Identity> Secrets::signer() const {
+base::Result<crypto::Identity> Secrets::signer() const {
     auto ca = read_identity(authority(), folder_ / "ca.key");
     if (!ca) return ca;
-    if (const auto good = security::check_identity(*ca, clock_.wall_ms()); !good)
+    if (const auto good = crypto::check_identity(*ca, clock_.wall_ms()); !good)
         return base::Error(good.error().code,
                            fmt::format("{} cannot sign: {}. Renew the CA under Security, Certificates "
                                        "('ripariumctl certificate reset'), or import another.",
@@ -162,22 +161,21 @@ base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::v
     if (!ca) return ca.error();
     const base::TimestampMs now = clock_.wall_ms();
     if (const auto kept = read_identity(files.certificates, files.key);
-        kept && security::check_identity(*kept, now)) {
-        const auto info = security::describe(kept->certificates);
-        const auto root = security::describe(ca->certificates);
+        kept && crypto::check_identity(*kept, now)) {
+        const auto info = crypto::describe(kept->certificates);
+        const auto root = crypto::describe(ca->certificates);
         // Renewal is useless if the CA expires no later than the certificate.
         const bool due = !info || (is_due_for_renewal(info->period, now) && root &&
                                    root->period.until > info->period.until);
-        if (!due && same_names(info->names, names) &&
-            security::signed_by(kept->certificates, ca->certificates))
+        if (!due && same_names(info->names, names) && crypto::signed_by(kept->certificates, ca->certificates))
             return files;
     }
-    security::CertificateSpec wanted;
+    crypto::CertificateSpec wanted;
     wanted.subject = "CN=" + name;
     wanted.names = names;
-    wanted.usage = security::Usage::node;
-    wanted.period = security::validity_period(now, node_certificate_validity_days);
-    auto made = security::issue(*ca, wanted);
+    wanted.usage = crypto::Usage::node;
+    wanted.period = crypto::validity_period(now, node_certificate_validity_days);
+    auto made = crypto::issue(*ca, wanted);
     if (!made) return made.error();
     if (const auto cross = storage::read_private_file(folder_ / cross_certificate_file))
         made->certificates += *cross;
@@ -193,8 +191,8 @@ base::Result<Secrets::Files> Secrets::server_certificate(const std::string& name
     const auto identity = read_identity(imported.certificates, imported.key);
     if (!identity) return identity.error();
     // As in Kafka, a broker starts with an expired certificate. It is reported as a Problem instead.
-    const auto info = security::describe(identity->certificates);
-    if (const auto good = security::check_identity(*identity, info ? info->period.from : 0); !good)
+    const auto info = crypto::describe(identity->certificates);
+    if (const auto good = crypto::check_identity(*identity, info ? info->period.from : 0); !good)
         return base::Error(good.error().code,
                            fmt::format("{}: {}", imported.certificates.string(), good.error().detail));
     return imported;
@@ -202,13 +200,13 @@ base::Result<Secrets::Files> Secrets::server_certificate(const std::string& name
 
 // ---- clients
 
-base::Result<security::Identity> Secrets::issue(const security::CertificateSpec& wanted) {
+base::Result<crypto::Identity> Secrets::issue(const crypto::CertificateSpec& wanted) {
     const storage::DirectoryLock lock(folder_);
     const auto ca = signer();
     if (!ca) return ca.error();
-    auto made = security::issue(*ca, wanted);
+    auto made = crypto::issue(*ca, wanted);
     if (!made) return made;
-    if (const auto info = security::describe(made->certificates); info && is_node_principal(info->subject))
+    if (const auto info = crypto::describe(made->certificates); info && is_node_principal(info->subject))
         return base::Error(ErrorCode::invalid_request,
                            info->subject + " is reserved for a node of the cluster. Choose another name.");
     if (auto kept = store_issued(made->certificates); !kept) return kept.error();
@@ -216,7 +214,7 @@ base::Result<security::Identity> Secrets::issue(const security::CertificateSpec&
 }
 
 base::Result<> Secrets::store_issued(const std::string& certificates) const {
-    const auto info = security::describe(certificates);
+    const auto info = crypto::describe(certificates);
     if (!info) return info.error();
     return storage::write_private_file(folder_ / "issued" / (info->serial + ".pem"), certificates);
 }
@@ -224,7 +222,7 @@ base::Result<> Secrets::store_issued(const std::string& certificates) const {
 base::Result<std::vector<std::string>> Secrets::revoked() const {
     const auto list = storage::read_private_file(revocations());
     if (!list) return list.error();
-    return security::revoked_serials(*list);
+    return crypto::revoked_serials(*list);
 }
 
 base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
@@ -241,9 +239,9 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
         if (at->path().extension() != ".pem") continue;
         const auto text = storage::read_private_file(at->path());
         if (!text) return text.error();
-        const auto info = security::describe(*text);
+        const auto info = crypto::describe(*text);
         if (info &&
-            (security::signed_by(*text, *root) || (account_ca && security::signed_by(*text, *account_ca))))
+            (crypto::signed_by(*text, *root) || (account_ca && crypto::signed_by(*text, *account_ca))))
             all.push_back({*info, std::ranges::find(*gone, info->serial) != gone->end()});
     }
     std::ranges::sort(all, [](const Issued& a, const Issued& b) {
@@ -252,14 +250,14 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     return all;
 }
 
-base::Result<std::map<std::string, security::CertificateInfo>> Secrets::nodes() const {
-    std::map<std::string, security::CertificateInfo> all;
+base::Result<std::map<std::string, crypto::CertificateInfo>> Secrets::nodes() const {
+    std::map<std::string, crypto::CertificateInfo> all;
     std::error_code error;
     for (fs::directory_iterator at(folder_, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() != ".pem") continue;
         const auto text = storage::read_private_file(at->path());
         if (!text) return text.error();
-        auto info = security::describe(*text);
+        auto info = crypto::describe(*text);
         if (info && (info->node || at->path().stem().extension() == ".own"))
             all.emplace(at->path().stem().string(), std::move(*info));
     }
@@ -287,7 +285,7 @@ base::Result<std::size_t> Secrets::revoke(const std::string& serial_or_subject) 
 base::Result<> Secrets::write_revocations(const std::vector<std::string>& serials) const {
     const auto ca = signer();
     if (!ca) return ca.error();
-    const auto list = security::revocation_list(*ca, serials, clock_.wall_ms());
+    const auto list = crypto::revocation_list(*ca, serials, clock_.wall_ms());
     return list ? storage::write_private_file(revocations(), *list) : list.error();
 }
 
@@ -295,7 +293,7 @@ base::Result<> Secrets::revoke_and_delete_node(const std::string& name) {
     (void)reset_server_certificate(name);
     const storage::DirectoryLock lock(folder_);
     const auto text = storage::read_private_file(folder_ / (name + ".pem"));
-    const auto info = text ? security::describe(*text) : text.error();
+    const auto info = text ? crypto::describe(*text) : text.error();
     auto serials = revoked();
     if (!info || !serials) return info ? serials.error() : info.error();
     serials->push_back(info->serial);
@@ -322,7 +320,7 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
             fmt::format("No valid certificate with serial number {} was issued by this cluster", serial));
     const auto text = storage::read_private_file(folder_ / "issued" / (serial + ".pem"));
     if (!text) return text.error();
-    auto made = security::renewed(*ca, *text, security::validity_period(clock_.wall_ms(), days));
+    auto made = crypto::renewed(*ca, *text, crypto::validity_period(clock_.wall_ms(), days));
     if (!made) return made;
     if (auto kept = store_issued(*made); !kept) return kept.error();
     return made;
@@ -330,11 +328,11 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
 
 // ---- imported certificates
 
-base::Result<> Secrets::import_authority(const security::Identity& imported) {
-    if (auto good = security::check_identity(imported, clock_.wall_ms()); !good) return good;
-    const auto info = security::describe(imported.certificates);
+base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
+    if (auto good = crypto::check_identity(imported, clock_.wall_ms()); !good) return good;
+    const auto info = crypto::describe(imported.certificates);
     if (!info) return info.error();
-    if (!info->authority || !security::signed_by(imported.certificates, imported.certificates))
+    if (!info->authority || !crypto::signed_by(imported.certificates, imported.certificates))
         return base::Error(
             ErrorCode::invalid_request,
             fmt::format("{} is not a root CA. Import a self-signed CA certificate", info->subject));
@@ -356,7 +354,7 @@ base::Result<> Secrets::import_authority(const security::Identity& imported) {
     return install_ca(imported);
 }
 
-base::Result<> Secrets::join_account(const security::Identity& account_ca) {
+base::Result<> Secrets::join_account(const crypto::Identity& account_ca) {
     if (auto made = storage::make_private_folder(folder_); !made) return made;
     const storage::DirectoryLock lock(folder_);
     const auto holds = [](const fs::path& file, const std::string& text) {
@@ -371,7 +369,7 @@ base::Result<> Secrets::join_account(const security::Identity& account_ca) {
         if (auto removed = remove_nodes_signed_by(folder, account_ca.certificates); !removed) return removed;
     if (exists() && !holds(authority(), account_ca.certificates)) return {};
     const auto own = generate_cluster_ca(clock_.wall_ms());
-    const auto cross = own ? security::cross_certify_for_servers(account_ca, own->certificates) : own.error();
+    const auto cross = own ? crypto::cross_certify_for_servers(account_ca, own->certificates) : own.error();
     if (!cross) return cross.error();
     for (const auto& [name, text] :
          {std::pair(account_ca_file, account_ca.certificates), std::pair(cross_certificate_file, *cross),
@@ -380,17 +378,17 @@ base::Result<> Secrets::join_account(const security::Identity& account_ca) {
     return install_ca(*own);
 }
 
-base::Result<> Secrets::import_server_certificate(const std::string& name, const security::Identity& identity,
+base::Result<> Secrets::import_server_certificate(const std::string& name, const crypto::Identity& identity,
                                                   const std::string& authorities) {
-    if (auto good = security::check_identity(identity, clock_.wall_ms()); !good) return good;
+    if (auto good = crypto::check_identity(identity, clock_.wall_ms()); !good) return good;
     if (!authorities.empty()) {
-        if (auto info = security::describe(authorities); !info) return info.error();
+        if (auto info = crypto::describe(authorities); !info) return info.error();
     }
     if (authorities.find("PRIVATE KEY") != std::string::npos)
         return base::Error(ErrorCode::invalid_request,
                            "The CA file also contains a private key, which every client would receive");
-    if (const auto good = security::check_chain(identity.certificates, authorities, security::Side::server,
-                                                clock_.wall_ms());
+    if (const auto good =
+            crypto::check_chain(identity.certificates, authorities, crypto::Side::server, clock_.wall_ms());
         !good)
         return base::Error(good.error().code,
                            "Clients would reject it as a server certificate: " + good.error().detail);
@@ -420,9 +418,9 @@ base::Result<> Secrets::reset_server_certificate(const std::string& name) {
     return own ? write_trusted(*own) : own.error();
 }
 
-base::Result<security::CertificateInfo> Secrets::ca_info() const {
+base::Result<crypto::CertificateInfo> Secrets::ca_info() const {
     const auto text = storage::read_private_file(authority());
-    return text ? security::describe(*text) : text.error();
+    return text ? crypto::describe(*text) : text.error();
 }
 
 std::optional<std::int32_t> imported_broker_id(std::string_view name) {

@@ -15,7 +15,7 @@
 //   former-ca-TIME.*      a replaced CA, which can be imported again
 //   issued/SERIAL.pem     every client's certificate, never its key
 
-#include "kafka/security/certificates.h"
+#include "io/crypto/certificates.h"
 
 #include <filesystem>
 #include <map>
@@ -55,15 +55,15 @@ public:
     const std::filesystem::path& folder() const { return folder_; }
 
     /// Issues a client certificate. Its key is returned and not stored.
-    base::Result<security::Identity> issue(const security::CertificateSpec& wanted);
+    base::Result<crypto::Identity> issue(const crypto::CertificateSpec& wanted);
     struct Issued {
-        security::CertificateInfo info;
+        crypto::CertificateInfo info;
         bool revoked = false;
     };
     /// The issued client certificates, newest first.
     base::Result<std::vector<Issued>> issued() const;
     /// The node certificates by name. "broker-1.own" is an imported one.
-    base::Result<std::map<std::string, security::CertificateInfo>> nodes() const;
+    base::Result<std::map<std::string, crypto::CertificateInfo>> nodes() const;
     /// Revokes one serial number or all certificates of a subject, and returns the count. Running brokers
     /// reject them once they have reloaded revocations().
     base::Result<std::size_t> revoke(const std::string& serial_or_subject);
@@ -76,25 +76,25 @@ public:
 
     /// Replaces the cluster's CA. Nodes get new certificates at the next node() call, and client certificates
     /// must be reissued.
-    base::Result<> import_authority(const security::Identity& authority);
+    base::Result<> import_authority(const crypto::Identity& authority);
     /// Gives a new cluster its own CA, cross-certified by the account's. The account's key is not stored, and
     /// the cluster's key cannot authenticate a client on the account's other clusters (decision 0055). In a
     /// folder of an older version, replaces the account's key and deletes the node keys that it certified,
     /// also those exported for Apache Kafka. Leaves any other CA as it is.
-    base::Result<> join_account(const security::Identity& account_ca);
+    base::Result<> join_account(const crypto::Identity& account_ca);
     /// Imports the certificate that this node presents to clients. `authorities` is the PEM of its CAs, and
     /// may be empty for a public CA.
-    base::Result<> import_server_certificate(const std::string& name, const security::Identity& identity,
+    base::Result<> import_server_certificate(const std::string& name, const crypto::Identity& identity,
                                              const std::string& authorities);
     /// Replaces the CA with a newly generated one.
     base::Result<> reset_authority();
     /// Removes the node's imported certificate. Fails if there is none.
     base::Result<> reset_server_certificate(const std::string& name);
-    base::Result<security::CertificateInfo> ca_info() const;
+    base::Result<crypto::CertificateInfo> ca_info() const;
 
 private:
-    base::Result<security::Identity> signer() const;
-    base::Result<> install_ca(const security::Identity& made);
+    base::Result<crypto::Identity> signer() const;
+    base::Result<> install_ca(const crypto::Identity& made);
     base::Result<> write_trusted(const std::string& own) const;
     base::Result<> store_issued(const std::string& certificates) const;
     base::Result<std::vector<std::string>> revoked() const;

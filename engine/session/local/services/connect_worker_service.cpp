@@ -1,7 +1,7 @@
 #include "session/local/services/connect_worker_service.h"
 
 #include "base/log.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "services/components/installer.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/metadata_scan.h"
@@ -40,7 +40,7 @@ std::string connectors_fingerprint(ClusterContext& cluster) {
             if (file.size == 0 || !(file.name.ends_with(".log") || file.name.ends_with(".swap"))) continue;
             const auto bytes = storage::read_file(disk, folder / file.name);
             digests.insert(
-                bytes ? fmt::format("{:02x}", fmt::join(security::hash(security::Digest::sha256, *bytes), ""))
+                bytes ? fmt::format("{:02x}", fmt::join(crypto::hash(crypto::Digest::sha256, *bytes), ""))
                       : files_fingerprint(folder / file.name));
         }
     }

@@ -110,7 +110,7 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
     identity.endpoint.host = host;
     identity.settings = cluster_.plan.brokers.front().settings;
     identity.listeners.push_back({cluster_.public_host.empty() ? "SSL" : "SSL_PUBLIC",
-                                  security::Protocol::ssl,
+                                  base::SecurityProtocol::ssl,
                                   {cluster_.public_host, 0},
                                   nullptr});
     const auto certificates = accepts_only_certificates(plan_) ? net::ClientCertificate::required

@@ -1,8 +1,8 @@
 #include "session/local/tiered/remote_encryption.h"
 
+#include "io/crypto/sealed_blocks.h"
 #include "kafka/remote_storage/segment_objects.h"
 #include "kafka/remote_storage/stores/folder_store.h"
-#include "kafka/security/sealed_blocks.h"
 #include "kafka/storage/checkpoint_text.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
@@ -19,9 +19,9 @@ namespace local {
 
 namespace fs = std::filesystem;
 using base::Result;
+using crypto::SealedBlocks;
 using remote_storage::ObjectInfo;
 using remote_storage::ObjectStore;
-using security::SealedBlocks;
 
 namespace {
 
@@ -114,7 +114,7 @@ Result<> copy_remote_object(ObjectStore& from, ObjectStore& to, const std::strin
 
 } // namespace
 
-Result<> rewrite_remote_objects(const fs::path& data_dir, const security::Keyring& ring, RewriteGoal goal,
+Result<> rewrite_remote_objects(const fs::path& data_dir, const crypto::Keyring& ring, RewriteGoal goal,
                                 const std::function<void()>& on_object) {
     const auto listing = list_remote_objects(data_dir, StoreAccess::write);
     if (!listing) return listing.error();

@@ -2,7 +2,7 @@
 // The remote tier's part in the operations of security/at_rest.h. They do nothing for a cluster without
 // remote segments. Any thread that may block. Source: decision 0103.
 
-#include "kafka/security/keyring.h"
+#include "io/crypto/keyring.h"
 
 #include <filesystem>
 #include <functional>
@@ -22,7 +22,7 @@ enum class RewriteGoal {
 /// Replaces each object atomically, after calling `on_object`. It can be repeated after a crash or an error.
 /// Unless it continues a conversion, it first fails if the store lacks a segment.
 /// REQUIRES: the caller holds DataDir::lock().
-base::Result<> rewrite_remote_objects(const std::filesystem::path& data_dir, const security::Keyring& ring,
+base::Result<> rewrite_remote_objects(const std::filesystem::path& data_dir, const crypto::Keyring& ring,
                                       RewriteGoal goal, const std::function<void()>& on_object);
 
 /// Fails if the remote objects cannot be listed, are incomplete, or belong to another data folder.

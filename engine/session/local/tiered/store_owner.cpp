@@ -1,7 +1,7 @@
 #include "session/local/tiered/store_owner.h"
 
 #include "base/log.h"
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 #include "kafka/storage/disk/private_files.h"
 #include "session/local/tiered/offline_store.h"
 #include "session/local/topology/address_registry.h"
@@ -24,7 +24,7 @@ fs::path owner_file_of(const RemoteStoreSpec& spec) {
     if (!spec.config.is_s3())
         if (const fs::path resolved = fs::weakly_canonical(root, error); !error) root = resolved;
     const std::string name = root.lexically_normal();
-    const auto digest = security::hash(security::Digest::sha256, base::as_bytes(name));
+    const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(name));
     return state / "remote-stores" / fmt::format("{:02x}", fmt::join(digest, ""));
 }
 

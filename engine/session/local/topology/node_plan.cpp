@@ -22,15 +22,15 @@ std::int32_t controller_id(std::size_t index) {
 
 /// A broker's listeners, client listeners first, in the same order as ports_of().
 std::vector<node::Listener> listeners_of(const api::ClusterLayout& layout) {
-    using security::Protocol;
-    constexpr std::pair<api::ListenerKind, Protocol> protocols[] = {
-        {api::ListenerKind::plaintext, Protocol::plaintext},
-        {api::ListenerKind::tls, Protocol::ssl},
-        {api::ListenerKind::scram, Protocol::sasl_ssl},
-        {api::ListenerKind::iam, Protocol::sasl_ssl},
-        {api::ListenerKind::sasl_plaintext, Protocol::sasl_plaintext}};
+    using base::SecurityProtocol;
+    constexpr std::pair<api::ListenerKind, SecurityProtocol> protocols[] = {
+        {api::ListenerKind::plaintext, SecurityProtocol::plaintext},
+        {api::ListenerKind::tls, SecurityProtocol::ssl},
+        {api::ListenerKind::scram, SecurityProtocol::sasl_ssl},
+        {api::ListenerKind::iam, SecurityProtocol::sasl_ssl},
+        {api::ListenerKind::sasl_plaintext, SecurityProtocol::sasl_plaintext}};
     std::vector<node::Listener> listeners;
-    const auto add = [&](const char* name, Protocol protocol, std::uint16_t port) {
+    const auto add = [&](const char* name, SecurityProtocol protocol, std::uint16_t port) {
         node::Listener& entry = listeners.emplace_back();
         entry.name = name;
         entry.protocol = protocol;
@@ -38,7 +38,7 @@ std::vector<node::Listener> listeners_of(const api::ClusterLayout& layout) {
     };
     for (const auto& [kind, protocol] : protocols)
         if (layout.listeners.is_open(kind)) add(listener_name(kind), protocol, port_of(layout, kind));
-    if (is_in_cluster_tls(layout)) add(node::nodes_listener, Protocol::ssl, in_cluster_port);
+    if (is_in_cluster_tls(layout)) add(node::nodes_listener, SecurityProtocol::ssl, in_cluster_port);
     return listeners;
 }
 
@@ -138,7 +138,7 @@ void configure_listeners(node::Config& node, const api::ClusterLayout& layout) {
         node::Listener only;
         only.name = node::controller_listener;
         only.endpoint = node.endpoint;
-        if (secure) only.protocol = security::Protocol::ssl;
+        if (secure) only.protocol = base::SecurityProtocol::ssl;
         node.listeners = {only};
         return;
     }

@@ -13,7 +13,7 @@
 
 struct x509_st; // OpenSSL's X509
 
-namespace security {
+namespace crypto {
 
 /// A certificate chain and its private key.
 struct Identity {
@@ -84,4 +84,4 @@ std::string extract_private_key(std::string_view pem);
 bool signed_by(std::string_view certificate, std::string_view authority);
 bool signed_by(const x509_st& certificate, std::string_view authority);
 
-} // namespace security
+} // namespace crypto

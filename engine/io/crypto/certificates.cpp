@@ -1,14 +1,14 @@
-#include "kafka/security/certificates.h"
+#include "io/crypto/certificates.h"
 
-#include "kafka/security/distinguished_name.h"
-#include "kafka/security/openssl.h"
+#include "io/crypto/distinguished_name.h"
+#include "io/crypto/openssl.h"
 
 #include <algorithm>
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <openssl/rand.h>
 
-namespace security {
+namespace crypto {
 
 using kafka::ErrorCode;
 
@@ -421,4 +421,4 @@ bool signed_by(const x509_st& certificate, std::string_view authority) {
     return key && X509_verify(const_cast<X509*>(&certificate), key.get()) == 1;
 }
 
-} // namespace security
+} // namespace crypto

@@ -1,6 +1,6 @@
-#include "kafka/security/caller.h"
+#include "base/caller.h"
 
-namespace security {
+namespace base {
 
 std::optional<Principal> parse_principal(std::string_view text) {
     const auto colon = text.find(':');
@@ -8,4 +8,4 @@ std::optional<Principal> parse_principal(std::string_view text) {
     return Principal{std::string(text.substr(0, colon)), std::string(text.substr(colon + 1))};
 }
 
-} // namespace security
+} // namespace base

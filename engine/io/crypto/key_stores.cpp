@@ -1,6 +1,6 @@
-#include "kafka/security/key_stores.h"
+#include "io/crypto/key_stores.h"
 
-#include "kafka/security/openssl.h"
+#include "io/crypto/openssl.h"
 
 #include <algorithm>
 #include <cstring>
@@ -10,7 +10,7 @@
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
 
-namespace security {
+namespace crypto {
 namespace {
 
 constexpr std::string_view pem_begin = "-----BEGIN ", pem_end = "-----END ", pem_dashes = "-----";
@@ -330,4 +330,4 @@ base::Result<Identity> read_store(std::string_view store, const std::string& pas
     return read(store, password);
 }
 
-} // namespace security
+} // namespace crypto

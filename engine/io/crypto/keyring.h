@@ -17,7 +17,7 @@
 #include <string_view>
 #include <vector>
 
-namespace security {
+namespace crypto {
 
 /// 256 secret bits that are wiped from memory when they are no longer needed.
 class SecretKey {
@@ -110,4 +110,4 @@ private:
     bool enforced_ = false;
 };
 
-} // namespace security
+} // namespace crypto

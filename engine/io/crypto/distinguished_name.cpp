@@ -1,13 +1,13 @@
-#include "kafka/security/distinguished_name.h"
+#include "io/crypto/distinguished_name.h"
 
-#include "kafka/security/openssl.h"
+#include "io/crypto/openssl.h"
 
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <optional>
 
-namespace security {
+namespace crypto {
 
 using kafka::ErrorCode;
 
@@ -206,4 +206,4 @@ base::Result<> read_distinguished_name(std::string_view text, X509_name_st& into
     return {};
 }
 
-} // namespace security
+} // namespace crypto

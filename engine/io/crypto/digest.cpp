@@ -1,4 +1,4 @@
-#include "kafka/security/digest.h"
+#include "io/crypto/digest.h"
 
 #include "base/assert.h"
 
@@ -6,7 +6,7 @@
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
-namespace security {
+namespace crypto {
 namespace {
 
 const EVP_MD* evp_digest_for(Digest digest) {
@@ -47,4 +47,4 @@ bool constant_time_equal(base::Bytes a, base::Bytes b) {
     return a.size() == b.size() && (a.empty() || CRYPTO_memcmp(a.data(), b.data(), a.size()) == 0);
 }
 
-} // namespace security
+} // namespace crypto

@@ -4,9 +4,9 @@
 // milliseconds. Errors as in certificates.h. Source: RFC 7292.
 
 #include "base/bytes.h"
-#include "kafka/security/certificates.h"
+#include "io/crypto/certificates.h"
 
-namespace security {
+namespace crypto {
 
 /// Creates a keystore that holds the key and its certificate chain under `alias`.
 base::Result<std::vector<base::Byte>> key_store(const Identity& identity, const std::string& alias,
@@ -16,4 +16,4 @@ base::Result<std::vector<base::Byte>> trust_store(std::string_view authorities, 
 
 bool can_open_store(base::Bytes store, const std::string& password);
 
-} // namespace security
+} // namespace crypto

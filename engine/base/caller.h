@@ -6,16 +6,16 @@
 #include <string>
 #include <string_view>
 
-namespace security {
+namespace base {
 
 /// The values are Kafka's security protocol ids, as stored in the metadata log.
-enum class Protocol : std::int16_t { plaintext = 0, ssl = 1, sasl_plaintext = 2, sasl_ssl = 3 };
+enum class SecurityProtocol : std::int16_t { plaintext = 0, ssl = 1, sasl_plaintext = 2, sasl_ssl = 3 };
 
-constexpr bool encrypts(Protocol protocol) {
-    return protocol == Protocol::ssl || protocol == Protocol::sasl_ssl;
+constexpr bool encrypts(SecurityProtocol protocol) {
+    return protocol == SecurityProtocol::ssl || protocol == SecurityProtocol::sasl_ssl;
 }
-constexpr bool requires_sasl(Protocol protocol) {
-    return protocol == Protocol::sasl_plaintext || protocol == Protocol::sasl_ssl;
+constexpr bool requires_sasl(SecurityProtocol protocol) {
+    return protocol == SecurityProtocol::sasl_plaintext || protocol == SecurityProtocol::sasl_ssl;
 }
 
 struct Principal {
@@ -32,8 +32,8 @@ std::optional<Principal> parse_principal(std::string_view text);
 struct Caller {
     Principal principal;
     std::string host; ///< The peer's IP address.
-    Protocol protocol = Protocol::plaintext;
+    SecurityProtocol protocol = SecurityProtocol::plaintext;
     bool node = false; ///< A node of this cluster, which bypasses ACLs.
 };
 
-} // namespace security
+} // namespace base

@@ -1,5 +1,5 @@
 #pragma once
-// RAII wrappers for OpenSSL objects, and PEM conversion. Private to engine/kafka/security.
+// RAII wrappers for OpenSSL objects, and PEM conversion. Private to engine/io/crypto.
 
 #include "base/bytes.h"
 #include "base/clock.h"
@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace security {
+namespace crypto {
 
 template <auto release>
 struct Release {
@@ -53,4 +53,4 @@ base::TimestampMs time_of(const ASN1_TIME& time);
 /// Formats a serial number as OpenSSL prints it: "0A1B...".
 std::string hexadecimal(const ASN1_INTEGER& serial);
 
-} // namespace security
+} // namespace crypto

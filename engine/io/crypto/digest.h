@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace security {
+namespace crypto {
 
 enum class Digest { sha256, sha512 };
 
@@ -15,4 +15,4 @@ std::vector<base::Byte> hmac(Digest digest, base::Bytes key, base::Bytes message
 std::vector<base::Byte> md5(base::Bytes message);
 bool constant_time_equal(base::Bytes a, base::Bytes b);
 
-} // namespace security
+} // namespace crypto

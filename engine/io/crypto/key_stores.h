@@ -3,9 +3,9 @@
 // content, because keytool writes PKCS #12 whatever the file is called. Any thread. An error is a message
 // fragment with INVALID_REQUEST. Source: RFC 7292, RFC 7468, and sun.security.provider.JavaKeyStore.
 
-#include "kafka/security/certificates.h"
+#include "io/crypto/certificates.h"
 
-namespace security {
+namespace crypto {
 
 enum class StoreFormat { pem, pkcs12, der_certificate, jks, jceks, unknown };
 StoreFormat store_format(std::string_view store);
@@ -14,4 +14,4 @@ StoreFormat store_format(std::string_view store);
 /// JCEKS store is never read. PEM may have lost its line breaks, as it does in a .properties file.
 base::Result<Identity> read_store(std::string_view store, const std::string& password);
 
-} // namespace security
+} // namespace crypto

@@ -1,12 +1,12 @@
-#include "kafka/security/pkcs12.h"
+#include "io/crypto/pkcs12.h"
 
-#include "kafka/security/distinguished_name.h"
-#include "kafka/security/openssl.h"
+#include "io/crypto/distinguished_name.h"
+#include "io/crypto/openssl.h"
 
 #include <fmt/format.h>
 #include <openssl/pkcs12.h>
 
-namespace security {
+namespace crypto {
 
 namespace {
 
@@ -93,4 +93,4 @@ bool can_open_store(base::Bytes store, const std::string& password) {
     return read && PKCS12_verify_mac(read.get(), password.c_str(), -1) == 1;
 }
 
-} // namespace security
+} // namespace crypto

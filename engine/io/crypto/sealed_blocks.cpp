@@ -1,6 +1,6 @@
-#include "kafka/security/sealed_blocks.h"
+#include "io/crypto/sealed_blocks.h"
 
-#include "kafka/security/openssl.h"
+#include "io/crypto/openssl.h"
 
 #include <algorithm>
 #include <atomic>
@@ -9,7 +9,7 @@
 #include <openssl/rand.h>
 #include <utility>
 
-namespace security {
+namespace crypto {
 
 using base::Byte;
 using base::Bytes;
@@ -177,4 +177,4 @@ SealedBlocks::Opened SealedBlocks::unseal(std::uint64_t number, Bytes stored, st
     return good ? Opened{Verdict::good, length} : Opened{Verdict::wrong};
 }
 
-} // namespace security
+} // namespace crypto

@@ -1,12 +1,12 @@
-#include "kafka/security/openssl.h"
+#include "io/crypto/openssl.h"
 
-#include "kafka/security/parsed_pem.h"
+#include "io/crypto/parsed_pem.h"
 
 #include <ctime>
 #include <limits>
 #include <map>
 
-namespace security {
+namespace crypto {
 
 namespace {
 /// A password callback that stops OpenSSL from prompting on the terminal.
@@ -142,4 +142,4 @@ Chain chain_of(const std::vector<Certificate>& certificates) {
     return chain;
 }
 
-} // namespace security
+} // namespace crypto

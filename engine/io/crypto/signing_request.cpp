@@ -1,8 +1,8 @@
-#include "kafka/security/csr/signing_request.h"
+#include "io/crypto/signing_request.h"
 
-#include "kafka/security/openssl.h"
+#include "io/crypto/openssl.h"
 
-namespace security {
+namespace crypto {
 
 base::Result<std::string> signing_request(const Identity& identity) {
     const auto certificates = read_certificates(identity.certificates);
@@ -16,4 +16,4 @@ base::Result<std::string> signing_request(const Identity& identity) {
     return stream_text(*text);
 }
 
-} // namespace security
+} // namespace crypto

@@ -10,13 +10,13 @@
 // The file's key is derived from the whole file header, so modifying the header makes every page unreadable.
 // Version 1 had 32 bytes of salt and no name.
 
-#include "kafka/security/keyring.h"
+#include "io/crypto/keyring.h"
 
 #include <optional>
 
 struct evp_cipher_ctx_st; // OpenSSL's EVP_CIPHER_CTX
 
-namespace security {
+namespace crypto {
 
 class SealedBlocks {
 public:
@@ -68,4 +68,4 @@ private:
     std::uint64_t serial_ = 0; ///< Identifies `file_key_` within this process.
 };
 
-} // namespace security
+} // namespace crypto

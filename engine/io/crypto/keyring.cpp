@@ -1,6 +1,6 @@
-#include "kafka/security/keyring.h"
+#include "io/crypto/keyring.h"
 
-#include "kafka/security/openssl.h"
+#include "io/crypto/openssl.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -11,7 +11,7 @@
 #include <openssl/rand.h>
 #include <optional>
 
-namespace security {
+namespace crypto {
 
 namespace json = boost::json;
 using base::Byte;
@@ -302,4 +302,4 @@ std::size_t Keyring::delete_due(base::TimestampMs now) {
     });
 }
 
-} // namespace security
+} // namespace crypto

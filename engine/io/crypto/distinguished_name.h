@@ -10,7 +10,7 @@
 
 struct X509_name_st; // OpenSSL's X509_NAME
 
-namespace security {
+namespace crypto {
 
 std::string distinguished_name(const X509_name_st& name);
 
@@ -18,4 +18,4 @@ std::string distinguished_name(const X509_name_st& name);
 /// a numeric OID. Fails with INVALID_REQUEST and the location of the error.
 base::Result<> read_distinguished_name(std::string_view text, X509_name_st& into);
 
-} // namespace security
+} // namespace crypto
