@@ -1,7 +1,7 @@
 #include "app/contexts.h"
 
 #include "app/background_task.h"
-#include "aws/sdk/msk_client.h"
+#include "services/aws_sdk/msk_client.h"
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
@@ -82,16 +82,16 @@ ui::ContextPort engineContexts() {
 
     port.awsProfiles = [] {
         QStringList names;
-        for (const std::string& name : sdk::profile_names()) names << QString::fromStdString(name);
+        for (const std::string& name : aws_sdk::profile_names()) names << QString::fromStdString(name);
         return names;
     };
     port.awsRegion = [](const QString& profile) {
-        return QString::fromStdString(sdk::default_region(profile.toStdString()));
+        return QString::fromStdString(aws_sdk::default_region(profile.toStdString()));
     };
     port.listMskClusters = [](const QString& profile, const QString& region, QObject* owner,
                               ui::ResultCallback<std::vector<api::MskListing>> done) {
         const auto list = [profile, region](const std::stop_token& stop) {
-            return sdk::list_msk_clusters(profile.toStdString(), region.toStdString(), stop);
+            return aws_sdk::list_msk_clusters(profile.toStdString(), region.toStdString(), stop);
         };
         computeInBackground(owner, list, std::move(done));
     };

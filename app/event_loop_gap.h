@@ -6,7 +6,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "services/metrics/histogram.h"
+#include "metrics/histogram.h"
 
 namespace app {
 

@@ -36,8 +36,8 @@ riparium_precompile(asio LINKS riparium_asio HEADERS <boost/asio/as_tuple.hpp> <
 foreach(folder base api serde io/crypto io/net io/http
                kafka/raft kafka/wire kafka/records kafka/storage kafka/metadata kafka/replica kafka/groups kafka/transactions
                kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/client kafka/node kafka/controller kafka/broker
-               services/metrics services/capture services/workload services/monitoring services/replication services/components
+               metrics kafka/capture services/workload services/monitoring services/replication services/components
                services/schema_registry services/kafka_connect services/sql session/connectors session/sql_client
-               session/ipc session/router session/admin session/schemas session/contexts session/external session/local aws/iam aws/sdk aws/s3 aws/msk aws/pipelines aws/gateway)
+               session/ipc session/router session/admin session/schemas session/contexts session/external session/local kafka/iam services/aws_sdk services/s3 aws/msk aws/pipelines aws/gateway)
     add_subdirectory(${folder})
 endforeach()

@@ -10,7 +10,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "app/ctl/values.h"
-#include "aws/sdk/credentials.h"
+#include "services/aws_sdk/credentials.h"
 #include "services/components/installer.h"
 #include "services/kafka_connect/plugins/plugin_store.h"
 #include "session/contexts/context_store.h"
@@ -168,7 +168,7 @@ void add_values(const Invocation& call, std::string_view word, Candidates& candi
             candidates.add(plugin.name, plugin.title);
         return;
     case Completion::aws_profiles:
-        for (const std::string& profile : sdk::profile_names()) candidates.add(profile);
+        for (const std::string& profile : aws_sdk::profile_names()) candidates.add(profile);
         return;
     default:
         return;

@@ -1,7 +1,7 @@
 #include "app/ctl/option_values.h"
 
 #include "app/ctl/quantities.h"
-#include "services/capture/rules.h"
+#include "kafka/capture/rules.h"
 
 #include <fmt/format.h>
 #include <utility>

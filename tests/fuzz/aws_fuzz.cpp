@@ -5,12 +5,12 @@
 #include "aws/gateway/cloudwatch/metric_math.h"
 #include "aws/gateway/encodings.h"
 #include "aws/gateway/shape.h"
-#include "aws/iam/policy_lint.h"
-#include "aws/iam/sigv4.h"
-#include "aws/iam/times.h"
 #include "aws/msk/import.h"
 #include "base/assert.h"
 #include "base/bytes.h"
+#include "kafka/iam/policy_lint.h"
+#include "kafka/iam/sigv4.h"
+#include "kafka/iam/times.h"
 
 #include <cmath>
 

@@ -1,9 +1,9 @@
 // ScriptedSession's responses about metrics, alarms, logs, clients, request capture and log segments.
+#include "kafka/capture/frames.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/messages/produce.h"
-#include "services/capture/frames.h"
-#include "services/metrics/alarms.h"
-#include "services/metrics/catalogue.h"
+#include "metrics/alarms.h"
+#include "metrics/catalogue.h"
 #include "support/scripted_session.h"
 
 #include <cmath>

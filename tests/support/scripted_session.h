@@ -13,7 +13,7 @@
 #include "api/feed.h"
 #include "api/rows/layout.h"
 #include "api/session.h"
-#include "services/metrics/alarms.h"
+#include "metrics/alarms.h"
 #include "support/scripted_connect.h"
 #include "support/scripted_schemas.h"
 #include "support/scripted_sql.h"

@@ -7,11 +7,11 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "aws/gateway/account.h"
-#include "aws/iam/sigv4.h"
 #include "base/enum_names.h"
 #include "base/log.h"
 #include "base/process/shutdown.h"
 #include "base/text.h"
+#include "kafka/iam/sigv4.h"
 
 #include <charconv>
 #include <csignal>

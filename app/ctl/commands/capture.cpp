@@ -6,10 +6,10 @@
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
 #include "base/rng.h"
+#include "kafka/capture/export.h"
+#include "kafka/capture/frames.h"
 #include "kafka/storage/disk/private_files.h"
 #include "kafka/wire/api_table.h"
-#include "services/capture/export.h"
-#include "services/capture/frames.h"
 
 #include <atomic>
 #include <csignal>

@@ -4,8 +4,8 @@
 #include "app/ctl/external/context_options.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
-#include "aws/sdk/msk_client.h"
 #include "base/enum_names.h"
+#include "services/aws_sdk/msk_client.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/connect_settings.h"
 #include "session/contexts/connection_check.h"
@@ -210,7 +210,7 @@ int context_test(const Invocation& call) {
 
 int context_discover(const Invocation& call) {
     const auto clusters =
-        sdk::list_msk_clusters(call.value("--profile").value_or(""), call.value("--region").value_or(""));
+        aws_sdk::list_msk_clusters(call.value("--profile").value_or(""), call.value("--region").value_or(""));
     if (!clusters) return report_failure(clusters.error().detail);
     boost::json::array all;
     Table table{"NAME", "REGION", "STATE", "KAFKA VERSION", "LISTENERS"};
@@ -218,7 +218,7 @@ int context_discover(const Invocation& call) {
         boost::json::object listeners;
         std::vector<std::string> names;
         for (const api::Context& context : cluster.contexts)
-            listeners[names.emplace_back(sdk::listener_name(context))] = context.bootstrap_servers;
+            listeners[names.emplace_back(aws_sdk::listener_name(context))] = context.bootstrap_servers;
         table.row({cluster.name, cluster.region, cluster.state,
                    cluster.serverless ? "serverless" : cluster.kafka_version,
                    fmt::format("{}", fmt::join(names, ", "))});

@@ -5,8 +5,8 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "aws/sdk/msk_client.h"
 #include "base/text.h"
+#include "services/aws_sdk/msk_client.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/connect_settings.h"
@@ -31,7 +31,7 @@ base::Error context_edit_error(std::string message) {
 /// Returns the settings of one listener of the MSK cluster that --msk-cluster names.
 base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const std::string& wanted) {
     const std::vector<std::string> arn = base::split(wanted, ':'); // arn:aws:kafka:REGION:ACCOUNT:cluster/...
-    const auto clusters = sdk::list_msk_clusters(
+    const auto clusters = aws_sdk::list_msk_clusters(
         call.value("--profile").value_or(""), call.value("--region").value_or(arn.size() == 6 ? arn[3] : ""));
     if (!clusters) return clusters.error();
     const auto cluster = std::ranges::find_if(
@@ -48,7 +48,7 @@ base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const 
     const auto listener = call.value("--listener");
     std::vector<std::string> names;
     for (const api::Context& context : cluster->contexts) {
-        names.push_back(sdk::listener_name(context));
+        names.push_back(aws_sdk::listener_name(context));
         // Of MSK's listeners, only SCRAM takes a user name.
         if (listener ? *listener == names.back() : !call.has("--username") || names.back().ends_with("scram"))
             return context;
@@ -169,7 +169,7 @@ int context_add(const Invocation& call) {
     const std::string confirmation =
         fmt::format("Added the {0} context {1}{2}. Test it with 'ripariumctl context test {1}'.",
                     call.has("--read-write") ? "read-write" : "read-only", name,
-                    msk_cluster ? fmt::format(" for the {} listener", sdk::listener_name(*context)) : "");
+                    msk_cluster ? fmt::format(" for the {} listener", aws_sdk::listener_name(*context)) : "");
     return edit_and_save_context(call, std::move(*context), confirmation);
 }
 

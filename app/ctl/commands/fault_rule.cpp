@@ -7,7 +7,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "services/capture/rules.h"
+#include "kafka/capture/rules.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>

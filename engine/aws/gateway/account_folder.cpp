@@ -1,6 +1,6 @@
 #include "aws/gateway/account_folder.h"
 
-#include "aws/iam/sigv4.h"
+#include "kafka/iam/sigv4.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"

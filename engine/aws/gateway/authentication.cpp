@@ -3,9 +3,9 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/times.h"
 #include "base/text.h"
 #include "io/net/peer_user.h"
+#include "kafka/iam/times.h"
 
 #include <charconv>
 #include <fmt/format.h>

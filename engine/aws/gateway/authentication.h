@@ -3,8 +3,8 @@
 #pragma once
 
 #include "aws/gateway/call.h"
-#include "aws/iam/sigv4.h"
 #include "io/http/message.h"
+#include "kafka/iam/sigv4.h"
 
 namespace gateway {
 

@@ -5,7 +5,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/cluster_access.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <fmt/format.h>
 

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "aws/gateway/call.h"
-#include "aws/iam/identity_store.h"
+#include "kafka/iam/identity_store.h"
 #include "kafka/wire/acl_codes.h"
 
 namespace gateway {

@@ -5,8 +5,8 @@
 #include "aws/gateway/account.h"
 #include "aws/gateway/call.h"
 #include "aws/gateway/store/account_store.h"
-#include "aws/iam/cluster_access.h"
 #include "io/http/server.h"
+#include "kafka/iam/cluster_access.h"
 #include "kafka/storage/disk/posix_disk.h"
 
 #include <map>

@@ -3,11 +3,11 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/sigv4.h"
-#include "aws/iam/times.h"
 #include "base/base64.h"
 #include "base/text.h"
 #include "io/net/tls/secure_random.h"
+#include "kafka/iam/sigv4.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 #include "aws/gateway/encodings.h"
 
-#include "aws/iam/sigv4.h"
 #include "base/utf8.h"
+#include "kafka/iam/sigv4.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -3,11 +3,11 @@
 #include "api/analysis/node_diagnosis.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
-#include "aws/iam/times.h"
 #include "aws/msk/description.h"
 #include "base/assert.h"
 #include "base/log.h"
 #include "base/text.h"
+#include "kafka/iam/times.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>

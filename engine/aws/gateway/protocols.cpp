@@ -7,11 +7,11 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/unsupported_parameters.h"
 #include "aws/gateway/shape.h"
-#include "aws/iam/sigv4.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "io/http/server.h"
 #include "io/net/peer_user.h"
+#include "kafka/iam/sigv4.h"
 
 #include <algorithm>
 #include <fmt/format.h>

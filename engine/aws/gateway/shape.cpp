@@ -1,9 +1,9 @@
 #include "aws/gateway/shape.h"
 
 #include "aws/gateway/call.h"
-#include "aws/iam/times.h"
 #include "base/base64.h"
 #include "base/enum_names.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <boost/json/parse.hpp>

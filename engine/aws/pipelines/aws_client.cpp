@@ -1,10 +1,10 @@
 #include "aws/pipelines/aws_client.h"
 
-#include "aws/iam/times.h"
-#include "aws/sdk/service_call.h"
 #include "base/json/members.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "kafka/iam/times.h"
+#include "services/aws_sdk/service_call.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -17,13 +17,13 @@ AwsError error_of_upstream(const http::ClientResponse& response) {
     const base::JsonObject json = base::parse_object(response.body).value_or(base::JsonObject());
     const std::string_view header = http::header_value(response.headers, "x-amzn-errortype");
     std::string code(header.substr(0, header.find(':')));
-    if (code.empty()) code = base::text_at(json, "__type", sdk::xml_text(response.body, "Code"));
+    if (code.empty()) code = base::text_at(json, "__type", aws_sdk::xml_text(response.body, "Code"));
     code.erase(0, code.find('#') + 1);
     if (code.empty()) code = fmt::format("HTTP {}", response.status);
     const std::string message = base::text_at(
-        json, "message", base::text_at(json, "Message", sdk::xml_text(response.body, "Message")));
-    return {response.status, base::as_utf8(sdk::message_excerpt(code)),
-            base::as_utf8(sdk::message_excerpt(message.empty() ? code : message)) + '.'};
+        json, "message", base::text_at(json, "Message", aws_sdk::xml_text(response.body, "Message")));
+    return {response.status, base::as_utf8(aws_sdk::message_excerpt(code)),
+            base::as_utf8(aws_sdk::message_excerpt(message.empty() ? code : message)) + '.'};
 }
 
 /// Returns a field of "arn:aws:SERVICE:REGION:ACCOUNT:NAME" by its index, or an empty string.
@@ -124,7 +124,7 @@ AwsResult<> AwsClient::publish_to_sns(const std::string& topic_arn, const std::s
     request.method = "POST";
     request.url = "/";
     request.headers = {{"content-type", "application/x-www-form-urlencoded"}};
-    request.body = sdk::query_string(
+    request.body = aws_sdk::query_string(
         {{"Action", "Publish"}, {"Version", "2010-03-31"}, {"TopicArn", topic_arn}, {"Message", message}});
     return without_response(
         AwsClient(locator_, upstream_arn_field(topic_arn, 3)).send("sns", std::move(request), stop));

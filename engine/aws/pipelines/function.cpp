@@ -1,6 +1,5 @@
 #include "aws/pipelines/function.h"
 
-#include "aws/iam/sigv4.h"
 #include "base/base64.h"
 #include "base/json/members.h"
 #include "base/process/helper_mark.h"
@@ -8,6 +7,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "base/uuid.h"
+#include "kafka/iam/sigv4.h"
 #include "services/components/child_process.h"
 
 #include <algorithm>

@@ -7,7 +7,7 @@
 #include "base/caller.h"
 #include "kafka/broker/quotas/rate_meter.h"
 #include "kafka/wire/headers.h"
-#include "services/metrics/sample.h"
+#include "metrics/sample.h"
 
 #include <functional>
 #include <map>

@@ -1,6 +1,5 @@
 #include "kafka/broker/logins.h"
 
-#include "aws/iam/login.h"
 #include "base/base64.h"
 #include "base/log.h"
 #include "base/utf8.h"
@@ -8,6 +7,7 @@
 #include "io/net/tls/secure_random.h"
 #include "kafka/broker/broker.h"
 #include "kafka/broker/security_configs.h"
+#include "kafka/iam/login.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/scram_credentials.h"
 #include "kafka/node/codes.h"

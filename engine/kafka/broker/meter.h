@@ -5,7 +5,7 @@
 #include "io/net/connection.h"
 #include "io/net/loop.h"
 #include "kafka/storage/disk/metered_disk.h"
-#include "services/metrics/sample.h"
+#include "metrics/sample.h"
 
 #include <unordered_set>
 

@@ -4,7 +4,7 @@
 
 #include "io/net/connection.h"
 #include "io/net/loop.h"
-#include "services/capture/request_capture.h"
+#include "kafka/capture/request_capture.h"
 
 #include <list>
 

@@ -1,7 +1,7 @@
 #include "kafka/broker/security_configs.h"
 
-#include "aws/iam/login.h"
 #include "io/net/tls/tls.h"
+#include "kafka/iam/login.h"
 #include "kafka/node/listeners.h"
 #include "kafka/node/refusals.h"
 #include "kafka/security/sasl.h"

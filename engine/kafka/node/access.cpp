@@ -1,7 +1,7 @@
 #include "kafka/node/access.h"
 
-#include "aws/iam/cluster_access.h"
 #include "base/topics/service_topics.h"
+#include "kafka/iam/cluster_access.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/topic_names.h"
 #include "kafka/wire/api_table.h"

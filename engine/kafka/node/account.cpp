@@ -1,6 +1,6 @@
 #include "kafka/node/account.h"
 
-#include "aws/iam/cluster_access.h"
+#include "kafka/iam/cluster_access.h"
 
 namespace node {
 

@@ -6,7 +6,7 @@
 #include "base/types.h"
 #include "base/uuid.h"
 #include "kafka/security/scram.h"
-#include "services/metrics/sample.h"
+#include "metrics/sample.h"
 
 #include <optional>
 #include <string>

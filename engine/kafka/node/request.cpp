@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "io/net/faults/links.h"
+#include "kafka/capture/request_capture.h"
 #include "kafka/node/codes.h"
 #include "kafka/node/error_response.h"
 #include "kafka/node/request_limits.h"
@@ -10,7 +11,6 @@
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/produce.h"
 #include "kafka/wire/registry.h"
-#include "services/capture/request_capture.h"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "kafka/storage/disk/disk.h"
-#include "services/metrics/metrics_aggregator.h"
+#include "metrics/metrics_aggregator.h"
 
 namespace monitoring {
 

@@ -2,7 +2,7 @@
 
 #include "api/commands/wire_commands.h"
 #include "io/net/peer_user.h"
-#include "services/metrics/exposition.h"
+#include "metrics/exposition.h"
 #include "services/monitoring/log_files.h"
 #include "services/monitoring/machine.h"
 

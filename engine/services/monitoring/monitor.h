@@ -5,10 +5,10 @@
 
 #include "io/http/server.h"
 #include "io/net/network_rules.h"
-#include "services/capture/request_capture.h"
-#include "services/metrics/client_registry.h"
-#include "services/metrics/metrics_aggregator.h"
-#include "services/metrics/traffic_history.h"
+#include "kafka/capture/request_capture.h"
+#include "metrics/client_registry.h"
+#include "metrics/metrics_aggregator.h"
+#include "metrics/traffic_history.h"
 #include "services/monitoring/recorder.h"
 
 #include <set>

@@ -1,9 +1,9 @@
 #include "services/monitoring/recorder.h"
 
 #include "kafka/storage/disk/private_files.h"
-#include "services/metrics/broker_dimension.h"
-#include "services/metrics/catalogue.h"
-#include "services/metrics/documents.h"
+#include "metrics/broker_dimension.h"
+#include "metrics/catalogue.h"
+#include "metrics/documents.h"
 
 namespace monitoring {
 

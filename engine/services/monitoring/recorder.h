@@ -5,7 +5,7 @@
 #include "api/events/events.h"
 #include "api/rows/approvals.h"
 #include "kafka/storage/disk/disk.h"
-#include "services/metrics/alarms.h"
+#include "metrics/alarms.h"
 #include "services/monitoring/actions.h"
 #include "services/monitoring/alarm_status_store.h"
 #include "services/monitoring/journal.h"

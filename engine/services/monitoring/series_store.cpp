@@ -1,7 +1,7 @@
 #include "services/monitoring/series_store.h"
 
 #include "base/rng.h"
-#include "services/metrics/catalogue.h"
+#include "metrics/catalogue.h"
 
 #include <cmath>
 

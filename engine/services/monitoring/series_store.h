@@ -3,7 +3,7 @@
 // flush(). Times are epoch seconds. One thread. Source: decision 0040.
 #pragma once
 
-#include "services/metrics/tally.h"
+#include "metrics/tally.h"
 #include "services/monitoring/database.h"
 
 #include <array>

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "services/metrics/histogram.h"
+#include "metrics/histogram.h"
 
 namespace workload {
 

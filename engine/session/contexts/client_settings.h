@@ -3,9 +3,9 @@
 // the keys. Pure; any thread. Errors are INVALID_CONFIG; they name the property and never contain a secret.
 
 #include "api/contexts/context.h"
-#include "aws/sdk/credentials.h"
 #include "base/clock.h"
 #include "io/net/address.h"
+#include "services/aws_sdk/credentials.h"
 
 #include <variant>
 
@@ -44,7 +44,7 @@ struct OAuthLogin {
 
 /// AWS_MSK_IAM, or OAUTHBEARER with a signed token.
 struct IamLogin {
-    sdk::CredentialSource source;
+    aws_sdk::CredentialSource source;
     std::string region; ///< Empty if no property sets it.
 };
 

@@ -8,13 +8,13 @@
 namespace contexts {
 
 std::string connect_url(const api::Context& context) {
-    return url_without_credentials(sdk::setting(context.properties, "connect.url"));
+    return url_without_credentials(aws_sdk::setting(context.properties, "connect.url"));
 }
 
 base::Result<std::shared_ptr<connectors::ConnectClient>> connect_client(const api::Context& context) {
     using ClientPtr = std::shared_ptr<connectors::ConnectClient>;
     const bool has_url = !connect_url(context).empty();
-    if (!sdk::setting(context.properties, "msk.connect.region").empty()) {
+    if (!aws_sdk::setting(context.properties, "msk.connect.region").empty()) {
         if (has_url)
             return config_error("connect.url and msk.connect.region are both set. Remove one of them.");
         const auto aws = aws_service(context, "kafkaconnect", "msk.connect.");

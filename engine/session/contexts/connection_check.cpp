@@ -1,11 +1,11 @@
 #include "session/contexts/connection_check.h"
 
-#include "aws/sdk/msk_client.h"
 #include "io/crypto/certificates.h"
 #include "io/http/client.h"
 #include "kafka/wire/messages/admin/cluster.h"
 #include "kafka/wire/messages/admin/records_admin.h"
 #include "kafka/wire/messages/metadata.h"
+#include "services/aws_sdk/msk_client.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/diagnosis.h"
@@ -357,7 +357,7 @@ std::string iam_host_warning(const api::Context& context) {
                                      ? server.host.starts_with("127.")
                                      : server.host == "localhost" || server.host == "::1";
         // Other names under amazonaws.com, such as those of EC2 instances, can belong to anyone.
-        if (!is_loopback && sdk::region_of_broker(server.host).empty())
+        if (!is_loopback && aws_sdk::region_of_broker(server.host).empty())
             return fmt::format(
                 "{} is not an Amazon MSK address. IAM authentication sends it a token that is "
                 "signed with your AWS credentials, with which it may be able to connect to your clusters.",

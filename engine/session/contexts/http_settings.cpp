@@ -1,8 +1,8 @@
 #include "session/contexts/http_settings.h"
 
-#include "aws/sdk/msk_client.h"
 #include "base/base64.h"
 #include "base/text.h"
+#include "services/aws_sdk/msk_client.h"
 #include "session/contexts/files.h"
 #include "session/contexts/tls_material.h"
 
@@ -33,7 +33,7 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
         if (key.starts_with(prefix)) own[key.substr(prefix.size())] = value;
     http::ClientRequest request;
     request.authority = http::Authority::owner;
-    request.url = sdk::setting(own, "url");
+    request.url = aws_sdk::setting(own, "url");
     for (const std::string& url : base::split(request.url, ','))
         if (!is_http_url(base::trimmed(url)))
             return config_error(prefix + "url must start with https:// or http://.");
@@ -41,9 +41,9 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
     if (!proxy) return proxy.error();
     request.proxy = *proxy;
     request.timeout = std::chrono::seconds(10);
-    if (const std::string token = sdk::setting(own, "bearer.auth.token"); !token.empty()) {
+    if (const std::string token = aws_sdk::setting(own, "bearer.auth.token"); !token.empty()) {
         request.headers.emplace_back("authorization", "Bearer " + token);
-    } else if (const std::string login = sdk::setting(own, "basic.auth.user.info"); !login.empty()) {
+    } else if (const std::string login = aws_sdk::setting(own, "basic.auth.user.info"); !login.empty()) {
         if (login.find(':') == login.npos)
             return config_error(prefix + "basic.auth.user.info must be USER:PASSWORD.");
         request.headers.emplace_back("authorization", "Basic " + base::to_base64(base::as_bytes(login)));
@@ -61,24 +61,24 @@ base::Result<AwsService> aws_service(const api::Context& context, const std::str
                                      const std::string& prefix) {
     const auto login = read_aws_login(context.properties);
     if (!login) return login.error();
-    std::string region = sdk::setting(context.properties, prefix + "region");
+    std::string region = aws_sdk::setting(context.properties, prefix + "region");
     if (region.empty()) region = login->region;
     if (const auto servers = parse_bootstrap_servers(context.bootstrap_servers); servers && region.empty())
-        region = sdk::region_of_broker(servers->front().host);
-    if (region.empty()) region = sdk::default_region(login->source.profile);
+        region = aws_sdk::region_of_broker(servers->front().host);
+    if (region.empty()) region = aws_sdk::default_region(login->source.profile);
     if (region.empty()) return config_error("The AWS Region is unknown. Set " + prefix + "region.");
     auto endpoint =
-        sdk::endpoint_of(service, region, sdk::Profiles::load().settings_of(login->source.profile));
+        aws_sdk::endpoint_of(service, region, aws_sdk::Profiles::load().settings_of(login->source.profile));
     if (!endpoint) return endpoint.error();
     // AWS's public endpoint is reached directly, and a private one as the brokers are.
-    if (const std::string url = sdk::setting(context.properties, prefix + "endpoint"); !url.empty()) {
+    if (const std::string url = aws_sdk::setting(context.properties, prefix + "endpoint"); !url.empty()) {
         if (!is_http_url(url)) return config_error(prefix + "endpoint must start with https:// or http://.");
         const auto proxy = proxy_url_of(context);
         if (!proxy) return proxy.error();
         endpoint->url = url.substr(0, url.find_last_not_of('/') + 1);
         endpoint->proxy = *proxy;
     }
-    return AwsService{*endpoint, std::bind_front(sdk::resolve_credentials, login->source)};
+    return AwsService{*endpoint, std::bind_front(aws_sdk::resolve_credentials, login->source)};
 }
 
 } // namespace contexts

@@ -3,8 +3,8 @@
 // the service's keys, such as "schema.registry.". Any thread that may read files.
 
 #include "api/contexts/context.h"
-#include "aws/sdk/credential_cache.h"
-#include "aws/sdk/service_call.h"
+#include "services/aws_sdk/credential_cache.h"
+#include "services/aws_sdk/service_call.h"
 
 namespace contexts {
 
@@ -15,8 +15,8 @@ std::string url_without_credentials(const std::string& url);
 base::Result<http::ClientRequest> http_prototype(const api::Context& context, const std::string& prefix);
 
 struct AwsService {
-    sdk::ServiceEndpoint endpoint;
-    sdk::CredentialProvider credentials;
+    aws_sdk::ServiceEndpoint endpoint;
+    aws_sdk::CredentialProvider credentials;
 };
 /// Reads the keys "region" and "endpoint" after the prefix, and the context's IAM keys.
 base::Result<AwsService> aws_service(const api::Context& context, const std::string& service,

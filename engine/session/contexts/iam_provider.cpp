@@ -1,6 +1,6 @@
 // IAM authentication for Amazon MSK. Source: the README of aws-msk-iam-auth.
-#include "aws/sdk/msk_client.h"
 #include "kafka/security/sasl_tokens.h"
+#include "services/aws_sdk/msk_client.h"
 #include "session/contexts/expiring_cache.h"
 #include "session/contexts/files.h"
 #include "session/contexts/login_providers.h"
@@ -10,15 +10,15 @@
 namespace contexts {
 namespace {
 
-using AwsCredentialCache = ExpiringCache<sdk::Credentials>;
+using AwsCredentialCache = ExpiringCache<aws_sdk::Credentials>;
 
 /// Credentials are resolved again this long before they expire. Those without an expiry are read again this
 /// often, because tools rewrite the credentials file.
 constexpr std::int64_t aws_refresh_ms = 5 * 60 * 1000;
 
-base::Result<AwsCredentialCache::Entry> fetch_aws_credentials(const sdk::CredentialSource& source,
+base::Result<AwsCredentialCache::Entry> fetch_aws_credentials(const aws_sdk::CredentialSource& source,
                                                               const std::stop_token& stop) {
-    const auto credentials = sdk::resolve_credentials(source, stop);
+    const auto credentials = aws_sdk::resolve_credentials(source, stop);
     if (!credentials) {
         const bool transient = kafka::retriable(credentials.error().code);
         return base::Error(transient ? credentials.error().code
@@ -39,14 +39,14 @@ base::Result<AwsCredentialCache::Entry> fetch_aws_credentials(const sdk::Credent
 
 class IamProvider final : public client::LoginProvider {
 public:
-    IamProvider(std::string mechanism, std::string region, const sdk::CredentialSource& source)
+    IamProvider(std::string mechanism, std::string region, const aws_sdk::CredentialSource& source)
         : mechanism_(std::move(mechanism)), region_(std::move(region)),
           credentials_(clock_, std::bind_front(fetch_aws_credentials, source)) {}
 
     std::string mechanism() const override { return mechanism_; }
     void begin_login(const net::Endpoint& broker, Callback callback) override {
         credentials_.get([this, host = broker.host,
-                          callback = std::move(callback)](const base::Result<sdk::Credentials>& found) {
+                          callback = std::move(callback)](const base::Result<aws_sdk::Credentials>& found) {
             if (!found) return callback(found.error());
             callback(signed_login(*found, host));
         });
@@ -54,12 +54,13 @@ public:
     void on_rejected() override { credentials_.invalidate(); }
 
 private:
-    std::shared_ptr<security::SaslClient> signed_login(const sdk::Credentials& credentials,
+    std::shared_ptr<security::SaslClient> signed_login(const aws_sdk::Credentials& credentials,
                                                        const std::string& host) const {
         if (mechanism_ == security::oauthbearer)
-            return security::oauthbearer_client(sdk::msk_iam_token(credentials, region_, clock_.wall_ms()));
+            return security::oauthbearer_client(
+                aws_sdk::msk_iam_token(credentials, region_, clock_.wall_ms()));
         return security::single_message_client(
-            sdk::msk_iam_payload(credentials, region_, host, clock_.wall_ms()));
+            aws_sdk::msk_iam_payload(credentials, region_, host, clock_.wall_ms()));
     }
 
     const base::SystemClock clock_{};
@@ -73,8 +74,8 @@ base::Result<std::shared_ptr<client::LoginProvider>> iam_provider(const IamLogin
                                                                   const ClientSettings& settings) {
     std::string region = login.region;
     for (const net::Endpoint& server : settings.bootstrap)
-        if (region.empty()) region = sdk::region_of_broker(server.host);
-    if (region.empty()) region = sdk::default_region(login.source.profile);
+        if (region.empty()) region = aws_sdk::region_of_broker(server.host);
+    if (region.empty()) region = aws_sdk::default_region(login.source.profile);
     if (region.empty())
         return config_error(
             "IAM authentication needs the cluster's AWS Region, and the brokers' names do not "

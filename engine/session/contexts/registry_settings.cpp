@@ -30,18 +30,18 @@ base::Result<RegistryPtr> glue_registry(const api::Context& context) {
 } // namespace
 
 std::string registry_credential(const api::Context& context, const std::string& key) {
-    const std::string value = sdk::setting(context.properties, std::string(registry_prefix) + key);
-    return value.empty() ? sdk::setting(context.properties, key) : value;
+    const std::string value = aws_sdk::setting(context.properties, std::string(registry_prefix) + key);
+    return value.empty() ? aws_sdk::setting(context.properties, key) : value;
 }
 
 api::SchemaRegistryRow describe_registry(const api::Context& context) {
     api::SchemaRegistryRow row;
-    if (row.url = sdk::setting(context.properties, "schema.registry.url"); !row.url.empty()) {
+    if (row.url = aws_sdk::setting(context.properties, "schema.registry.url"); !row.url.empty()) {
         row.kind = api::SchemaRegistryRow::Kind::confluent;
         row.basic_auth = row.url.find('@') != row.url.npos ||
                          !registry_credential(context, "basic.auth.user.info").empty();
         row.url = url_without_credentials(row.url);
-    } else if (row.url = sdk::setting(context.properties, "glue.registry.name"); !row.url.empty()) {
+    } else if (row.url = aws_sdk::setting(context.properties, "glue.registry.name"); !row.url.empty()) {
         row.kind = api::SchemaRegistryRow::Kind::glue;
     }
     return row;
@@ -51,7 +51,7 @@ base::Result<RegistryPtr> registry_client(const api::Context& context) {
     const auto kind = describe_registry(context).kind;
     if (kind == api::SchemaRegistryRow::Kind::none) return RegistryPtr();
     if (kind == api::SchemaRegistryRow::Kind::glue) return glue_registry(context);
-    if (!sdk::setting(context.properties, "glue.registry.name").empty())
+    if (!aws_sdk::setting(context.properties, "glue.registry.name").empty())
         return config_error("schema.registry.url and glue.registry.name are both set. Remove one of them.");
     return confluent_registry(context);
 }

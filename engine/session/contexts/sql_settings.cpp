@@ -41,7 +41,7 @@ void add_sql_password(const PasswordLogin& login, const std::string& mechanism, 
 
 /// Source: the README of aws-msk-iam-auth. MSK's IAM listener accepts this mechanism beside OAUTHBEARER.
 void add_sql_iam(const IamLogin& login, const sql::Settings& user, sql::ServerConfig& config) {
-    const sdk::CredentialSource& source = login.source;
+    const aws_sdk::CredentialSource& source = login.source;
     config.properties["sasl.mechanism"] = "AWS_MSK_IAM";
     config.properties["sasl.client.callback.handler.class"] =
         "software.amazon.msk.auth.iam.IAMClientCallbackHandler";
@@ -63,7 +63,7 @@ void add_sql_iam(const IamLogin& login, const sql::Settings& user, sql::ServerCo
         for (const char* name : {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"})
             config.environment.erase(name);
     }
-    const std::string region = login.region.empty() ? sdk::default_region(source.profile) : login.region;
+    const std::string region = login.region.empty() ? aws_sdk::default_region(source.profile) : login.region;
     if (!region.empty()) config.environment["AWS_REGION"] = region;
 }
 
@@ -91,8 +91,8 @@ base::Result<> add_sql_registry(const api::Context& context, sql::ServerConfig& 
 
 /// The default keeps these servers apart from ksqlDB's `default_`, and from those of the user's colleagues.
 std::string sql_service_id(const api::Context& context, const sql::Settings& user) {
-    if (std::string id = sdk::setting(context.properties, "sql.service.id"); !id.empty()) return id;
-    std::string name = sdk::setting(user, "USER");
+    if (std::string id = aws_sdk::setting(context.properties, "sql.service.id"); !id.empty()) return id;
+    std::string name = aws_sdk::setting(user, "USER");
     std::erase_if(name, [](char c) { return !components::is_plain_name({&c, 1}); });
     return name.empty() ? "riparium_" : "riparium_" + name + '_';
 }
@@ -124,12 +124,12 @@ base::Result<sql::ServerConfig> sql_server_config(const api::Context& context, c
 
 base::Result<SqlSettings> sql_settings(const api::Context& context) {
     SqlSettings settings;
-    const std::string count = sdk::setting(context.properties, "sql.servers");
+    const std::string count = aws_sdk::setting(context.properties, "sql.servers");
     const char* const end = count.data() + count.size();
     if (count.size() > 2 || std::from_chars(count.data(), end, settings.servers).ptr != end ||
         !sql::validate_server_count(settings.servers))
         return config_error(fmt::format("sql.servers must be a number from 0 to {}.", sql::max_servers));
-    settings.url = url_without_credentials(sdk::setting(context.properties, "ksql.url"));
+    settings.url = url_without_credentials(aws_sdk::setting(context.properties, "ksql.url"));
     if (settings.url.empty()) {
         const sql::Settings user = components::current_environment();
         if (!components::is_plain_name(sql_service_id(context, user)))

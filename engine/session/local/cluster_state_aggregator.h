@@ -6,7 +6,7 @@
 #include "api/feed.h"
 #include "base/clock.h"
 #include "kafka/node/observer.h"
-#include "services/metrics/metrics_aggregator.h"
+#include "metrics/metrics_aggregator.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/faults/losses.h"
 

@@ -2,8 +2,8 @@
 #include "serde/schema/guid.h"
 
 #include "api/analysis/schema_graph.h"
-#include "aws/iam/sigv4.h"
 #include "base/text.h"
+#include "kafka/iam/sigv4.h"
 #include "serde/schema/schema.h"
 #include "session/schemas/confluent_json.h"
 

@@ -37,10 +37,10 @@ base::Result<base::JsonObject> GlueClient::call(const std::string& operation, co
                                                 Stop stop) {
     const auto signer = credentials_.get(stop);
     if (!signer) return signer.error();
-    const sdk::ServiceRequest request{"glue:" + operation,   "/", {}, {}, "AWSGlue." + operation,
-                                      base::json_text(input)};
+    const aws_sdk::ServiceRequest request{"glue:" + operation,   "/", {}, {}, "AWSGlue." + operation,
+                                          base::json_text(input)};
     auto signed_request =
-        sdk::make_http_request(options_.endpoint, request, &*signer, base::SystemClock().wall_ms());
+        aws_sdk::make_http_request(options_.endpoint, request, &*signer, base::SystemClock().wall_ms());
     signed_request.keep_connection = true;
     const auto response = transport_(signed_request, stop);
     if (!response)
@@ -51,7 +51,7 @@ base::Result<base::JsonObject> GlueClient::call(const std::string& operation, co
         if (!output) return unexpected_response();
         return std::move(*output);
     }
-    base::Error error = sdk::error_of_response(options_.endpoint, request.action, *response);
+    base::Error error = aws_sdk::error_of_response(options_.endpoint, request.action, *response);
     const std::string type = output ? base::text_at(*output, "__type") : "";
     if (type.ends_with("EntityNotFoundException")) {
         error.code = kafka::ErrorCode::resource_not_found;
@@ -191,8 +191,8 @@ GlueClient::await_available(const api::RegisterSchema& command, const std::strin
         if (status == "AVAILABLE")
             return api::RegisteredSchemaResponse{glue_version_of(*version), 0, serde::parse_guid(version_id)};
         if (status != "PENDING") { // Glue gives no reason.
-            std::string message =
-                fmt::format("AWS Glue gave the schema version the status {}.", sdk::message_excerpt(status));
+            std::string message = fmt::format("AWS Glue gave the schema version the status {}.",
+                                              aws_sdk::message_excerpt(status));
             const auto check = check_schema({command.subject, command.definition}, stop);
             if (check && !check->incompatibilities.empty()) message += ' ' + check->incompatibilities.front();
             return base::Error(kafka::ErrorCode::invalid_request, message);
@@ -255,8 +255,8 @@ base::Result<> GlueClient::delete_schema(const api::DeleteSchema& command, Stop 
         if (error.is_object())
             return base::Error(kafka::ErrorCode::invalid_request,
                                fmt::format("AWS Glue did not delete the version: {}.",
-                                           sdk::message_excerpt(base::text_at(error.get_object(),
-                                                                              "ErrorDetails.ErrorMessage"))));
+                                           aws_sdk::message_excerpt(base::text_at(
+                                               error.get_object(), "ErrorDetails.ErrorMessage"))));
     return {};
 }
 

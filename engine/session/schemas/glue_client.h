@@ -3,18 +3,18 @@
 // compatibility without registering, so check_schema() applies serde's rules. Any thread that may block.
 // Source: "Schema registry" in the AWS Glue API reference.
 
-#include "aws/sdk/credential_cache.h"
-#include "aws/sdk/service_call.h"
 #include "base/json/members.h"
+#include "services/aws_sdk/credential_cache.h"
+#include "services/aws_sdk/service_call.h"
 #include "session/schemas/registry_client.h"
 
 namespace schemas {
 
 struct GlueOptions {
-    sdk::ServiceEndpoint endpoint;
+    aws_sdk::ServiceEndpoint endpoint;
     std::string registry = "default-registry";
     /// Called for the first request, and again when its result is about to expire or was refused.
-    sdk::CredentialProvider credentials;
+    aws_sdk::CredentialProvider credentials;
 };
 
 class GlueClient final : public RegistryClient {
@@ -48,7 +48,7 @@ private:
 
     const GlueOptions options_;
     const Transport transport_;
-    sdk::CredentialCache credentials_{options_.credentials};
+    aws_sdk::CredentialCache credentials_{options_.credentials};
 };
 
 } // namespace schemas

@@ -2,7 +2,7 @@
 
 #include "api/analysis/sql_script.h"
 #include "api/analysis/sql_settings.h"
-#include "aws/iam/sigv4.h"
+#include "kafka/iam/sigv4.h"
 #include "session/sql_client/entities.h"
 
 namespace sql_client {

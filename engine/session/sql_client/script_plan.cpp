@@ -1,7 +1,7 @@
 #include "session/sql_client/script_plan.h"
 
 #include "api/analysis/sql_settings.h"
-#include "aws/iam/sigv4.h"
+#include "kafka/iam/sigv4.h"
 
 #include <algorithm>
 #include <fmt/format.h>

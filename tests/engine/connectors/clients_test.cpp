@@ -95,9 +95,7 @@ private slots:
              {"PUT /v1/connectors/arn%3Aa?currentVersion=V1", {{200, "{}"}}}});
         connectors::MskConnectClient client(
             {"kafkaconnect", "eu-west-1", aws.url()},
-            [](const auto&) {
-                return sdk::Credentials{"a", "b"};
-            },
+            [](const auto&) { return aws_sdk::Credentials{"a", "b"}; },
             "b-1-public.shop.x.c2.kafka.eu-west-1.amazonaws.com:9198");
         const auto reports = client.list({}).value();
         QCOMPARE(reports.size(), 1U);

@@ -1,9 +1,9 @@
 // The expected signatures were produced by AWS's own signers with the same key and timestamp.
-#include "aws/iam/login.h"
+#include "kafka/iam/login.h"
 
-#include "aws/iam/sigv4.h"
-#include "aws/iam/times.h"
 #include "base/base64.h"
+#include "kafka/iam/sigv4.h"
+#include "kafka/iam/times.h"
 #include "support/test_program.h"
 
 #include <fmt/format.h>

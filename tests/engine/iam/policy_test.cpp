@@ -1,7 +1,7 @@
-#include "aws/iam/policy.h"
+#include "kafka/iam/policy.h"
 
-#include "aws/iam/cluster_access.h"
-#include "aws/iam/policy_lint.h"
+#include "kafka/iam/cluster_access.h"
+#include "kafka/iam/policy_lint.h"
 #include "support/test_program.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
+#include "kafka/capture/export.h"
+#include "kafka/capture/request_capture.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/codec.h"
 #include "kafka/wire/registry.h"
 #include "kafka/wire/sampler.h"
-#include "services/capture/export.h"
-#include "services/capture/request_capture.h"
 #include "support/test_program.h"
 
 #include <boost/json/parse.hpp>

@@ -1,9 +1,9 @@
 // The Prometheus parser, the mapping of exporters' names, and the metrics that follow from polled rows.
-#include "services/metrics/broker_dimension.h"
-#include "services/metrics/documents.h"
-#include "services/metrics/external_metrics.h"
-#include "services/metrics/prometheus_text.h"
-#include "services/metrics/scraped_metrics.h"
+#include "metrics/broker_dimension.h"
+#include "metrics/documents.h"
+#include "metrics/external_metrics.h"
+#include "metrics/prometheus_text.h"
+#include "metrics/scraped_metrics.h"
 #include "support/test_program.h"
 
 namespace {

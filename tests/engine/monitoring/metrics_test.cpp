@@ -1,11 +1,11 @@
 #include "base/rng.h"
-#include "services/metrics/alarms.h"
-#include "services/metrics/catalogue.h"
-#include "services/metrics/client_registry.h"
-#include "services/metrics/documents.h"
-#include "services/metrics/exposition.h"
-#include "services/metrics/metrics_aggregator.h"
-#include "services/metrics/scraped_metrics.h"
+#include "metrics/alarms.h"
+#include "metrics/catalogue.h"
+#include "metrics/client_registry.h"
+#include "metrics/documents.h"
+#include "metrics/exposition.h"
+#include "metrics/metrics_aggregator.h"
+#include "metrics/scraped_metrics.h"
 #include "support/test_program.h"
 
 #include <cmath>

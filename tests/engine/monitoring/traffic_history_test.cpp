@@ -1,4 +1,4 @@
-#include "services/metrics/traffic_history.h"
+#include "metrics/traffic_history.h"
 
 #include "support/test_program.h"
 

@@ -1,10 +1,10 @@
 // What every ObjectStore must do. interop/tiered_s3_slow_test.py sets RIPARIUM_TEST_S3 to add a real S3
 // server.
 #ifndef Q_MOC_RUN
-#include "aws/s3/s3_store.h"
 #include "engine/remote_storage/store_calls.h"
 #include "kafka/remote_storage/stores/fault_store.h"
 #include "kafka/remote_storage/stores/folder_store.h"
+#include "services/s3/s3_store.h"
 #include "support/memory_store.h"
 #include "support/test_program.h"
 

@@ -2,7 +2,7 @@
 
 #include "base/enum_names.h"
 #include "kafka/wire/api_table.h"
-#include "services/metrics/broker_dimension.h"
+#include "metrics/broker_dimension.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 

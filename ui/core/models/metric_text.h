@@ -2,7 +2,7 @@
 #pragma once
 
 #include "api/commands/wire_commands.h"
-#include "services/metrics/catalogue.h"
+#include "metrics/catalogue.h"
 
 #include <QStringList>
 

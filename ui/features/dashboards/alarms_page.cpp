@@ -1,7 +1,7 @@
 #include "ui/features/dashboards/alarms_page.h"
 
 #include "base/enum_names.h"
-#include "services/metrics/alarms.h"
+#include "metrics/alarms.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"

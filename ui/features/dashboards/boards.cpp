@@ -1,7 +1,7 @@
 #include "ui/features/dashboards/boards.h"
 
-#include "services/metrics/broker_dimension.h"
-#include "services/metrics/catalogue.h"
+#include "metrics/broker_dimension.h"
+#include "metrics/catalogue.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"

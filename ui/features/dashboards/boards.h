@@ -1,7 +1,7 @@
 // Built-in dashboards, custom dashboards (stored in QSettings under "boards"), and export. UI thread.
 #pragma once
 
-#include "services/metrics/documents.h"
+#include "metrics/documents.h"
 
 #include <QByteArray>
 #include <QString>

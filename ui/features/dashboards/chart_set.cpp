@@ -1,8 +1,8 @@
 #include "ui/features/dashboards/chart_set.h"
 
 #include "base/enum_names.h"
-#include "services/metrics/broker_dimension.h"
-#include "services/metrics/external_metrics.h"
+#include "metrics/broker_dimension.h"
+#include "metrics/external_metrics.h"
 #include "ui/core/bridge/history.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/metric_text.h"

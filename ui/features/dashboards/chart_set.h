@@ -2,7 +2,7 @@
 // visible, and updates one chart at a time to keep frames short. UI thread.
 #pragma once
 
-#include "services/metrics/documents.h"
+#include "metrics/documents.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/widgets/time_chart.h"
 

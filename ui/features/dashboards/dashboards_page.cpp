@@ -1,8 +1,8 @@
 #include "ui/features/dashboards/dashboards_page.h"
 
 #include "base/enum_names.h"
-#include "services/metrics/exposition.h"
-#include "services/metrics/external_metrics.h"
+#include "metrics/exposition.h"
+#include "metrics/external_metrics.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/form_dialog.h"
@@ -282,9 +282,8 @@ void DashboardsPage::showChartMenu(std::size_t index, const QPoint& at) {
         board.charts.erase(board.charts.begin() + static_cast<qsizetype>(index));
         saveAndShow(board);
         banner_->showMessage(Banner::Kind::info, tr("Removed the chart from “%1”.").arg(qt(dashboard_.name)),
-                             tr("Undo"), [this, before, name = dashboard_.name] {
-                                 saveAndShow({name, before});
-                             });
+                             tr("Undo"),
+                             [this, before, name = dashboard_.name] { saveAndShow({name, before}); });
     });
     popUp(menu, at);
 }

@@ -1,8 +1,8 @@
 #include "ui/features/dashboards/metric_fields.h"
 
 #include "base/enum_names.h"
-#include "services/metrics/broker_dimension.h"
-#include "services/metrics/external_metrics.h"
+#include "metrics/broker_dimension.h"
+#include "metrics/external_metrics.h"
 #include "ui/core/models/metric_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"

@@ -1,6 +1,6 @@
 #include "ui/features/dashboards/missing_metric.h"
 
-#include "services/metrics/external_metrics.h"
+#include "metrics/external_metrics.h"
 #include "ui/core/style/format.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #include "ui/features/inspector/exchange_detail.h"
 
+#include "kafka/capture/frames.h"
 #include "kafka/wire/api_table.h"
-#include "services/capture/frames.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/theme.h"

@@ -1,8 +1,8 @@
 #include "ui/features/inspector/rule_dialog.h"
 
+#include "kafka/capture/rules.h"
 #include "kafka/wire/api_table.h"
 #include "kafka/wire/registry.h"
-#include "services/capture/rules.h"
 #include "ui/core/panes/form_dialog.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/style/format.h"

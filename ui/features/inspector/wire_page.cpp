@@ -1,8 +1,8 @@
 #include "ui/features/inspector/wire_page.h"
 
 #include "base/rng.h"
+#include "kafka/capture/export.h"
 #include "kafka/wire/api_table.h"
-#include "services/capture/export.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"

@@ -2,9 +2,9 @@
 
 #include "app/ctl/quantities.h"
 #include "aws/gateway/account_folder.h"
-#include "aws/iam/sigv4.h"
-#include "aws/iam/times.h"
 #include "io/http/client.h"
+#include "kafka/iam/sigv4.h"
+#include "kafka/iam/times.h"
 #include "session/local/security/account_file.h"
 
 #include <fmt/format.h>

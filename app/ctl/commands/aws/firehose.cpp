@@ -5,7 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "aws/iam/cluster_access.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <fmt/format.h>
 

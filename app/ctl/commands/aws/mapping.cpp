@@ -5,10 +5,10 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
-#include "aws/iam/cluster_access.h"
 #include "aws/pipelines/function.h"
 #include "aws/pipelines/status.h"
 #include "base/text.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <algorithm>
 #include <fmt/format.h>

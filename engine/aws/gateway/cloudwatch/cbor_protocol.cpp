@@ -2,8 +2,8 @@
 
 #include "aws/gateway/cloudwatch/cbor.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/sigv4.h"
 #include "base/utf8.h"
+#include "kafka/iam/sigv4.h"
 
 #include <fmt/format.h>
 

@@ -4,9 +4,9 @@
 #include "aws/gateway/cloudwatch/metric_source.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/pipelines/mapping_reconciler.h"
-#include "aws/iam/cluster_access.h"
 #include "base/enum_names.h"
-#include "services/metrics/catalogue.h"
+#include "kafka/iam/cluster_access.h"
+#include "metrics/catalogue.h"
 
 #include <fmt/format.h>
 

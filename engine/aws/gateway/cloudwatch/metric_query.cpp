@@ -1,6 +1,6 @@
 #include "aws/gateway/cloudwatch/metric_query.h"
 
-#include "services/metrics/tally.h"
+#include "metrics/tally.h"
 
 #include <fmt/format.h>
 

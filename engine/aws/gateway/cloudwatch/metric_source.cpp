@@ -5,9 +5,9 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/msk_connect/connector_metrics.h"
 #include "aws/gateway/replicator.h"
-#include "aws/iam/cluster_access.h"
 #include "base/enum_names.h"
-#include "services/metrics/catalogue.h"
+#include "kafka/iam/cluster_access.h"
+#include "metrics/catalogue.h"
 
 #include <cmath>
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "aws/gateway/glue/registration.h"
 
 #include "aws/gateway/aws_gateway.h"
-#include "aws/iam/sigv4.h"
 #include "base/utf8.h"
+#include "kafka/iam/sigv4.h"
 #include "serde/schema/compatibility.h"
 
 #include <fmt/format.h>

@@ -3,7 +3,7 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/pipelines/service_role.h"
-#include "aws/iam/times.h"
+#include "kafka/iam/times.h"
 
 namespace gateway::msk_connect {
 

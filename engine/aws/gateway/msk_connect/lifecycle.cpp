@@ -1,7 +1,7 @@
 #include "aws/gateway/msk_connect/lifecycle.h"
 
 #include "aws/gateway/msk_connect/worker_settings.h"
-#include "aws/iam/times.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 

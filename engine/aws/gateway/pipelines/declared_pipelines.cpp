@@ -7,7 +7,7 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/times.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -5,9 +5,9 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/iam/cluster_access.h"
 #include "aws/pipelines/firehose/delivery_worker.h"
 #include "aws/pipelines/firehose/object_key.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <fmt/format.h>
 

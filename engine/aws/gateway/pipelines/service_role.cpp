@@ -3,7 +3,7 @@
 #include "aws/gateway/authorization.h"
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/cluster_access.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <fmt/format.h>
 

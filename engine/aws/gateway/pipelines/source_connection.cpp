@@ -3,7 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/pipelines/service_role.h"
-#include "aws/sdk/msk_client.h"
+#include "services/aws_sdk/msk_client.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -27,8 +27,8 @@ void add_iam_login(AwsGateway& gateway, const std::string& cluster_arn, const st
         const base::TimestampMs now = base::SystemClock().wall_ms();
         const iam::Credentials session =
             identities->issue_session_credentials(principal, "ASIA" + random_id(16), now + session_ms);
-        return sdk::msk_iam_token({session.access_key, session.secret, session.token, session.until}, region,
-                                  now);
+        return aws_sdk::msk_iam_token({session.access_key, session.secret, session.token, session.until},
+                                      region, now);
     };
 }
 

@@ -2,7 +2,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
-#include "aws/iam/cluster_access.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <algorithm>
 #include <fmt/format.h>

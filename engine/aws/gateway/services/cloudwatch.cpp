@@ -4,7 +4,7 @@
 #include "aws/gateway/cloudwatch/metric_source.h"
 #include "aws/gateway/service.h"
 #include "base/enum_names.h"
-#include "services/metrics/catalogue.h"
+#include "metrics/catalogue.h"
 
 #include <algorithm>
 

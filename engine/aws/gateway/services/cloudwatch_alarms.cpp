@@ -4,9 +4,9 @@
 #include "aws/gateway/cloudwatch/cloudwatch_monitor.h"
 #include "aws/gateway/cloudwatch/metric_source.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/cluster_access.h"
 #include "base/enum_names.h"
-#include "services/metrics/catalogue.h"
+#include "kafka/iam/cluster_access.h"
+#include "metrics/catalogue.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -4,7 +4,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
 #include "aws/gateway/store/account_store.h"
-#include "aws/iam/times.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,8 +2,8 @@
 #include "aws/gateway/glue/definition_diff.h"
 #include "aws/gateway/glue/registration.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/times.h"
 #include "base/utf8.h"
+#include "kafka/iam/times.h"
 #include "serde/schema/schema.h"
 
 #include <algorithm>

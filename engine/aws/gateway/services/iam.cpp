@@ -4,9 +4,9 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/services/iam_entities.h"
 #include "aws/gateway/services/resource_tags.h"
-#include "aws/iam/cluster_access.h"
-#include "aws/iam/sigv4.h"
 #include "base/text.h"
+#include "kafka/iam/cluster_access.h"
+#include "kafka/iam/sigv4.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -3,7 +3,7 @@
 
 #include "aws/gateway/service.h"
 #include "aws/gateway/store/iam_store.h"
-#include "aws/iam/policy.h"
+#include "kafka/iam/policy.h"
 
 namespace gateway {
 

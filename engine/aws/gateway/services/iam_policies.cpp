@@ -1,8 +1,8 @@
 // IAM: managed policies, their versions and attachments, and permissions boundaries.
 #include "aws/gateway/operations.h"
 #include "aws/gateway/services/iam_entities.h"
-#include "aws/iam/aws_managed_policies.h"
-#include "aws/iam/sigv4.h"
+#include "kafka/iam/aws_managed_policies.h"
+#include "kafka/iam/sigv4.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,8 +2,8 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/times.h"
 #include "aws/msk/description.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>

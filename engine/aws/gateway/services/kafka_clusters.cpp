@@ -4,10 +4,10 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/sigv4.h"
-#include "aws/iam/times.h"
 #include "aws/msk/description.h"
 #include "base/text.h"
+#include "kafka/iam/sigv4.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -361,9 +361,7 @@ std::vector<Operation> cluster_operations() {
         {"GetCompatibleKafkaVersions", rest_json, reads,
          needs("kafka:GetCompatibleKafkaVersions", cluster_resource), compatible_versions},
         {"ListTagsForResource", rest_json, reads, needs("kafka:ListTagsForResource", tagged),
-         [](Call& call) {
-             return JsonObject{{"tags", to_json(tags_of(call))}};
-         }},
+         [](Call& call) { return JsonObject{{"tags", to_json(tags_of(call))}}; }},
         {"TagResource", rest_json, writes, needs("kafka:TagResource", tagged), tag_resource},
         {"UntagResource", rest_json, writes, needs("kafka:UntagResource", tagged), untag_resource},
     };

@@ -2,9 +2,9 @@
 #include "api/analysis/ineffective_configs.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/times.h"
 #include "base/assert.h"
 #include "base/base64.h"
+#include "kafka/iam/times.h"
 #include "kafka/metadata/kafka_release.h"
 
 #include <algorithm>

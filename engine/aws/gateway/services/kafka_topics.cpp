@@ -7,8 +7,8 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/service_topic_guard.h"
-#include "aws/iam/cluster_access.h"
 #include "base/text.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <algorithm>
 #include <fmt/format.h>

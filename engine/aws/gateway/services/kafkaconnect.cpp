@@ -7,8 +7,8 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/msk_connect/worker_settings.h"
 #include "aws/gateway/services/resource_tags.h"
-#include "aws/iam/times.h"
 #include "base/properties.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -6,8 +6,8 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/services/kafkaconnect.h"
-#include "aws/iam/times.h"
 #include "base/text.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -3,7 +3,7 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
-#include "aws/iam/policy.h"
+#include "kafka/iam/policy.h"
 
 #include <algorithm>
 #include <fmt/format.h>

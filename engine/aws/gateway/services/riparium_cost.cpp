@@ -3,9 +3,9 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
-#include "aws/iam/times.h"
 #include "aws/msk/cost_report.h"
 #include "base/assert.h"
+#include "kafka/iam/times.h"
 
 #include <fmt/format.h>
 

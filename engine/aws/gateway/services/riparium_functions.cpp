@@ -6,8 +6,8 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/iam/cluster_access.h"
 #include "base/utf8.h"
+#include "kafka/iam/cluster_access.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,10 +2,10 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/iam/times.h"
-#include "aws/sdk/service_call.h"
 #include "base/utf8.h"
+#include "kafka/iam/times.h"
 #include "kafka/records/codec.h"
+#include "services/aws_sdk/service_call.h"
 
 #include <charconv>
 #include <cstring>
@@ -87,7 +87,7 @@ JsonObject list_upstream_buckets(const UpstreamQuery& query) {
     const std::string xml = query.send("s3", {.url = "/"}).body;
     JsonArray buckets;
     for (const std::string_view bucket : xml_elements(xml, "Bucket"))
-        buckets.push_back(JsonObject{{"name", base::as_utf8(sdk::xml_text(bucket, "Name"))}});
+        buckets.push_back(JsonObject{{"name", base::as_utf8(aws_sdk::xml_text(bucket, "Name"))}});
     return {{"buckets", buckets}};
 }
 
@@ -109,22 +109,22 @@ JsonObject list_upstream_objects(const UpstreamQuery& query) {
     if (const std::string token = text_at(query.in, "nextToken"); !token.empty())
         parameters.emplace_back("continuation-token", token);
     const std::string xml =
-        query.send("s3", {.url = query.bucket_path() + '?' + sdk::query_string(parameters)}).body;
-    const auto name_in = [is_encoded = sdk::xml_text(xml, "EncodingType") == "url"](std::string_view element,
-                                                                                    const char* tag) {
-        const std::string text = sdk::xml_text(element, tag);
+        query.send("s3", {.url = query.bucket_path() + '?' + aws_sdk::query_string(parameters)}).body;
+    const auto name_in = [is_encoded = aws_sdk::xml_text(xml, "EncodingType") ==
+                                       "url"](std::string_view element, const char* tag) {
+        const std::string text = aws_sdk::xml_text(element, tag);
         return base::as_utf8(is_encoded ? iam::parse_query_string("name=" + text)[0].second : text);
     };
     JsonArray prefixes, objects;
     for (const std::string_view prefix : xml_elements(xml, "CommonPrefixes"))
         prefixes.emplace_back(name_in(prefix, "Prefix"));
     for (const std::string_view object : xml_elements(xml, "Contents"))
-        objects.push_back(
-            JsonObject{{"key", name_in(object, "Key")},
-                       {"size", leading_number(sdk::xml_text(object, "Size"))},
-                       {"time", iam::parse_timestamp(sdk::xml_text(object, "LastModified")).value_or(0)}});
+        objects.push_back(JsonObject{
+            {"key", name_in(object, "Key")},
+            {"size", leading_number(aws_sdk::xml_text(object, "Size"))},
+            {"time", iam::parse_timestamp(aws_sdk::xml_text(object, "LastModified")).value_or(0)}});
     JsonObject out{{"prefixes", prefixes}, {"objects", objects}};
-    if (const std::string token = sdk::xml_text(xml, "NextContinuationToken"); !token.empty())
+    if (const std::string token = aws_sdk::xml_text(xml, "NextContinuationToken"); !token.empty())
         out["nextToken"] = base::as_utf8(token);
     return out;
 }

@@ -2,9 +2,9 @@
 #include "aws/gateway/operations.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/services/resource_tags.h"
-#include "aws/iam/policy.h"
 #include "base/text.h"
 #include "io/net/tls/secure_random.h"
+#include "kafka/iam/policy.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "aws/gateway/services/unsupported_parameters.h"
 
-#include "aws/iam/policy.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "kafka/iam/policy.h"
 
 #include <algorithm>
 #include <fmt/format.h>

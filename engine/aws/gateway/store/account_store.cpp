@@ -1,7 +1,7 @@
 #include "aws/gateway/store/account_store.h"
 
-#include "aws/iam/identity_store.h"
 #include "base/assert.h"
+#include "kafka/iam/identity_store.h"
 
 #include <fmt/format.h>
 

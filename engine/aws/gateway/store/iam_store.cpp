@@ -1,7 +1,7 @@
 #include "aws/gateway/store/iam_store.h"
 
 #include "aws/gateway/store/msk_store.h"
-#include "aws/iam/policy.h"
+#include "kafka/iam/policy.h"
 
 #include <fmt/format.h>
 

@@ -2,8 +2,8 @@
 
 #include "aws/gateway/call.h"
 #include "aws/gateway/upstream/forwarded_actions.h"
-#include "aws/iam/policy.h"
 #include "base/text.h"
+#include "kafka/iam/policy.h"
 
 #include <algorithm>
 #include <fmt/format.h>

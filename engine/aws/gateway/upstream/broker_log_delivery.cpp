@@ -4,10 +4,10 @@
 #include "aws/gateway/cluster_reconciler.h"
 #include "aws/gateway/pipelines/firehose_reconciler.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/iam/sigv4.h"
-#include "aws/iam/times.h"
 #include "base/enum_names.h"
 #include "base/utf8.h"
+#include "kafka/iam/sigv4.h"
+#include "kafka/iam/times.h"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/sdk/service_call.h"
+#include "services/aws_sdk/service_call.h"
 
 #include <charconv>
 #include <fmt/format.h>
@@ -42,8 +42,8 @@ void collect_resource_ids(const Json& value, ResourceLookup& ids) {
 
 /// Returns the zero-based index of a subnet's AZ from its ID, such as "use1-az4", or else from its name.
 std::int64_t subnet_az_index(std::string_view xml) {
-    const std::string id = sdk::xml_text(xml, "availabilityZoneId"),
-                      name = sdk::xml_text(xml, "availabilityZone");
+    const std::string id = aws_sdk::xml_text(xml, "availabilityZoneId"),
+                      name = aws_sdk::xml_text(xml, "availabilityZone");
     std::int64_t number = 0;
     if (const std::size_t at = id.rfind("-az"); at != id.npos)
         std::from_chars(id.data() + at + 3, id.data() + id.size(), number);
@@ -67,13 +67,13 @@ FoundResources look_up_resources(const pipelines::AwsClient& aws, const Resource
         return ask("ec2", {.method = "POST",
                            .url = "/",
                            .headers = {{"content-type", "application/x-www-form-urlencoded"}},
-                           .body = sdk::query_string(
+                           .body = aws_sdk::query_string(
                                {{"Action", action}, {"Version", "2016-11-15"}, {parameter, id}})})
             .value_or("");
     };
     for (const std::string& id : ids.subnets)
         if (const std::string xml = describe("DescribeSubnets", "SubnetId.1", id);
-            !id.empty() && sdk::xml_text(xml, "subnetId") == id)
+            !id.empty() && aws_sdk::xml_text(xml, "subnetId") == id)
             found.ec2.subnet_azs[id] = subnet_az_index(xml);
     for (const std::string& id : ids.security_groups)
         if (describe("DescribeSecurityGroups", "GroupId.1", id).find('>' + id + "</groupId>") !=

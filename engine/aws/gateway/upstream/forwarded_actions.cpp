@@ -4,10 +4,10 @@
 #include "aws/gateway/cloudwatch/cbor.h"
 #include "aws/gateway/protocols.h"
 #include "aws/gateway/upstream/request_bodies.h"
-#include "aws/iam/policy.h"
-#include "aws/iam/unknown_resource.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "kafka/iam/policy.h"
+#include "kafka/iam/unknown_resource.h"
 
 #include <algorithm>
 #include <boost/json/parse.hpp>

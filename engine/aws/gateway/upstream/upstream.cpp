@@ -2,7 +2,7 @@
 
 #include "aws/gateway/account_folder.h"
 #include "aws/gateway/aws_gateway.h"
-#include "aws/iam/sigv4.h"
+#include "kafka/iam/sigv4.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/components/aws_emulator.h"
 #include "services/components/installer.h"

@@ -1,10 +1,10 @@
 #include "aws/pipelines/lambda/kafka_event.h"
 
-#include "aws/iam/times.h"
 #include "base/base64.h"
 #include "base/json/literals.h"
 #include "base/json/members.h"
 #include "base/text.h"
+#include "kafka/iam/times.h"
 
 #include <fmt/format.h>
 

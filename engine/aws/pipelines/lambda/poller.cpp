@@ -1,9 +1,9 @@
 #include "aws/pipelines/lambda/poller.h"
 
-#include "aws/iam/times.h"
 #include "aws/pipelines/lambda/event_filter.h"
 #include "aws/pipelines/lambda/mapping_problems.h"
 #include "base/utf8.h"
+#include "kafka/iam/times.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,12 +1,12 @@
 // JoinGroup (API 11), Heartbeat (12), LeaveGroup (13), SyncGroup (14), ConsumerGroupHeartbeat (68).
 
-#include "aws/iam/cluster_access.h"
 #include "kafka/broker/broker_context.h"
 #include "kafka/broker/clients.h"
 #include "kafka/broker/coordinators/coordinators.h"
 #include "kafka/broker/coordinators/group_shard.h"
 #include "kafka/broker/handlers/groups.h"
 #include "kafka/broker/handlers/handlers.h"
+#include "kafka/iam/cluster_access.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/metadata/record_versions.h"
 #include "kafka/node/codes.h"

@@ -5,7 +5,7 @@
 #include "kafka/broker/quotas/rate_meter.h"
 #include "kafka/remote_storage/segment_objects.h"
 #include "kafka/tiering/remote_log.h"
-#include "services/metrics/sample.h"
+#include "metrics/sample.h"
 
 namespace broker {
 

@@ -1,7 +1,7 @@
 #include "session/connectors/clients/msk_connect_client.h"
 
-#include "aws/sdk/msk_client.h"
 #include "base/text.h"
+#include "services/aws_sdk/msk_client.h"
 #include "session/connectors/clients/connect_json.h"
 
 #include <algorithm>
@@ -29,14 +29,14 @@ std::set<std::string> cluster_domains_of(const std::string& bootstrap_servers) {
         host.erase(0, host.rfind('/') + 1);
         const bool is_serverless =
             host.find(".kafka-serverless.") != host.npos; // Only its first label is unique.
-        if (!sdk::region_of_broker(host).empty() && !is_serverless) host.erase(0, host.find('.'));
+        if (!aws_sdk::region_of_broker(host).empty() && !is_serverless) host.erase(0, host.find('.'));
         if (!host.empty()) domains.insert(host);
     }
     return domains;
 }
 
-sdk::ServiceRequest msk_connector_request(const std::string& verb, const char* method, const std::string& arn,
-                                          const char* suffix = "") {
+aws_sdk::ServiceRequest msk_connector_request(const std::string& verb, const char* method,
+                                              const std::string& arn, const char* suffix = "") {
     return {"kafkaconnect:" + verb + "Connector",
             "/v1/connectors/" + iam::percent_encoded(arn) + suffix,
             {},
@@ -48,16 +48,17 @@ sdk::ServiceRequest msk_connector_request(const std::string& verb, const char* m
 
 } // namespace
 
-MskConnectClient::MskConnectClient(sdk::ServiceEndpoint endpoint, sdk::CredentialProvider credentials,
+MskConnectClient::MskConnectClient(aws_sdk::ServiceEndpoint endpoint, aws_sdk::CredentialProvider credentials,
                                    const std::string& bootstrap_servers, Transport transport)
     : endpoint_(std::move(endpoint)), credentials_(std::move(credentials)),
       cluster_domains_(cluster_domains_of(bootstrap_servers)), transport_(std::move(transport)) {}
 
-base::Result<base::JsonObject> MskConnectClient::call(const sdk::ServiceRequest& request, Stop stop,
+base::Result<base::JsonObject> MskConnectClient::call(const aws_sdk::ServiceRequest& request, Stop stop,
                                                       const ConfigSecrets& secrets) {
     const auto signer = credentials_.get(stop);
     if (!signer) return signer.error();
-    auto signed_request = sdk::make_http_request(endpoint_, request, &*signer, base::SystemClock().wall_ms());
+    auto signed_request =
+        aws_sdk::make_http_request(endpoint_, request, &*signer, base::SystemClock().wall_ms());
     signed_request.keep_connection = true;
     const auto response = transport_(signed_request, stop);
     if (!response)
@@ -67,7 +68,7 @@ base::Result<base::JsonObject> MskConnectClient::call(const sdk::ServiceRequest&
         if (auto output = base::parse_object(response->body)) return std::move(*output);
         return unexpected_response();
     }
-    base::Error error = sdk::error_of_response(endpoint_, request.action, *response);
+    base::Error error = aws_sdk::error_of_response(endpoint_, request.action, *response);
     if (error.code == kafka::ErrorCode::sasl_authentication_failed) credentials_.invalidate();
     if (response->status == 404) error.code = kafka::ErrorCode::resource_not_found;
     if (response->status == 400 || response->status == 409) error.code = kafka::ErrorCode::invalid_request;
@@ -76,7 +77,8 @@ base::Result<base::JsonObject> MskConnectClient::call(const sdk::ServiceRequest&
 
 base::Result<std::vector<MskConnectClient::Summary>> MskConnectClient::summaries(Stop stop) {
     std::vector<Summary> found;
-    sdk::ServiceRequest request{"kafkaconnect:ListConnectors", "/v1/connectors", {{"maxResults", "100"}}, {}};
+    aws_sdk::ServiceRequest request{
+        "kafkaconnect:ListConnectors", "/v1/connectors", {{"maxResults", "100"}}, {}};
     for (std::size_t pages = 0, bytes = 0; pages < max_connectors / 100; ++pages) {
         const auto page = call(request, stop);
         if (!page) return page.error();
@@ -147,7 +149,7 @@ base::Result<api::ConnectorSavedResponse> MskConnectClient::put(const api::PutCo
     const auto current = summary ? describe(*summary, stop) : summary.error();
     const auto config = current ? restore_secrets(command.config, current->config) : current.error();
     if (!config) return config.error();
-    sdk::ServiceRequest request = msk_connector_request("Update", "PUT", summary->arn);
+    aws_sdk::ServiceRequest request = msk_connector_request("Update", "PUT", summary->arn);
     request.query = {{"currentVersion", summary->version}};
     request.json = base::json_text(base::JsonObject{{"connectorConfiguration", config_json(*config)}});
     if (const auto updated = call(request, stop, ConfigSecrets(*config)); !updated) return updated.error();
@@ -161,7 +163,7 @@ base::Result<> MskConnectClient::control(const api::ControlConnector& command, S
     if (command.task) return msk_connect_cannot("restart a single task", "Restart the failed tasks instead.");
     const auto summary = find(command.ref.name, stop);
     if (!summary) return summary.error();
-    sdk::ServiceRequest request = msk_connector_request("Restart", "POST", summary->arn, "/restart");
+    aws_sdk::ServiceRequest request = msk_connector_request("Restart", "POST", summary->arn, "/restart");
     if (command.action == Action::restart_failed) request.query = {{"onlyFailedTasks", "true"}};
     if (command.action == Action::pause)
         request = msk_connector_request("Pause", "PUT", summary->arn, "/pause");

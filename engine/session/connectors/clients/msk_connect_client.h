@@ -3,9 +3,9 @@
 // has no tasks, offsets, validation or plugin classes, so those calls fail with UNSUPPORTED_VERSION. Any
 // thread that may block. Source: the Amazon MSK Connect API Reference.
 
-#include "aws/sdk/credential_cache.h"
-#include "aws/sdk/service_call.h"
 #include "base/json/members.h"
+#include "services/aws_sdk/credential_cache.h"
+#include "services/aws_sdk/service_call.h"
 #include "session/connectors/analysis/config_secrets.h"
 #include "session/connectors/clients/connect_client.h"
 
@@ -14,7 +14,7 @@ namespace connectors {
 class MskConnectClient final : public ConnectClient {
 public:
     /// `bootstrap_servers` may name any brokers and any listener of the cluster.
-    MskConnectClient(sdk::ServiceEndpoint endpoint, sdk::CredentialProvider credentials,
+    MskConnectClient(aws_sdk::ServiceEndpoint endpoint, aws_sdk::CredentialProvider credentials,
                      const std::string& bootstrap_servers, Transport transport = http::fetch);
 
     Deployment deployment() const override { return Deployment::msk_connect; }
@@ -33,14 +33,14 @@ private:
         auto operator<=>(const Summary&) const = default;
     };
 
-    base::Result<base::JsonObject> call(const sdk::ServiceRequest& request, Stop stop,
+    base::Result<base::JsonObject> call(const aws_sdk::ServiceRequest& request, Stop stop,
                                         const ConfigSecrets& secrets = {});
     base::Result<std::vector<Summary>> summaries(Stop stop);
     base::Result<Summary> find(const std::string& name, Stop stop);
     base::Result<ConnectorReport> describe(const Summary& summary, Stop stop);
 
-    const sdk::ServiceEndpoint endpoint_;
-    sdk::CredentialCache credentials_;
+    const aws_sdk::ServiceEndpoint endpoint_;
+    aws_sdk::CredentialCache credentials_;
     const std::set<std::string> cluster_domains_;
     const Transport transport_;
     std::map<Summary, ConnectorReport> described_; ///< Only a changed connector is described again.

@@ -1,8 +1,8 @@
 #include "session/connectors/clients/rest_client.h"
 
 #include "api/analysis/connector_plan.h"
-#include "aws/iam/sigv4.h"
 #include "base/text.h"
+#include "kafka/iam/sigv4.h"
 #include "session/connectors/analysis/diagnosis.h"
 #include "session/connectors/clients/connect_json.h"
 

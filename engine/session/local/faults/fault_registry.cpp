@@ -1,5 +1,5 @@
 #include "session/local/faults/fault_registry.h"
-#include "services/capture/request_capture.h"
+#include "kafka/capture/request_capture.h"
 
 namespace local {
 

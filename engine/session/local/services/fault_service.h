@@ -3,7 +3,7 @@
 // them. Thread: control.
 
 #include "api/commands/wire_commands.h"
-#include "services/capture/request_capture.h"
+#include "kafka/capture/request_capture.h"
 #include "session/local/cluster_context.h"
 #include "session/local/faults/node_commands.h"
 

@@ -1,11 +1,11 @@
 #include "session/local/tiered/remote_store_factory.h"
 
-#include "aws/s3/s3_store.h"
 #include "base/rng.h"
 #include "kafka/remote_storage/stores/encrypting_store.h"
 #include "kafka/remote_storage/stores/folder_store.h"
 #include "kafka/remote_storage/stores/store_helpers.h"
 #include "kafka/storage/disk/posix_disk.h"
+#include "services/s3/s3_store.h"
 #include "session/local/security/encrypted_disk.h"
 #include "session/local/tiered/store_fence.h"
 

@@ -1,0 +1,131 @@
+#include "kafka/iam/aws_managed_policies.h"
+
+#include "base/json/members.h"
+#include "base/text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace iam {
+namespace {
+
+struct PolicySummary {
+    const char* path_and_name;
+    /// Allowed on every resource. A word without a service has the service of the word before it.
+    const char* actions;
+    const char* passes_roles_to = nullptr; ///< The service for which it allows iam:PassRole.
+};
+
+constexpr PolicySummary policy_summaries[] = {
+    {"AdministratorAccess", "*"},
+    {"ReadOnlyAccess",
+     "kafka:Describe* Get* List* kafkaconnect:Describe* List* iam:Get* List* Simulate* kms:Describe* Get* "
+     "List* "
+     "secretsmanager:Describe* GetResourcePolicy List* acm-pca:Describe* Get* List* logs:Describe* Get* "
+     "List* "
+     "FilterLogEvents cloudwatch:Describe* Get* List* application-autoscaling:Describe* List* ec2:Describe* "
+     "Get* "
+     "s3:Get* List* lambda:Get* List* firehose:Describe* List* kinesis:Describe* Get* List* sqs:Get* List* "
+     "ReceiveMessage sns:Get* List* dynamodb:BatchGet* Describe* Get* List* Query Scan "
+     "glue:CheckSchemaVersionValidity GetRegistry GetSchema* GetTags ListRegistries ListSchema* "
+     "QuerySchemaVersionMetadata"},
+    {"AmazonMSKFullAccess",
+     "kafka:* ec2:DescribeSubnets DescribeVpcs DescribeSecurityGroups DescribeRouteTables "
+     "DescribeVpcEndpoints "
+     "DescribeVpcAttribute kms:DescribeKey CreateGrant logs:CreateLogDelivery GetLogDelivery "
+     "UpdateLogDelivery "
+     "DeleteLogDelivery ListLogDeliveries PutResourcePolicy DescribeResourcePolicies DescribeLogGroups "
+     "s3:GetBucketPolicy firehose:TagDeliveryStream",
+     "kafka"},
+    {"AmazonMSKReadOnlyAccess",
+     "kafka:Describe* List* Get* ec2:DescribeNetworkInterfaces DescribeSecurityGroups DescribeSubnets "
+     "DescribeVpcs kms:DescribeKey"},
+    {"AmazonMSKConnectReadOnlyAccess", "kafkaconnect:List* Describe*"},
+    {"service-role/AWSMSKReplicatorExecutionRole",
+     "kafka-cluster:Connect DescribeCluster AlterCluster DescribeTopic CreateTopic AlterTopic WriteData "
+     "ReadData "
+     "AlterGroup DescribeGroup DescribeTopicDynamicConfiguration AlterTopicDynamicConfiguration "
+     "WriteDataIdempotently"},
+    {"service-role/AWSLambdaMSKExecutionRole",
+     "kafka:DescribeCluster DescribeClusterV2 GetBootstrapBrokers ec2:CreateNetworkInterface "
+     "DescribeNetworkInterfaces DescribeVpcs DeleteNetworkInterface DescribeSubnets DescribeSecurityGroups "
+     "logs:CreateLogGroup CreateLogStream PutLogEvents"},
+    {"service-role/AWSLambdaBasicExecutionRole", "logs:CreateLogGroup CreateLogStream PutLogEvents"},
+    {"service-role/AWSLambdaVPCAccessExecutionRole",
+     "logs:CreateLogGroup CreateLogStream PutLogEvents ec2:CreateNetworkInterface DescribeNetworkInterfaces "
+     "DescribeSubnets DeleteNetworkInterface AssignPrivateIpAddresses UnassignPrivateIpAddresses"},
+    {"service-role/AWSLambdaKinesisExecutionRole",
+     "kinesis:DescribeStream DescribeStreamSummary GetRecords GetShardIterator ListShards ListStreams "
+     "SubscribeToShard logs:CreateLogGroup CreateLogStream PutLogEvents"},
+    {"service-role/AWSLambdaSQSQueueExecutionRole",
+     "sqs:ReceiveMessage DeleteMessage GetQueueAttributes logs:CreateLogGroup CreateLogStream PutLogEvents"},
+    {"service-role/AWSLambdaRole", "lambda:InvokeFunction"},
+    {"AWSLambda_FullAccess",
+     "lambda:* cloudwatch:ListMetrics GetMetricData ec2:DescribeSecurityGroups DescribeSubnets DescribeVpcs "
+     "kms:ListAliases iam:GetPolicy GetPolicyVersion GetRole GetRolePolicy ListAttachedRolePolicies "
+     "ListRolePolicies ListRoles logs:DescribeLogGroups",
+     "lambda"},
+    {"AWSGlueSchemaRegistryFullAccess",
+     "glue:*Registry ListRegistries *Schema* GetTags TagResource UntagResource"},
+    {"AWSGlueSchemaRegistryReadonlyAccess", "glue:CheckSchemaVersionValidity GetRegistry GetSchema* GetTags "
+                                            "ListRegistries ListSchema* QuerySchemaVersionMetadata"},
+    {"AmazonKinesisFirehoseFullAccess", "firehose:*"},
+    {"AmazonKinesisFullAccess", "kinesis:*"},
+    {"AmazonS3FullAccess", "s3:*"},
+    {"AmazonS3ReadOnlyAccess", "s3:Get* List* Describe*"},
+    {"AmazonSQSFullAccess", "sqs:*"},
+    {"AmazonSNSFullAccess", "sns:*"},
+    {"AmazonDynamoDBFullAccess", "dynamodb:*"},
+    {"SecretsManagerReadWrite", "secretsmanager:* kms:DescribeKey ListAliases ListKeys"},
+    {"AWSCertificateManagerPrivateCAFullAccess", "acm-pca:*"},
+    {"CloudWatchFullAccess", "cloudwatch:* logs:* sns:*"},
+    {"CloudWatchLogsFullAccess", "logs:*"},
+    {"CloudWatchReadOnlyAccess", "cloudwatch:Describe* Get* List* logs:Describe* Get* List* FilterLogEvents"},
+    {"CloudWatchAgentServerPolicy",
+     "cloudwatch:PutMetricData ec2:DescribeVolumes DescribeTags logs:PutLogEvents PutRetentionPolicy "
+     "DescribeLogStreams DescribeLogGroups CreateLogStream CreateLogGroup"},
+    {"service-role/AmazonECSTaskExecutionRolePolicy",
+     "ecr:GetAuthorizationToken BatchCheckLayerAvailability GetDownloadUrlForLayer BatchGetImage "
+     "logs:CreateLogStream PutLogEvents"},
+    {"AmazonSSMManagedInstanceCore", "ssm:GetParameter GetParameters UpdateInstanceInformation"},
+    {"AWSXRayDaemonWriteAccess", "xray:PutTraceSegments PutTelemetryRecords GetSampling*"},
+};
+
+std::string summary_document(const PolicySummary& summary) {
+    base::JsonArray actions;
+    std::string service;
+    for (const std::string& word : base::split(summary.actions, ' ')) {
+        const std::size_t name = word.find(':') + 1;
+        if (name > 0) service = word.substr(0, name);
+        actions.emplace_back(service + word.substr(name));
+    }
+    base::JsonArray statements;
+    statements.push_back(base::JsonObject{{"Effect", "Allow"}, {"Action", actions}, {"Resource", "*"}});
+    if (summary.passes_roles_to) {
+        base::JsonObject pass{{"Effect", "Allow"}, {"Action", "iam:PassRole"}, {"Resource", "*"}};
+        base::make_at(pass, "Condition.StringEquals.iam:PassedToService") =
+            fmt::format("{}.amazonaws.com", summary.passes_roles_to);
+        statements.push_back(std::move(pass));
+    }
+    return base::json_text(base::JsonObject{{"Version", "2012-10-17"}, {"Statement", statements}});
+}
+
+} // namespace
+
+const std::vector<AwsManagedPolicy>& aws_managed_policies() {
+    static const std::vector<AwsManagedPolicy> all = [] {
+        std::vector<AwsManagedPolicy> made;
+        for (const PolicySummary& summary : policy_summaries)
+            made.push_back(
+                {fmt::format("{}/{}", aws_policy_prefix, summary.path_and_name), summary_document(summary)});
+        return made;
+    }();
+    return all;
+}
+
+const AwsManagedPolicy* find_aws_managed_policy(std::string_view arn) {
+    const auto found = std::ranges::find(aws_managed_policies(), arn, &AwsManagedPolicy::arn);
+    return found == aws_managed_policies().end() ? nullptr : &*found;
+}
+
+} // namespace iam

@@ -1,0 +1,46 @@
+// Merges the clients of all brokers into one list and detects configuration problems. Each call of tick()
+// advances time by a second. One thread. Source: MSK's best practices for Apache Kafka clients.
+#pragma once
+
+#include "api/commands/metric_commands.h"
+#include "api/events/group_events.h"
+#include "metrics/sample.h"
+
+#include <deque>
+
+namespace metrics {
+
+class ClientRegistry {
+public:
+    static constexpr std::size_t max_clients = 1000;
+
+    void take(const Sample& reading);
+    void take(const api::GroupRebalanced& event);
+    /// Call once per second. `points` supplies the lag of groups.
+    void tick(const std::vector<api::Point>& points, std::size_t brokers, std::int64_t now_ms);
+    std::vector<api::Client> clients() const;
+
+private:
+    struct TrackedClient {
+        api::Client published, gathered;
+        std::int64_t seen = 0;                              ///< The tick at which it was last seen.
+        base::Instant first_contact = base::Instant::max(); ///< The earliest of this second's connections.
+        std::int32_t first_broker = 0, usual_broker = 0, bootstraps = 0;
+        std::int64_t batches = 0, batch_bytes = 0; ///< Over the last few seconds.
+        std::string auto_commit_group;
+        std::int64_t auto_commit_tick = 0; ///< The tick of the last periodic commit.
+        /// Each finding, with the tick at which it was last detected.
+        std::map<api::ClientFinding::Kind, std::pair<api::ClientFinding, std::int64_t>> findings;
+    };
+    void add_finding(TrackedClient& client, const api::ClientFinding& finding) const {
+        client.findings[finding.kind] = {finding, current_tick_};
+    }
+    void detect_problems(TrackedClient& client, const std::vector<api::Point>& points,
+                         std::size_t brokers) const;
+
+    std::map<api::ClientName, TrackedClient> clients_;
+    std::deque<std::pair<std::int64_t, std::string>> rebalances_; ///< Tick and group, last minute only.
+    std::int64_t current_tick_ = 0;
+};
+
+} // namespace metrics

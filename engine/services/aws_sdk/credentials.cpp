@@ -1,0 +1,197 @@
+#include "services/aws_sdk/credentials.h"
+
+#include "base/text.h"
+#include "kafka/iam/times.h"
+#include "services/aws_sdk/credential_process.h"
+#include "services/aws_sdk/service_call.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace aws_sdk {
+namespace {
+
+base::Error credentials_error(std::string message) {
+    return {kafka::ErrorCode::sasl_authentication_failed, std::move(message)};
+}
+
+base::Error needs_aws_cli(const std::string& profile, std::string_view feature) {
+    return credentials_error(fmt::format("The AWS profile \"{0}\" uses {1}, which Riparium does not support "
+                                         "directly. Add another profile with "
+                                         "the line \"credential_process = aws configure export-credentials "
+                                         "--profile {0} --format process\", and "
+                                         "use that one.",
+                                         profile, feature));
+}
+
+std::string region_of_profile(const Settings& profile) {
+    for (const char* variable : {"AWS_REGION", "AWS_DEFAULT_REGION"})
+        if (std::string region = environment_variable(variable); !region.empty()) return region;
+    return setting(profile, "region");
+}
+
+base::Result<Credentials> keys_of_environment() {
+    Credentials credentials{environment_variable("AWS_ACCESS_KEY_ID"),
+                            environment_variable("AWS_SECRET_ACCESS_KEY"),
+                            environment_variable("AWS_SESSION_TOKEN"),
+                            iam::parse_timestamp(environment_variable("AWS_CREDENTIAL_EXPIRATION"))};
+    if (credentials.access_key_id.empty() || credentials.secret_access_key.empty())
+        return credentials_error(
+            "The environment has no complete AWS credentials. Set both AWS_ACCESS_KEY_ID and "
+            "AWS_SECRET_ACCESS_KEY.");
+    return credentials;
+}
+
+base::Result<Credentials> keys_of_profile(const std::string& name, const Settings& profile) {
+    Credentials credentials{setting(profile, "aws_access_key_id"), setting(profile, "aws_secret_access_key"),
+                            setting(profile, "aws_session_token"), std::nullopt};
+    if (credentials.access_key_id.empty() || credentials.secret_access_key.empty())
+        return credentials_error(fmt::format(
+            "The AWS profile \"{0}\" has no complete credentials. Run 'aws configure --profile {0}', or set "
+            "credential_process or role_arn in it.",
+            name));
+    return credentials;
+}
+
+/// Resolves one CredentialSource. Roles are described by the keys of a profile, wherever they come from.
+class CredentialResolver {
+public:
+    CredentialResolver(const CredentialSource& source, const std::stop_token& stop)
+        : source_(source), stop_(stop), selected_(profiles_.settings_of(source.profile)) {}
+
+    base::Result<Credentials> resolve() {
+        auto credentials = source_.profile.empty() ? from_default_chain() : from_profile(source_.profile);
+        if (credentials && credentials->expires_ms &&
+            *credentials->expires_ms <= base::SystemClock().wall_ms())
+            return credentials_error(
+                fmt::format("The AWS credentials expired at {}. Renew them and try again.",
+                            iam::iso_time(*credentials->expires_ms)));
+        if (!credentials || source_.role_arn.empty()) return credentials;
+        return assume_role({{"role_arn", source_.role_arn},
+                            {"role_session_name", source_.role_session_name},
+                            {"external_id", source_.external_id}},
+                           &*credentials);
+    }
+
+private:
+    base::Result<Credentials> from_default_chain() {
+        if (!environment_variable("AWS_ACCESS_KEY_ID").empty()) return keys_of_environment();
+        const Settings role{{"role_arn", environment_variable("AWS_ROLE_ARN")},
+                            {"role_session_name", environment_variable("AWS_ROLE_SESSION_NAME")},
+                            {"web_identity_token_file", environment_variable("AWS_WEB_IDENTITY_TOKEN_FILE")}};
+        if (!setting(role, "role_arn").empty() && !setting(role, "web_identity_token_file").empty())
+            return assume_role(role, nullptr);
+        const std::string name = effective_profile({});
+        if (name != "default" || profiles_.by_name.contains(name)) return from_profile(name);
+        return credentials_error(fmt::format("No AWS credentials were found: AWS_ACCESS_KEY_ID and "
+                                             "AWS_PROFILE are not set, and neither {} nor {} "
+                                             "has a default profile. Run 'aws configure', or name a profile.",
+                                             profiles_.credentials_file, profiles_.config_file));
+    }
+
+    base::Result<Credentials> from_profile(const std::string& name) {
+        const auto found = profiles_.by_name.find(name);
+        if (found == profiles_.by_name.end())
+            return credentials_error(fmt::format(
+                "The AWS profile \"{0}\" is not in {1} or {2}. Create it with 'aws configure --profile {0}'.",
+                name, profiles_.credentials_file, profiles_.config_file));
+        const Settings& profile = found->second;
+        // As a source, a profile's own keys come before its role. This lets a profile be its own source.
+        if (!chain_.empty() && profile.contains("aws_access_key_id")) return keys_of_profile(name, profile);
+        const bool is_cycle = std::ranges::count(chain_, name) > 0;
+        chain_.push_back(name);
+        if (is_cycle)
+            return credentials_error(fmt::format("The source_profile settings of the AWS profiles form a "
+                                                 "cycle: {}. One of them needs credentials.",
+                                                 fmt::join(chain_, " -> ")));
+        if (profile.contains("role_arn")) return from_role_profile(name, profile);
+        if (profile.contains("aws_access_key_id")) return keys_of_profile(name, profile);
+        if (const std::string command = setting(profile, "credential_process"); !command.empty()) {
+            auto credentials = run_credential_process(command, stop_);
+            if (credentials) return credentials;
+            return credentials_error(fmt::format("The credential_process of the AWS profile \"{}\" {}", name,
+                                                 credentials.error().detail));
+        }
+        if (profile.contains("sso_session") || profile.contains("sso_start_url"))
+            return needs_aws_cli(name, "IAM Identity Center (SSO)");
+        if (profile.contains("login_session")) return needs_aws_cli(name, "'aws login'");
+        return keys_of_profile(name, profile);
+    }
+
+    base::Result<Credentials> from_role_profile(const std::string& name, const Settings& profile) {
+        if (profile.contains("mfa_serial")) return needs_aws_cli(name, "MFA");
+        if (profile.contains("web_identity_token_file")) return assume_role(profile, nullptr);
+        const std::string parent = setting(profile, "source_profile"),
+                          kind = setting(profile, "credential_source");
+        if (parent.empty() == kind.empty())
+            return credentials_error(
+                fmt::format("The AWS profile \"{}\" has role_arn, so it needs exactly one of "
+                            "source_profile, credential_source and web_identity_token_file.",
+                            name));
+        if (!kind.empty() && kind != "Environment") return needs_aws_cli(name, "credential_source = " + kind);
+        const auto caller = parent.empty() ? keys_of_environment() : from_profile(parent);
+        if (!caller) return caller.error();
+        return assume_role(profile, &*caller);
+    }
+
+    /// Without a `caller`, it uses the role's web identity token.
+    base::Result<Credentials> assume_role(const Settings& role, const Credentials* caller) const {
+        const std::string action = caller ? "AssumeRole" : "AssumeRoleWithWebIdentity";
+        const std::string session = setting(role, "role_session_name");
+        iam::Pairs form{{"Action", action},
+                        {"Version", "2011-06-15"},
+                        {"RoleArn", setting(role, "role_arn")},
+                        {"RoleSessionName", session.empty() ? "riparium" : session}};
+        if (const std::string id = setting(role, "external_id"); caller && !id.empty())
+            form.emplace_back("ExternalId", id);
+        if (const std::string seconds = setting(role, "duration_seconds"); !seconds.empty())
+            form.emplace_back("DurationSeconds", seconds);
+        if (!caller) {
+            const std::string file = setting(role, "web_identity_token_file");
+            form.emplace_back("WebIdentityToken", base::trimmed(read_small_file(file)));
+            if (form.back().second.empty())
+                return credentials_error(
+                    fmt::format("The web identity token file {} is empty or cannot be read.", file));
+        }
+        const std::string region =
+            source_.sts_region.empty() ? region_of_profile(selected_) : source_.sts_region;
+        const auto endpoint = endpoint_of("sts", region.empty() ? "us-east-1" : region, selected_);
+        if (!endpoint) return endpoint.error();
+        const auto xml = call_service(*endpoint, {"sts:" + action, "/", {}, std::move(form)}, caller, stop_);
+        if (!xml) return xml.error();
+        Credentials credentials{xml_text(*xml, "AccessKeyId"), xml_text(*xml, "SecretAccessKey"),
+                                xml_text(*xml, "SessionToken"),
+                                iam::parse_timestamp(xml_text(*xml, "Expiration"))};
+        if (credentials.access_key_id.empty() || credentials.secret_access_key.empty() ||
+            !credentials.expires_ms)
+            return credentials_error(
+                fmt::format("The response of {} to sts:{} has no credentials. Check the endpoint.",
+                            http::host_and_port(endpoint->url), action));
+        return credentials;
+    }
+
+    const CredentialSource& source_;
+    const std::stop_token& stop_;
+    const Profiles profiles_ = Profiles::load();
+    const Settings selected_;        ///< It provides the region and the endpoint of every STS call.
+    std::vector<std::string> chain_; ///< The profiles that were followed through source_profile.
+};
+
+} // namespace
+
+base::Result<Credentials> resolve_credentials(const CredentialSource& source, const std::stop_token& stop) {
+    return CredentialResolver(source, stop).resolve();
+}
+
+std::vector<std::string> profile_names() {
+    const Profiles profiles = Profiles::load();
+    std::vector<std::string> names;
+    for (const auto& entry : profiles.by_name) names.push_back(entry.first);
+    return names;
+}
+
+std::string default_region(const std::string& profile) {
+    return region_of_profile(Profiles::load().settings_of(profile));
+}
+
+} // namespace aws_sdk

@@ -1,0 +1,176 @@
+#include "services/aws_sdk/service_call.h"
+
+#include "base/json/members.h"
+#include "base/text.h"
+#include "kafka/iam/times.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace aws_sdk {
+namespace {
+
+std::string first_value(std::initializer_list<std::string> values) {
+    for (const std::string& value : values)
+        if (!value.empty()) return value;
+    return {};
+}
+
+/// Returns HTTPS_PROXY, unless NO_PROXY exempts the host.
+std::string proxy_for(std::string_view host) {
+    const std::string exempt =
+        first_value({environment_variable("no_proxy"), environment_variable("NO_PROXY")});
+    for (const std::string& entry : base::split(exempt, ',')) {
+        const std::string_view domain = base::trimmed(entry);
+        if (domain == "*" || (!domain.empty() && host.ends_with(domain))) return {};
+    }
+    return first_value({environment_variable("https_proxy"), environment_variable("HTTPS_PROXY")});
+}
+
+std::string next_step_for(std::string_view error, const std::string& action) {
+    if (error.starts_with("ExpiredToken")) return " The credentials have expired. Renew them and try again.";
+    if (error.starts_with("InvalidClientTokenId") || error.starts_with("UnrecognizedClient") ||
+        error.starts_with("InvalidAccessKeyId"))
+        return " Check the access key ID and the session token.";
+    if (error.starts_with("SignatureDoesNotMatch") || error.starts_with("InvalidSignature") ||
+        error.starts_with("RequestTimeTooSkewed"))
+        return " Check the secret access key and this computer's clock.";
+    if (error.starts_with("AccessDenied") || error.starts_with("Forbidden"))
+        return fmt::format(" Ask for a policy that allows {}.", action);
+    return {};
+}
+
+} // namespace
+
+base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,
+                              const http::ClientResponse& response) {
+    const std::string_view header = http::header_value(response.headers, "x-amzn-errortype");
+    const base::JsonObject json = base::parse_object(response.body).value_or(base::JsonObject());
+    const std::string name = message_excerpt(
+        first_value({std::string(header.substr(0, header.find(':'))), xml_text(response.body, "Code"),
+                     base::text_at(json, "__type"), fmt::format("HTTP status {}", response.status)}));
+    std::string message = first_value(
+        {base::text_at(json, "message"), base::text_at(json, "Message"), xml_text(response.body, "Message")});
+    // After a signature mismatch, AWS appends the canonical request, which contains the session token.
+    message = message_excerpt(message.substr(0, message.find('\n')));
+    const bool is_refusal = response.status == 401 || response.status == 403;
+    return {is_refusal ? kafka::ErrorCode::sasl_authentication_failed : kafka::ErrorCode::network_exception,
+            fmt::format("{} at {} failed with {}{}{}.{}", action, http::host_and_port(endpoint.url), name,
+                        message.empty() ? "" : ": ", message, next_step_for(name, action))};
+}
+
+base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std::string& region,
+                                          const Settings& profile) {
+    if (region.empty() || region.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != region.npos)
+        return base::Error(kafka::ErrorCode::invalid_config,
+                           fmt::format("\"{}\" is not an AWS region. Use a name such as us-east-1.",
+                                       message_excerpt(region)));
+    std::string variable = "AWS_ENDPOINT_URL_";
+    for (const char letter : service)
+        variable += letter < 'a' ? letter : static_cast<char>(letter - 'a' + 'A');
+    std::string url =
+        first_value({environment_variable(variable.c_str()), environment_variable("AWS_ENDPOINT_URL"),
+                     setting(profile, service + ".endpoint_url"), setting(profile, "endpoint_url")});
+    while (url.ends_with('/')) url.pop_back();
+    std::string proxy;
+    if (url.empty()) {
+        const std::string host =
+            fmt::format("{}.{}.amazonaws.com{}", service, region, region.starts_with("cn-") ? ".cn" : "");
+        url = "https://" + host;
+        proxy = proxy_for(host);
+    }
+    return ServiceEndpoint{
+        service, region, url,
+        first_value({environment_variable("AWS_CA_BUNDLE"), setting(profile, "ca_bundle")}), proxy};
+}
+
+http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                                      const Credentials* credentials, std::int64_t now_ms) {
+    http::ClientRequest out;
+    out.authority = http::Authority::owner;
+    out.url = endpoint.url + request.path + (request.query.empty() ? "" : '?' + query_string(request.query));
+    out.body = request.json.empty() ? query_string(request.form) : request.json;
+    out.method = first_value({request.method, out.body.empty() ? "GET" : "POST"});
+    out.timeout = std::chrono::seconds(9);
+    out.max_response_bytes = 8 << 20;
+    out.ca_file = endpoint.ca_file;
+    out.proxy = endpoint.proxy;
+    if (!request.form.empty()) out.headers.emplace_back("content-type", "application/x-www-form-urlencoded");
+    if (!request.method.empty()) out.headers.emplace_back("content-type", "application/json");
+    if (!request.target.empty())
+        out.headers = {{"content-type", "application/x-amz-json-1.1"}, {"x-amz-target", request.target}};
+    if (credentials) sign_request(out, endpoint, request, *credentials, now_ms);
+    return out;
+}
+
+void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                  const Credentials& credentials, std::int64_t now_ms) {
+    const std::size_t scheme_end = endpoint.url.find("://");
+    const std::string address = endpoint.url.substr(scheme_end == std::string::npos ? 0 : scheme_end + 3);
+    const std::size_t slash = std::min(address.find('/'), address.size());
+    iam::SignedRequest signed_part;
+    signed_part.method = out.method;
+    signed_part.path = address.substr(slash) + request.path;
+    signed_part.query = request.query;
+    signed_part.payload_hash = iam::sha256_hex(out.body);
+    signed_part.time = iam::amz_time(now_ms);
+    signed_part.scope = {credentials.access_key_id, signed_part.time.substr(0, 8), endpoint.region,
+                         endpoint.service};
+    out.headers.emplace_back("host", address.substr(0, slash));
+    out.headers.emplace_back("x-amz-date", signed_part.time);
+    if (endpoint.service == "s3") out.headers.emplace_back("x-amz-content-sha256", signed_part.payload_hash);
+    if (!credentials.session_token.empty())
+        out.headers.emplace_back("x-amz-security-token", credentials.session_token);
+    signed_part.headers = out.headers;
+    std::ranges::sort(signed_part.headers);
+    out.headers.emplace_back("authorization",
+                             iam::authorization_header(signed_part, credentials.secret_access_key));
+}
+
+base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                                       const Credentials* credentials, const std::stop_token& stop) {
+    auto response =
+        http::fetch(make_http_request(endpoint, request, credentials, base::SystemClock().wall_ms()), stop);
+    if (!response)
+        return base::Error(response.error().code,
+                           fmt::format("{} failed: {}. Check the region and the network connection.",
+                                       request.action, response.error().detail));
+    if (response->status / 100 != 2) return error_of_response(endpoint, request.action, *response);
+    return std::move(response->body);
+}
+
+std::string query_string(const iam::Pairs& pairs) {
+    std::string text;
+    for (const auto& [name, value] : pairs)
+        text += (text.empty() ? "" : "&") + iam::percent_encoded(name) + '=' + iam::percent_encoded(value);
+    return text;
+}
+
+std::string xml_text(std::string_view xml, std::string_view name) {
+    const std::string tag = fmt::format("<{}>", name);
+    const std::size_t begin = xml.find(tag);
+    if (begin == xml.npos) return {};
+    xml.remove_prefix(begin + tag.size());
+    xml = base::trimmed(xml.substr(0, xml.find('<')));
+    constexpr std::pair<std::string_view, char> entities[] = {
+        {"&amp;", '&'},   {"&lt;", '<'},  {"&gt;", '>'},  {"&quot;", '"'},
+        {"&apos;", '\''}, {"&#34;", '"'}, {"&#39;", '\''}};
+    std::string text;
+    while (!xml.empty()) {
+        const auto* entity =
+            std::ranges::find_if(entities, [&](const auto& one) { return xml.starts_with(one.first); });
+        const bool is_entity = entity != std::end(entities);
+        text += is_entity ? entity->second : xml.front();
+        xml.remove_prefix(is_entity ? entity->first.size() : 1);
+    }
+    return text;
+}
+
+std::string message_excerpt(std::string_view text) {
+    std::string line(base::trimmed(text).substr(0, 400));
+    std::ranges::replace_if(line, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+    if (line.ends_with('.')) line.pop_back();
+    return line;
+}
+
+} // namespace aws_sdk

@@ -1,0 +1,56 @@
+#pragma once
+// Signed requests to an AWS service. Source: AWS's "Create a signed AWS API request", and "Service-specific
+// endpoints" in the AWS SDKs and Tools Reference Guide.
+
+#include "io/http/client.h"
+#include "kafka/iam/sigv4.h"
+#include "services/aws_sdk/credentials.h"
+#include "services/aws_sdk/profiles.h"
+
+namespace aws_sdk {
+
+struct ServiceEndpoint {
+    std::string service, region;
+    std::string url; ///< Without a trailing slash.
+    std::string ca_file, proxy;
+};
+
+/// Uses AWS_ENDPOINT_URL_<SERVICE>, AWS_ENDPOINT_URL or the profile's endpoint_url before AWS's own
+/// endpoint. Fails if `region` cannot be part of a host name. Any thread.
+base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std::string& region,
+                                          const Settings& profile);
+
+struct ServiceRequest {
+    std::string action; ///< The IAM action, for error messages.
+    std::string path;   ///< URL-encoded.
+    iam::Pairs query;
+    iam::Pairs form; ///< If set, the request is a POST with this body.
+    /// For the JSON 1.1 protocol: the X-Amz-Target header, and the body of the POST.
+    std::string target{}, json{};
+    std::string method{}; ///< For the REST-JSON protocol, which has no `target`.
+};
+
+/// Without `credentials`, the request is not signed. Pure.
+http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                                      const Credentials* credentials, std::int64_t now_ms);
+/// Signs an unsigned result of make_http_request() with its present headers and body. Pure.
+void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                  const Credentials& credentials, std::int64_t now_ms);
+
+/// Describes an error response, with AWS's error name and the next step. Pure.
+base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string& action,
+                              const http::ClientResponse& response);
+
+/// Returns the body of a successful response. An error has AWS's error name and the next step. Any thread
+/// that may block.
+base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const ServiceRequest& request,
+                                       const Credentials* credentials, const std::stop_token& stop);
+
+/// Encodes a query string or a form. Pure.
+std::string query_string(const iam::Pairs& pairs);
+/// Returns the text of the first element `name`, or an empty string. Pure.
+std::string xml_text(std::string_view xml, std::string_view name);
+/// Shortens another program's message to one printable line without a final full stop. Pure.
+std::string message_excerpt(std::string_view text);
+
+} // namespace aws_sdk
