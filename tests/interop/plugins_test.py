@@ -109,7 +109,7 @@ class PluginsTest(PrivateCache):
         self.assertEqual(rows[0]['name'], 'connect')
         for row in rows:
             name = 'connect' if row['origin'] == 'apache-kafka' else row['name']
-            lock = (ROOT / f'engine/services/kafka_connect/locks/{name}.lock').read_text()
+            lock = (ROOT / f'engine/java/locks/{name}.lock').read_text()
             size = sum(int(line.split()[1]) for line in lock.splitlines() if not line.startswith('#'))
             self.assertEqual(row['downloadBytes'], size + (name != 'connect') * rows[0]['downloadBytes'])
             if row['origin'] != 'riparium':
@@ -124,7 +124,7 @@ class PluginsTest(PrivateCache):
         self.assertRegex(self.refused('connect'), 'none in JAVA_HOME or PATH.*default-jre-headless')
 
     def test_a_tampered_jar_is_not_installed(self):
-        line = next(line for line in (ROOT / 'engine/services/kafka_connect/locks/connect.lock').read_text().splitlines() if line[0] != '#')
+        line = next(line for line in (ROOT / 'engine/java/locks/connect.lock').read_text().splitlines() if line[0] != '#')
         coordinates, size, _ = line.split()
         group, artifact, version = coordinates.split(':')
         jar = self.write(f'.m2/repository/{group.replace(".", "/")}/{artifact}/{version}/{artifact}-{version}.jar', bytes(int(size)))

@@ -1,5 +1,5 @@
-# The JUnit tests of the Java modules. Each module's pom.xml names its folder here, and builds into build/java.
-file(GLOB poms CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/engine/services/*/java/*/pom.xml")
+# The JUnit tests of the Java modules. Each module has a folder of the same name here, and builds into build/java.
+file(GLOB poms CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/engine/java/*/pom.xml")
 foreach(pom ${poms})
     get_filename_component(folder "${pom}" DIRECTORY)
     get_filename_component(module "${folder}" NAME)

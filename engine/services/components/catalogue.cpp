@@ -20,7 +20,7 @@ std::span<const Component> catalogue() {
          connect_bytes,
          connect_bytes,
          "",
-         {"kafka_connect/java/extension", "components/java/access", "components/java/consumers"}},
+         {"extension", "access", "consumers"}},
         {sql_server,
          "Apache Kafka Streams",
          "4.3.1",
@@ -29,8 +29,7 @@ std::span<const Component> catalogue() {
          sql_bytes,
          sql_bytes,
          "",
-         {"sql/java/sql", "kafka_connect/java/converters", "components/java/access",
-          "components/java/consumers"}},
+         {"sql", "converters", "access", "consumers"}},
     };
     return all;
 }

@@ -23,7 +23,7 @@ struct Component {
     std::int64_t download_bytes = 0, installed_bytes = 0; ///< Approximate.
     /// A pip requirements file. Each line is `name==version`, its `--hash` options, and `# SIZE` in bytes.
     std::string_view requirements;
-    /// For a Java component: the folders of Riparium's sources for it, below engine/services. Its jars are
+    /// For a Java component: the folders of Riparium's sources for it, below engine/java. Its jars are
     /// pinned in the lock file that has the component's name.
     std::vector<std::string_view> java_modules{};
 };

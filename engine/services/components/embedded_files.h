@@ -10,7 +10,7 @@ namespace components {
 extern const std::string_view aws_emulator_requirements, aws_emulator_launcher;
 
 struct EmbeddedFile {
-    std::string_view path; ///< Relative to engine/services.
+    std::string_view path; ///< Relative to engine/java.
     std::string_view content;
 };
 /// The lock files and the Java sources of all services.

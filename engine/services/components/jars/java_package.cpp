@@ -48,9 +48,9 @@ std::string JavaPackage::revision() const {
 
 JavaPackage embedded_package(std::string_view name, const std::vector<std::string_view>& modules) {
     JavaPackage package{std::string(name), {}, {}};
-    const std::string lock = fmt::format("/locks/{}.lock", name);
+    const std::string lock = fmt::format("locks/{}.lock", name);
     for (const EmbeddedFile& file : java_files)
-        if (file.path.ends_with(lock)) package.lock = file.content;
+        if (file.path == lock) package.lock = file.content;
     for (const std::string_view folder : modules) {
         const std::string main = fmt::format("{}/src/main/", folder);
         for (const EmbeddedFile& file : java_files)

@@ -33,7 +33,7 @@ struct JavaPackage {
 };
 
 /// Returns the package with the embedded file locks/`name`.lock, and with the sources of `modules`, which
-/// are folders below engine/services. REQUIRES: the lock file exists.
+/// are folders below engine/java. REQUIRES: the lock file exists.
 JavaPackage embedded_package(std::string_view name, const std::vector<std::string_view>& modules = {});
 
 } // namespace components

@@ -97,7 +97,7 @@ const CataloguePlugin catalogue_plugins[] = {
                            "io.riparium.connect.kinesis.KinesisSourceConnector"},
      .tested_with =
          "PostgreSQL, MySQL, OpenSearch, an HTTP server and emulated AWS; only a stand-in for Splunk",
-     .java_module = "kafka_connect/java/connectors"},
+     .java_module = "connectors"},
     {.name = "riparium-converters",
      .title = "Riparium converters",
      .version = "1.0.0",
@@ -105,7 +105,7 @@ const CataloguePlugin catalogue_plugins[] = {
      .summary = "Avro, Protobuf and JSON Schema converters for the schema registry",
      .origin = Origin::riparium,
      .tested_with = "Riparium's schema registry, confluent-kafka 2.16",
-     .java_module = "kafka_connect/java/converters"},
+     .java_module = "converters"},
 };
 
 } // namespace

@@ -14,7 +14,7 @@ struct CataloguePlugin {
     api::PluginPackage::Origin origin = api::PluginPackage::Origin::vendor;
     std::vector<std::string> connector_classes{};
     std::string_view tested_with{}; ///< As in api::PluginPackage.
-    std::string_view java_module{}; ///< The folder of Riparium's own sources, below engine/services.
+    std::string_view java_module{}; ///< The folder of Riparium's own sources, below engine/java.
 
     bool comes_with_worker() const { return origin == api::PluginPackage::Origin::apache_kafka; }
     /// The package that contains it.

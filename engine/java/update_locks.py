@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Usage: update_locks.py [NAME ...]
 
-Pins the jars of Java packages again, with Maven. NAME is a file engine/services/*/locks/NAME.lock; the default is all of them.
+Pins the jars of Java packages again, with Maven. NAME is a file locks/NAME.lock; the default is all of them.
 The comment lines of a lock file are the input, and the other lines are replaced:
 
     # pom: PATH                 The runtime dependencies of a module, relative to the lock file.
@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 
-SERVICES = pathlib.Path(__file__).resolve().parents[1]
+LOCKS = pathlib.Path(__file__).resolve().parent / 'locks'
 
 
 def coordinates_xml(coordinates):
@@ -56,7 +56,7 @@ def update(lock, scratch):
 
 
 def main():
-    locks = {path.stem: path for path in sorted(SERVICES.glob('*/locks/*.lock'))}
+    locks = {path.stem: path for path in sorted(LOCKS.glob('*.lock'))}
     if not set(sys.argv[1:]) <= set(locks):
         sys.exit(__doc__)
     for name in sys.argv[1:] or locks:
