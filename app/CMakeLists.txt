@@ -5,7 +5,7 @@ target_include_directories(ripariumctl PRIVATE "${CMAKE_SOURCE_DIR}")
 target_compile_definitions(ripariumctl PRIVATE RIPARIUM_VERSION="${PROJECT_VERSION}")
 target_link_libraries(ripariumctl PRIVATE riparium_gateway riparium_external riparium_client riparium_workload PkgConfig::READLINE)
 # Readline defines macros with common names, such as RETURN and whitespace.
-set_source_files_properties(ctl/sql/line_editor.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(ctl/features/sql/line_editor.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 riparium_cold(ripariumctl -Og)
 riparium_batches(ripariumctl 32 asio)
 

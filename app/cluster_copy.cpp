@@ -1,12 +1,12 @@
 #include "app/cluster_copy.h"
 
+#include "features/schema_registry/client/schema_copy.h"
 #include "services/replication/copier.h"
 #include "services/replication/selection.h"
 #include "session/contexts/context_store.h"
 #include "session/external/external_session.h"
 #include "session/local/control/attach.h"
 #include "session/local/control/cluster_access.h"
-#include "session/schemas/schema_copy.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -76,7 +76,7 @@ void copy_registry(const api::ClusterRef& from, const api::ClusterRef& to, const
         auto source = open_for_copy(from), target = open_for_copy(to);
         if (!source || !target) return (source ? target : source).error();
         CopySession reader(std::move(*source), stop), writer(std::move(*target), stop);
-        return schemas::copy_schemas(std::ref(reader), std::ref(writer), may_continue, progress);
+        return schema_registry::copy_schemas(std::ref(reader), std::ref(writer), may_continue, progress);
     }();
     using enum api::CopyPhase;
     progress.phase = done ? finished : stop.stop_requested() ? stopped : failed;

@@ -1,4 +1,4 @@
-# Each folder is one static library; DESIGN of the dependencies: engine/README.md, enforced by tests/rules.
+# Each folder is one static library. README.md lists the allowed dependencies, and tests/rules checks them.
 find_package(OpenSSL REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -33,11 +33,12 @@ riparium_precompile(standard)
 riparium_precompile(asio LINKS riparium_asio HEADERS <boost/asio/as_tuple.hpp> <boost/asio/co_spawn.hpp> <boost/asio/io_context.hpp>
                     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/steady_timer.hpp> <boost/asio/use_awaitable.hpp>)
 
-foreach(folder base api serde io/crypto io/net io/http
+foreach(folder base io/crypto io/net io/http serde api metrics
                kafka/raft kafka/wire kafka/records kafka/storage kafka/metadata kafka/replica kafka/groups kafka/transactions
-               kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/client kafka/node kafka/controller kafka/broker
-               metrics kafka/capture services/workload services/monitoring services/replication services/components
-               services/schema_registry services/kafka_connect services/sql session/connectors session/sql_client
-               session/ipc session/router session/admin session/schemas session/contexts session/external session/local kafka/iam services/aws_sdk services/s3 aws/msk aws/pipelines aws/gateway)
+               kafka/tiering kafka/remote_storage kafka/shares kafka/security kafka/iam kafka/capture kafka/client kafka/node
+               kafka/controller kafka/broker
+               services/aws_sdk services/s3 services/workload services/monitoring services/replication services/components
+               session/ipc session/router session/admin session/contexts session/external session/local
+               features aws/msk aws/gateway)
     add_subdirectory(${folder})
 endforeach()

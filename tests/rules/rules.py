@@ -25,7 +25,7 @@ LIBRARIES = [
     (r'zlib\.h', ('records', 'serde'), True, 'codecs live in records'),
     (r'lz4|snappy|zstd', ('records',), True, 'codecs live in records'),
     (r'archive(_entry)?\.h', ('components',), True, 'libarchive is behind components/jars/archives.h'),
-    (r'readline/', ('app',), True, 'Readline is behind app/ctl/sql/line_editor.h'),
+    (r'readline/', ('app',), True, 'Readline is behind app/ctl/features/sql/line_editor.h'),
     (r'isa-l|crc\.h', ('base',), True, 'ISA-L is behind base/crc32c.h'),
     (r'librdkafka/', ('workload', 'pipelines', 'tests'), False, 'librdkafka is a client: workload, pipelines and tests'),
     (r'Q[A-Z]|Qt[A-Z]', ('ui', 'app', 'tests'), False, 'no Qt in engine'),

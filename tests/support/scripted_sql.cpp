@@ -1,6 +1,6 @@
 #include "support/scripted_sql.h"
 
-#include "api/analysis/sql_script.h"
+#include "features/sql/api/sql_script.h"
 #include "support/scripted_session.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 // A fake streaming SQL server for ScriptedSession. Test thread.
 
-#include "api/commands/sql_commands.h"
-#include "api/rows/sql.h"
+#include "features/sql/api/sql_commands.h"
+#include "features/sql/api/sql_row.h"
 
 namespace support {
 

@@ -5,14 +5,14 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
+#include "features/kafka_connect/connect_settings.h"
+#include "features/schema_registry/client/registry_client.h"
+#include "features/schema_registry/registry_settings.h"
+#include "features/sql/sql_settings.h"
 #include "services/aws_sdk/msk_client.h"
 #include "session/contexts/client_options.h"
-#include "session/contexts/connect_settings.h"
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
-#include "session/contexts/registry_settings.h"
-#include "session/contexts/sql_settings.h"
-#include "session/schemas/registry_client.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -147,7 +147,7 @@ std::string connection_step_text(const api::ConnectionStepResult& result) {
 }
 
 base::Result<> test_schema_registry(const api::Context& context) {
-    const auto client = contexts::registry_client(context);
+    const auto client = schema_registry::registry_client(context);
     if (!client) return client.error();
     if (!*client) return {};
     const auto listed = (*client)->list_subjects({}, {});
@@ -155,7 +155,7 @@ base::Result<> test_schema_registry(const api::Context& context) {
 }
 
 base::Result<> test_ksqldb(const api::Context& context) {
-    const auto settings = contexts::sql_settings(context);
+    const auto settings = sql::sql_settings(context);
     if (!settings) return settings.error();
     if (!settings->ksqldb) return {};
     http::ClientRequest request = settings->ksqldb->prototype;
@@ -169,7 +169,7 @@ base::Result<> test_ksqldb(const api::Context& context) {
 }
 
 base::Result<> test_kafka_connect(const api::Context& context) {
-    const auto client = contexts::connect_client(context);
+    const auto client = kafka_connect::connect_client(context);
     if (!client) return client.error();
     if (!*client) return {};
     const auto listed = (*client)->list({});

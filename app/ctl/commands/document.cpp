@@ -3,12 +3,12 @@
 #include "session/local/topology/document.h"
 #include "api/analysis/destructive_configs.h"
 #include "api/analysis/resource_diff.h"
-#include "api/commands/sql_commands.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_reference.h"
 #include "app/ctl/document_schema.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "features/sql/api/sql_commands.h"
 #include "session/local/control/control_socket.h"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 #include "api/analysis/resource_diff.h"
 
 #include "api/acl_text.h"
-#include "api/analysis/schema_graph.h"
-#include "api/analysis/sql_settings.h"
 #include "api/documents/pipeline_specs.h"
-#include "api/sql_declarations.h"
 #include "base/text.h"
 #include "base/topics/service_topics.h"
+#include "features/schema_registry/client/schema_graph.h"
+#include "features/sql/api/sql_declarations.h"
+#include "features/sql/api/sql_settings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -198,7 +198,8 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
     append(ResourceType::user, before.users, after.users);
     append(ResourceType::quota, before.quotas, after.quotas);
     append(ResourceType::acl, before.acls, after.acls);
-    // These have their own plans: see session/schemas/schema_reconciler.h and connector_plan.h.
+    // These have their own plans: see features/schema_registry/client/schema_reconciler.h and
+    // connector_plan.h.
     if (mode != DiffMode::compare) return changes;
     append(ResourceType::schema, before.schemas, after.schemas);
     append(ResourceType::connector, before.connectors, after.connectors);

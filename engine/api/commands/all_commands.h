@@ -3,7 +3,6 @@
 // does is recompiled whenever any command changes.
 
 #include "api/commands/config_commands.h"
-#include "api/commands/connector_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/group_commands.h"
 #include "api/commands/lifecycle_commands.h"
@@ -16,12 +15,13 @@
 #include "api/commands/schema_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
-#include "api/commands/sql_commands.h"
 #include "api/commands/storage_commands.h"
 #include "api/commands/topic_commands.h"
 #include "api/commands/traffic_commands.h"
 #include "api/commands/transaction_commands.h"
 #include "api/commands/wire_commands.h"
+#include "features/kafka_connect/api/connector_commands.h"
+#include "features/sql/api/sql_commands.h"
 
 namespace api {
 

@@ -2,15 +2,15 @@
 // The state of a cluster as rows: plain values keyed by ID. Unknown values are std::optional, rates are per
 // second over the last second, sizes are bytes, and times are milliseconds since 1970. Any thread.
 
-#include "api/rows/connect.h"
 #include "api/rows/external.h"
 #include "api/rows/faults.h"
 #include "api/rows/findings.h"
 #include "api/rows/layout.h"
 #include "api/rows/security.h"
-#include "api/rows/sql.h"
 #include "base/types.h"
 #include "base/uuid.h"
+#include "features/kafka_connect/api/connect_row.h"
+#include "features/sql/api/sql_row.h"
 
 #include <map>
 #include <optional>

@@ -1,5 +1,4 @@
-riparium_library(gateway LINKS riparium_local riparium_msk riparium_http riparium_replication riparium_pipelines riparium_aws_sdk riparium_schemas
-                 riparium_kafka_connect)
+riparium_library(gateway LINKS riparium_features riparium_msk riparium_replication)
 riparium_cold(riparium_gateway -Og)
 
 # Each service model becomes a string constant.

@@ -1,2 +1,2 @@
-riparium_library(contexts ASIO LINKS riparium_client riparium_aws_sdk riparium_schemas riparium_connectors riparium_sql_client riparium_sql riparium_http riparium_storage riparium_api)
+riparium_library(contexts ASIO LINKS riparium_client riparium_aws_sdk riparium_http riparium_storage riparium_api)
 riparium_cold(riparium_contexts -Og)

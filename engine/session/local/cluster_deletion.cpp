@@ -1,8 +1,8 @@
 #include "session/local/cluster_deletion.h"
 
+#include "features/kafka_connect/workers/worker_config.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
-#include "services/kafka_connect/workers/worker_config.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"

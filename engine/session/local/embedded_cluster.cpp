@@ -1,20 +1,20 @@
 #include "session/local/embedded_cluster.h"
 
-#include "session/local/document/pipeline_resource_service.h"
+#include "features/kafka_connect/connect_worker_service.h"
+#include "features/kafka_connect/local_connector_service.h"
+#include "features/kafka_connect/plugin_service.h"
+#include "features/pipelines/pipeline_resource_service.h"
+#include "features/schema_registry/local_schema_service.h"
+#include "features/schema_registry/schema_registry_service.h"
+#include "features/sql/local_sql_service.h"
 #include "session/local/lifecycle.h"
-#include "session/local/services/connect_worker_service.h"
 #include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
 #include "session/local/services/local_admin_service.h"
-#include "session/local/services/local_connector_service.h"
-#include "session/local/services/local_schema_service.h"
 #include "session/local/services/monitoring_service.h"
-#include "session/local/services/plugin_service.h"
-#include "session/local/services/schema_registry_service.h"
 #include "session/local/services/static_config_service.h"
 #include "session/local/services/topology_service.h"
 #include "session/local/services/workload_service.h"
-#include "session/local/sql/local_sql_service.h"
 #include "session/local/tiered/remote_segments_service.h"
 #include "session/local/tiered/tiered_storage_service.h"
 #include "session/router/capabilities.h"
@@ -56,7 +56,7 @@ struct EmbeddedCluster::Services {
     AccountService account{cluster};
     SecurityService security{cluster, approvals, account, admin};
     LocalAdminService local_admin{cluster, admin};
-    schemas::SchemaService schema_client{cluster.control, cluster.responder};
+    schema_registry::SchemaService schema_client{cluster.control, cluster.responder};
     LocalSchemaService local_schemas{cluster, schema_client};
     LocalConnectorService local_connectors{cluster};
     DeclaredConnectorService declared_connectors{cluster};

@@ -1,4 +1,4 @@
-#include "api/analysis/connector_plan.h"
+#include "features/kafka_connect/api/connector_plan.h"
 #include "support/test_program.h"
 
 class ConnectorPlanTest : public QObject {

@@ -1,1 +1,1 @@
-riparium_tests(LABEL unit LINKS riparium_connectors)
+riparium_tests(LABEL unit LINKS riparium_kafka_connect)

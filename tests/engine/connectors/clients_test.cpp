@@ -1,7 +1,7 @@
 #ifndef Q_MOC_RUN
 #include "engine/connectors/scripted_worker.h"
-#include "session/connectors/clients/msk_connect_client.h"
-#include "session/connectors/clients/rest_client.h"
+#include "features/kafka_connect/client/transport/msk_connect_client.h"
+#include "features/kafka_connect/client/transport/rest_client.h"
 #endif
 #include "support/test_program.h"
 
@@ -11,8 +11,8 @@ using namespace connectors_test;
 using kafka::ErrorCode;
 using Action = api::ControlConnector::Action;
 
-connectors::RestClient rest_client(const std::string& urls) {
-    return connectors::RestClient({.prototype = {.url = urls}, .retry_delay = {}});
+kafka_connect::RestClient rest_client(const std::string& urls) {
+    return kafka_connect::RestClient({.prototype = {.url = urls}, .retry_delay = {}});
 }
 
 std::string msk_page(const std::string& name, const std::string& cluster, const std::string& token) {
@@ -41,7 +41,7 @@ private slots:
 
     void a_write_that_timed_out_is_not_repeated() {
         int calls = 0;
-        connectors::RestClient client(
+        kafka_connect::RestClient client(
             {.prototype = {.url = "a,b"}, .transport = [&](const auto&, const auto&) {
                  ++calls;
                  return base::Error(ErrorCode::request_timed_out);
@@ -80,7 +80,7 @@ private slots:
     void malformed_and_oversized_listings_are_errors() {
         for (const std::string& body :
              std::vector<std::string>{"", "[]", "{'a':1}", std::string(100'000, '['),
-                                      "{}" + std::string(connectors::max_response_bytes, ' ')}) {
+                                      "{}" + std::string(kafka_connect::max_response_bytes, ' ')}) {
             ScriptedWorker worker({{listing_request, {{200, body}}}});
             QVERIFY(!rest_client(worker.url()).list({}));
         }
@@ -93,7 +93,7 @@ private slots:
              {"GET /v1/connectors/arn%3Aa",
               {{200, "{'stateDescription':{'message':'Why'},'connectorConfiguration':{'password':'p'}}"}}},
              {"PUT /v1/connectors/arn%3Aa?currentVersion=V1", {{200, "{}"}}}});
-        connectors::MskConnectClient client(
+        kafka_connect::MskConnectClient client(
             {"kafkaconnect", "eu-west-1", aws.url()},
             [](const auto&) { return aws_sdk::Credentials{"a", "b"}; },
             "b-1-public.shop.x.c2.kafka.eu-west-1.amazonaws.com:9198");

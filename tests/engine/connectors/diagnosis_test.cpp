@@ -1,12 +1,12 @@
 #ifndef Q_MOC_RUN
 #include "base/secrets/secrets.h"
-#include "session/connectors/analysis/diagnosis.h"
+#include "features/kafka_connect/client/analysis/diagnosis.h"
 #endif
 #include "support/test_program.h"
 
 namespace {
 
-using connectors::Deployment;
+using kafka_connect::Deployment;
 
 struct KnownFailure {
     const char *root, *config_key, *advice;
@@ -41,7 +41,7 @@ class DiagnosisTest : public QObject {
 
 private slots:
     void a_known_failure_names_its_setting_and_its_fix() {
-        const connectors::ConfigSecrets config(
+        const kafka_connect::ConfigSecrets config(
             {{"database.hostname", "db"},
              {"database.password", "password"},
              {"flush.size", "9"},
@@ -49,7 +49,7 @@ private slots:
         const std::string wrapper =
             "ConnectException: Tolerance exceeded in error handler\n\tat a.B\nCaused by: ";
         for (const KnownFailure& known : known_failures) {
-            const auto failure = connectors::diagnose(wrapper + known.root, config, Deployment::local);
+            const auto failure = kafka_connect::diagnose(wrapper + known.root, config, Deployment::local);
             QCOMPARE(failure.config_key, known.config_key);
             QVERIFY2((failure.cause + ' ' + failure.fix).find(known.advice) != std::string::npos, known.root);
         }
@@ -58,7 +58,7 @@ private slots:
     void an_unknown_failure_shows_the_innermost_exception() {
         const char* trace =
             "A: outer\n\tat a\nCaused by: B: inner\x1b!\n\tat b\n\tSuppressed: C\n\tCaused by: D\n";
-        QCOMPARE(connectors::diagnose(trace, {}, Deployment::local).cause, "B: inner !");
+        QCOMPARE(kafka_connect::diagnose(trace, {}, Deployment::local).cause, "B: inner !");
     }
 
     void only_local_workers_are_told_to_use_the_catalogue() {
@@ -96,7 +96,7 @@ private slots:
 
     void a_registered_secret_is_masked_in_traces_and_in_messages() {
         base::register_secret("from-the-environment");
-        QCOMPARE(connectors::diagnose("a.E: /from-the-environment/", {}, Deployment::local).trace,
+        QCOMPARE(kafka_connect::diagnose("a.E: /from-the-environment/", {}, Deployment::local).trace,
                  "a.E: /********/");
         QCOMPARE(base::mask_message("from-the-environment at http://u:p@h. Set password=TEXT"),
                  "******** at http://u:********@h. Set password=TEXT");
@@ -110,9 +110,9 @@ private slots:
     }
 
     void a_trace_loses_the_secrets_of_its_connector() {
-        const connectors::ConfigSecrets config({{"pin", "postgres"}, {"uri", "a://u:hunter2@h"}}, {"pin"});
+        const kafka_connect::ConfigSecrets config({{"pin", "postgres"}, {"uri", "a://u:hunter2@h"}}, {"pin"});
         const auto failure =
-            connectors::diagnose("org.postgresql.E: postgres, hunter2", config, Deployment::local);
+            kafka_connect::diagnose("org.postgresql.E: postgres, hunter2", config, Deployment::local);
         for (const std::string& text : {failure.cause, failure.root_exception, failure.trace})
             QCOMPARE(text, "org.postgresql.E: ********, ********");
     }

@@ -1,6 +1,6 @@
 #ifndef Q_MOC_RUN
 #include "base/secrets/secrets.h"
-#include "session/connectors/analysis/health_tracker.h"
+#include "features/kafka_connect/client/analysis/health_tracker.h"
 #endif
 #include "support/test_program.h"
 
@@ -13,13 +13,13 @@ struct WatchedConnector {
     explicit WatchedConnector(api::ConnectorType type = api::ConnectorType::sink) {
         report.type = type;
         report.config = {{"topics", "orders, typo"}};
-        report.instance = {0, "RUNNING", "w", {}, connectors::TaskCounters(), false};
+        report.instance = {0, "RUNNING", "w", {}, kafka_connect::TaskCounters(), false};
         report.tasks = {report.instance};
         seen.group.emplace().workers.emplace_back().id = "w";
         worker().state = api::WorkerStatus::State::running;
     }
     api::WorkerStatus& worker() { return seen.group->workers[0]; }
-    connectors::TaskCounters& counters() { return *report.tasks[0].counters; }
+    kafka_connect::TaskCounters& counters() { return *report.tasks[0].counters; }
 
     api::ConnectorStatus now() {
         seen.sink = position_of(
@@ -36,9 +36,9 @@ struct WatchedConnector {
         return now();
     }
 
-    connectors::ConnectorReport report;
-    connectors::Observation seen;
-    connectors::HealthTracker tracker;
+    kafka_connect::ConnectorReport report;
+    kafka_connect::Observation seen;
+    kafka_connect::HealthTracker tracker;
     api::PartitionRow partition;
     std::int64_t committed = 0;
 };
@@ -64,7 +64,7 @@ private slots:
 
     void the_logs_of_msk_connect_workers_mask_the_secrets_of_their_connector() {
         WatchedConnector it;
-        it.seen.deployment = connectors::Deployment::msk_connect;
+        it.seen.deployment = kafka_connect::Deployment::msk_connect;
         it.report.config["splunk.hec.token"] = "token-of-msk-connect";
         it.now();
         QCOMPARE(base::mask_secrets("Rejected token-of-msk-connect"), "Rejected ********");

@@ -1,6 +1,6 @@
 #ifndef Q_MOC_RUN
 #include "engine/connectors/scripted_worker.h"
-#include "session/connectors/connector_service.h"
+#include "features/kafka_connect/client/connector_service.h"
 #endif
 #include "support/test_program.h"
 
@@ -41,7 +41,7 @@ struct ConnectorSession {
     api::WorkerGroupsResponse groups;
     router::Responder responder{nullptr};
     router::CommandRouter commands{responder};
-    connectors::ConnectorService service{{loop, clock, responder, {}}, [] {}};
+    kafka_connect::ConnectorService service{{loop, clock, responder, {}}, [] {}};
 };
 
 } // namespace

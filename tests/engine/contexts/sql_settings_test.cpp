@@ -1,5 +1,5 @@
+#include "features/sql/sql_settings.h"
 #include "session/contexts/jaas.h"
-#include "session/contexts/sql_settings.h"
 #include "support/test_program.h"
 
 #include <QTest>
@@ -7,11 +7,11 @@
 class SqlSettingsTest : public QObject {
     Q_OBJECT
 
-    static base::Result<contexts::SqlSettings> settings_of(api::ClientProperties properties) {
+    static base::Result<sql::SqlSettings> settings_of(api::ClientProperties properties) {
         api::Context context;
         context.bootstrap_servers = "SASL_SSL://broker";
         context.properties = std::move(properties);
-        return contexts::sql_settings(context);
+        return sql::sql_settings(context);
     }
     static QString error_of(const api::ClientProperties& properties) {
         const auto settings = settings_of(properties);

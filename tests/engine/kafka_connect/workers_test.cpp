@@ -1,5 +1,5 @@
-#include "services/kafka_connect/workers/worker_pool.h"
-#include "services/kafka_connect/workers/worker_process.h"
+#include "features/kafka_connect/workers/worker_pool.h"
+#include "features/kafka_connect/workers/worker_process.h"
 #include "support/test_program.h"
 
 #include <QTemporaryDir>

@@ -1,7 +1,7 @@
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/topic_commands.h"
 #include "engine/local/watcher.h"
-#include "session/local/connect/worker_access.h"
+#include "features/kafka_connect/worker_access.h"
 #include "session/local/security/approval_store.h"
 #include "support/test_program.h"
 
@@ -98,19 +98,19 @@ private slots:
 
     void workers_do_not_run_while_containers_need_no_credentials() {
         api::ListenerPlan plan{.scram = true, .reach = api::ListenerReach::network};
-        QVERIFY(local::check_worker_exposure(plan, {}));
+        QVERIFY(kafka_connect::check_worker_exposure(plan, {}));
         plan.reach = api::ListenerReach::containers;
-        QVERIFY(!local::check_worker_exposure(plan, {}));
+        QVERIFY(!kafka_connect::check_worker_exposure(plan, {}));
         plan.plaintext = false;
-        QVERIFY(local::check_worker_exposure(plan, {}));
+        QVERIFY(kafka_connect::check_worker_exposure(plan, {}));
         plan.iam = true;
-        QVERIFY(!local::check_worker_exposure(plan, {}));
-        QVERIFY(
-            local::check_worker_exposure(plan, *base::parse_object(R"({"iam": {"anyCredentials": false}})")));
+        QVERIFY(!kafka_connect::check_worker_exposure(plan, {}));
+        QVERIFY(kafka_connect::check_worker_exposure(
+            plan, *base::parse_object(R"({"iam": {"anyCredentials": false}})")));
     }
 
     void an_account_gives_its_endpoint_region_and_root_key() {
-        auto variables = local::account_environment(*base::parse_object(
+        auto variables = kafka_connect::account_environment(*base::parse_object(
             R"({"arn": "arn:aws:kafka:eu-west-1:1:x", "endpoint": "URL", "iam": {"root": {"keys": {"K": "s"}}}})"));
         QCOMPARE(variables["AWS_REGION"], "eu-west-1");
         QCOMPARE(variables["AWS_ENDPOINT_URL"], "URL");

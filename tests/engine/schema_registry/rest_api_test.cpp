@@ -1,4 +1,4 @@
-#include "services/schema_registry/rest_api.h"
+#include "features/schema_registry/server/rest_api.h"
 #include "support/test_program.h"
 
 #include <QTest>

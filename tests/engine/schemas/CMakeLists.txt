@@ -1,1 +1,1 @@
-riparium_tests(LABEL unit LINKS riparium_schemas)
+riparium_tests(LABEL unit LINKS riparium_schema_registry)

@@ -1,6 +1,6 @@
 #ifndef Q_MOC_RUN
-#include "session/schemas/confluent_client.h"
-#include "session/schemas/schema_service.h"
+#include "features/schema_registry/client/confluent_client.h"
+#include "features/schema_registry/client/schema_service.h"
 
 #include <fmt/format.h>
 #include <latch>
@@ -13,12 +13,13 @@ using kafka::ErrorCode;
 using Script = std::map<std::string, std::pair<int, std::string>>;
 
 /// Answers by "METHOD URL", and otherwise as a server that lacks the endpoint.
-schemas::ConfluentClient scripted_registry(Script script) {
-    return schemas::ConfluentClient({}, [script](const http::ClientRequest& request, schemas::Stop) {
-        const auto found = script.find(request.method + ' ' + request.url);
-        if (found == script.end()) return http::ClientResponse{404, {}, "<html>"};
-        return http::ClientResponse{found->second.first, {}, found->second.second};
-    });
+schema_registry::ConfluentClient scripted_registry(Script script) {
+    return schema_registry::ConfluentClient(
+        {}, [script](const http::ClientRequest& request, schema_registry::Stop) {
+            const auto found = script.find(request.method + ' ' + request.url);
+            if (found == script.end()) return http::ClientResponse{404, {}, "<html>"};
+            return http::ClientResponse{found->second.first, {}, found->second.second};
+        });
 }
 
 std::string referring_to(const std::string& name) {
@@ -74,7 +75,7 @@ private slots:
             scripted_registry({{"GET /subjects/a/versions/1?deleted=true", {200, referring_to("a")}}});
         QCOMPARE(cyclic.get_schema({{}, "a", 1}, {}).value().source.dependencies.size(), 1U);
         int calls = 0;
-        schemas::ConfluentClient endless({}, [&](const auto&, schemas::Stop) {
+        schema_registry::ConfluentClient endless({}, [&](const auto&, schema_registry::Stop) {
             return http::ClientResponse{200, {}, referring_to(std::to_string(++calls))};
         });
         QVERIFY(endless.get_schema({{}, "a", 1}, {}).error().code == ErrorCode::invalid_request);
@@ -86,11 +87,11 @@ private slots:
         router::Responder responder(
             [&](api::RequestId, api::ResponseBody body) { codes.push_back(body.get<api::Failed>().code); });
         router::CommandRouter commands(responder);
-        schemas::SchemaService service(loop, responder);
+        schema_registry::SchemaService service(loop, responder);
         service.register_commands(commands);
         std::latch entered(1), stopped(1);
-        service.connect(std::make_shared<schemas::ConfluentClient>(
-            http::ClientRequest(), [&](const auto&, schemas::Stop stop) {
+        service.connect(std::make_shared<schema_registry::ConfluentClient>(
+            http::ClientRequest(), [&](const auto&, schema_registry::Stop stop) {
                 const std::stop_callback on_stop(stop, [&] { stopped.count_down(); });
                 entered.count_down();
                 stopped.wait();

@@ -1,1 +1,1 @@
-riparium_tests(LABEL unit LINKS riparium_sql_client)
+riparium_tests(LABEL unit LINKS riparium_sql)

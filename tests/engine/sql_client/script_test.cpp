@@ -1,8 +1,8 @@
 #ifndef Q_MOC_RUN
 #include "api/analysis/resource_diff.h"
-#include "api/analysis/sql_completion.h"
-#include "api/analysis/sql_settings.h"
-#include "session/sql_client/script_plan.h"
+#include "features/sql/api/sql_completion.h"
+#include "features/sql/api/sql_settings.h"
+#include "features/sql/client/script_plan.h"
 
 #include <random>
 #endif
@@ -10,8 +10,8 @@
 
 namespace {
 
-sql_client::ServerState shop_state() {
-    sql_client::ServerState state;
+sql::ServerState shop_state() {
+    sql::ServerState state;
     state.catalog.sources = {{.name = "BIG",
                               .topic = "BIG",
                               .columns = {{"N"}},
@@ -28,14 +28,14 @@ const std::string shop_script =
     "define t = 'web'; create stream if not exists `WEB` with (kafka_topic = '${t}');\n"
     "create stream BIG as -- all\n select N from WEB; insert into big select 1 from web;\n";
 
-base::Result<sql_client::Declarations> declarations_of(const std::string& script) {
+base::Result<sql::Declarations> declarations_of(const std::string& script) {
     return api::sql_declarations({.sql = std::vector<api::SqlScriptSpec>{{script, "a.sql"}}});
 }
 
 /// Each step is a sign, and its note or else its statement.
-QByteArray planned(const sql_client::ServerState& state, const std::string& script, bool prune = false) {
+QByteArray planned(const sql::ServerState& state, const std::string& script, bool prune = false) {
     std::string text;
-    for (const auto& step : sql_client::plan_scripts(state, declarations_of(script).value(), prune))
+    for (const auto& step : sql::plan_scripts(state, declarations_of(script).value(), prune))
         text += "+~-?!"[static_cast<int>(step.change.action)] +
                 (step.change.note.empty() ? step.command.statement : step.change.note);
     return QByteArray::fromStdString(text);
@@ -90,7 +90,7 @@ private slots:
     void names_and_spaces_outside_ascii_are_read_as_the_server_does() {
         QCOMPARE(api::sql_target("\uFEFFdrop\u00A0stream đơn_hàng@straße;"), "ĐƠN_HÀNG@STRASSE");
         QVERIFY(declarations_of("CREATE STREAM bán; CREATE STREAM bàn;"));
-        sql_client::ServerState state;
+        sql::ServerState state;
         state.catalog.sources = {{.name = "CAFÉ", .statement = "CREATE STREAM café;"}};
         QVERIFY(!planned(state, "CREATE STREAM c AS SELECT * FROM café;", true).contains("DROP"));
     }
@@ -138,7 +138,7 @@ private slots:
     void another_spelling_and_a_dump_plan_nothing() {
         QCOMPARE(planned(shop_state(), shop_script, true), "");
         std::string dump;
-        for (const auto& script : sql_client::scripts_of(shop_state())) dump += script.text;
+        for (const auto& script : sql::scripts_of(shop_state())) dump += script.text;
         QVERIFY(dump.starts_with("CREATE STREAM web"));
         QCOMPARE(planned(shop_state(), dump, true), "");
         QCOMPARE(planned({}, dump).count('+'), 3);
@@ -161,8 +161,7 @@ private slots:
         auto state = shop_state();
         const std::string one = "INSERT INTO web VALUES (1);", two = "INSERT INTO web VALUES (2);";
         state.log.record_counts["web"] = 9;
-        const auto skip =
-            sql_client::plan_scripts(state, declarations_of(shop_script + one).value(), false).at(0);
+        const auto skip = sql::plan_scripts(state, declarations_of(shop_script + one).value(), false).at(0);
         QVERIFY(skip.command.statement.empty() &&
                 skip.change.fields.at(1).after == "INSERT INTO WEB VALUES (1)");
         api::ApplyLogEntry& entry = state.log.entries["web"][skip.log_entries.at(0).key] =

@@ -1,7 +1,7 @@
 #ifndef Q_MOC_RUN
 #include "engine/http/test_server.h"
-#include "session/sql_client/query_decoder.h"
-#include "session/sql_client/sql_service.h"
+#include "features/sql/client/query_decoder.h"
+#include "features/sql/client/sql_service.h"
 
 #include <algorithm>
 #endif
@@ -92,7 +92,7 @@ struct SqlSession {
     base::ManualClock clock;
     router::Responder responder{nullptr};
     router::CommandRouter commands{responder};
-    sql_client::SqlService service{loop, clock, responder, [] {}};
+    sql::SqlService service{loop, clock, responder, [] {}};
 };
 
 } // namespace
@@ -169,7 +169,7 @@ private slots:
     }
 
     void rows_keep_their_digits_however_the_response_is_divided() {
-        sql_client::QueryDecoder decoder(sql_client::QueryDecoder::Format::json);
+        sql::QueryDecoder decoder(sql::QueryDecoder::Format::json);
         for (const char byte : double_quoted(
                  query_header +
                  ",\n\n{'row':{'columns':['}\\'',123456789012345678901.10]}},"

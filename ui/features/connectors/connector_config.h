@@ -2,8 +2,8 @@
 // Reads, writes and changes connector configurations. Pure; any thread. Source: Kafka's ConnectorConfig,
 // KIP-66 (transforms) and KIP-298 (dead letter queues).
 
-#include "api/commands/connector_status.h"
 #include "base/result.h"
+#include "features/kafka_connect/api/connector_status.h"
 
 #include <QString>
 #include <QStringList>

@@ -2,7 +2,7 @@
 // One connector with its actions, and tabs for the cause of a failure, tasks, configuration, offsets, log and
 // dead letter queue. The Connectors and Data flow pages embed it. UI thread.
 
-#include "api/commands/connector_commands.h"
+#include "features/kafka_connect/api/connector_commands.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/widgets/card.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // The dialog that creates or reconfigures a connector. UI thread.
 
-#include "api/commands/connector_status.h"
+#include "features/kafka_connect/api/connector_status.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <QDialog>

@@ -2,7 +2,7 @@
 // The plugin catalogue of a local cluster. Plugins are installed for the user, so all clusters share them. UI
 // thread.
 
-#include "api/commands/worker_commands.h"
+#include "features/kafka_connect/api/worker_commands.h"
 #include "ui/core/panes/poller.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/table_card.h"

@@ -4,9 +4,9 @@
 
 #include "ui/core/panes/poller.h"
 
-#include "api/commands/connector_commands.h"
 #include "api/commands/schema_commands.h"
-#include "api/commands/sql_commands.h"
+#include "features/kafka_connect/api/connector_commands.h"
+#include "features/sql/api/sql_commands.h"
 #include "ui/features/dataflow/commit_rates.h"
 #include "ui/features/dataflow/flow_builder.h"
 

@@ -1,7 +1,7 @@
 #include "ui/features/dataflow/flow_stages.h"
 
-#include "api/commands/connector_status.h"
-#include "api/commands/sql_status.h"
+#include "features/kafka_connect/api/connector_status.h"
+#include "features/sql/api/sql_status.h"
 #include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_config.h"
 #include "ui/features/connectors/connector_text.h"

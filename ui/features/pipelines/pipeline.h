@@ -1,5 +1,5 @@
-// Event source mappings and Firehose streams as the account describes them (engine/aws/pipelines/status.h),
-// and their display texts. Pure functions; any thread.
+// Event source mappings and Firehose streams as the account describes them
+// (engine/features/pipelines/status.h), and their display texts. Pure functions; any thread.
 #pragma once
 
 #include <QJsonValue>

@@ -1,6 +1,6 @@
 #include "ui/features/sql/sql_catalog_tree.h"
 
-#include "api/analysis/sql_script.h"
+#include "features/sql/api/sql_script.h"
 #include "ui/core/panes/confirm_deletion.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"

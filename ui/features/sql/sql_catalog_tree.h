@@ -1,7 +1,7 @@
 #pragma once
 // The tree of streams, tables, their columns and queries, with the actions on them. UI thread.
 
-#include "api/commands/sql_commands.h"
+#include "features/sql/api/sql_commands.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <QMenu>

@@ -1,6 +1,6 @@
 #include "ui/features/sql/sql_chart_data.h"
 
-#include "api/analysis/sql_script.h"
+#include "features/sql/api/sql_script.h"
 #include "ui/core/style/format.h"
 
 #include <QDateTime>

@@ -2,7 +2,7 @@
 // Fetches the rows of one SELECT or PRINT at a pace that the window can show. The session holds the query
 // back in between, so a pause loses no rows. UI thread.
 
-#include "api/commands/sql_commands.h"
+#include "features/sql/api/sql_commands.h"
 #include "ui/core/panes/cluster_context.h"
 
 #include <QTimer>

@@ -1,8 +1,8 @@
 #pragma once
 // The text editor of the SQL page, with highlighting and completion. UI thread.
 
-#include "api/analysis/sql_completion.h"
-#include "api/analysis/sql_script.h"
+#include "features/sql/api/sql_completion.h"
+#include "features/sql/api/sql_script.h"
 #include "ui/core/widgets/code_edit.h"
 
 class QCompleter;

@@ -1,7 +1,7 @@
 #include "ui/features/sql/sql_history.h"
 
-#include "api/analysis/sql_script.h"
 #include "base/secrets/secrets.h"
+#include "features/sql/api/sql_script.h"
 #include "ui/core/style/format.h"
 
 #include <QSettings>

@@ -1,6 +1,6 @@
 #include "ui/features/sql/sql_result_model.h"
 
-#include "api/analysis/sql_script.h"
+#include "features/sql/api/sql_script.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/colors.h"
 #include "ui/core/style/format.h"

@@ -2,7 +2,7 @@
 // The newest rows of a SQL result. Column 0 has the row's number and labels tombstones. The model sorts by
 // itself, because QSortFilterProxyModel takes quadratic time to insert a batch. UI thread.
 
-#include "api/commands/sql_status.h"
+#include "features/sql/api/sql_status.h"
 
 #include <QAbstractTableModel>
 #include <deque>

@@ -1,6 +1,6 @@
 #include "ui/features/sql/sql_runner.h"
 
-#include "api/analysis/sql_settings.h"
+#include "features/sql/api/sql_settings.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 

@@ -2,7 +2,7 @@
 // Runs statements in order until one fails, and keeps what SET and DEFINE change. A push query stays open
 // during later statements, such as INSERT, until one has rows of its own. UI thread.
 
-#include "api/analysis/sql_script.h"
+#include "features/sql/api/sql_script.h"
 #include "ui/features/sql/sql_cursor.h"
 
 #include <deque>

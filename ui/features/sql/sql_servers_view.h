@@ -2,7 +2,7 @@
 // The managed SQL servers, their number and the log of the selected one. It polls while it is visible. UI
 // thread.
 
-#include "api/commands/sql_commands.h"
+#include "features/sql/api/sql_commands.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/widgets/banner.h"
 #include "ui/core/widgets/table_card.h"

@@ -1,8 +1,8 @@
 #pragma once
 // Writes and describes statements for the SQL page. Pure; any thread.
 
-#include "api/analysis/sql_script.h"
-#include "api/commands/sql_commands.h"
+#include "features/sql/api/sql_commands.h"
+#include "features/sql/api/sql_script.h"
 
 #include <QStringList>
 

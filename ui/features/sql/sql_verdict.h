@@ -1,7 +1,7 @@
 #pragma once
 // Explains from a query's diagnostics why it has no output. Pure; any thread.
 
-#include "api/commands/sql_commands.h"
+#include "features/sql/api/sql_commands.h"
 
 #include <QString>
 

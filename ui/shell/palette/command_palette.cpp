@@ -1,7 +1,7 @@
 #include "ui/shell/palette/command_palette.h"
 
 #include "api/commands/schema_commands.h"
-#include "api/commands/sql_commands.h"
+#include "features/sql/api/sql_commands.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/empty_state.h"
@@ -118,13 +118,11 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
     const auto add = [this, &cluster, window](const std::string& id, const QString& kind, const QString& page,
                                               const QString& icon) {
         const QString name = QString::fromStdString(id);
-        entries_.push_back({.title = name,
-                            .kind = kind,
-                            .run =
-                                [&cluster, window, page, name] {
-                                    openTarget(cluster, window, {page, {name}, {}});
-                                },
-                            .icon = icon});
+        entries_.push_back(
+            {.title = name,
+             .kind = kind,
+             .run = [&cluster, window, page, name] { openTarget(cluster, window, {page, {name}, {}}); },
+             .icon = icon});
     };
     const auto& topics = cluster.bridge().topics();
     for (const auto& [key, row] : topics) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);

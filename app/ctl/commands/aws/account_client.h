@@ -3,10 +3,10 @@
 // folder. The calls block. An error is ready for report_failure().
 
 #include "app/ctl/command.h"
-#include "aws/pipelines/status.h"
 #include "base/clock.h"
 #include "base/json/members.h"
 #include "base/result.h"
+#include "features/pipelines/status.h"
 
 #include <filesystem>
 

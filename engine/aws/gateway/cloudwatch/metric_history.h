@@ -4,7 +4,7 @@
 #pragma once
 
 #include "aws/gateway/cloudwatch/metric_query.h"
-#include "aws/pipelines/status.h"
+#include "features/pipelines/status.h"
 
 #include <deque>
 

@@ -2,9 +2,9 @@
 // so the periods are Riparium's. Pure; one thread. Private to engine/aws/gateway.
 #pragma once
 
-#include "api/commands/worker_commands.h"
 #include "aws/gateway/store/connect_store.h"
 #include "base/clock.h"
+#include "features/kafka_connect/api/worker_commands.h"
 
 #include <deque>
 

@@ -2,8 +2,8 @@
 // Developer Guide, "Understand service execution role".
 #pragma once
 
-#include "api/commands/worker_commands.h"
 #include "aws/gateway/store/connect_store.h"
+#include "features/kafka_connect/api/worker_commands.h"
 
 namespace gateway {
 class AwsGateway;

@@ -3,8 +3,8 @@
 // crash. Pure; one thread. Private to engine/aws/gateway. Source: decision 0092.
 #pragma once
 
-#include "api/commands/connector_commands.h"
 #include "aws/gateway/msk_connect/autoscaler.h"
+#include "features/kafka_connect/api/connector_commands.h"
 
 namespace gateway::msk_connect {
 

@@ -4,11 +4,11 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/upstream/upstream.h"
 #include "base/utf8.h"
+#include "features/kafka_connect/plugins/plugin_archive.h"
+#include "features/kafka_connect/plugins/plugin_store.h"
 #include "io/crypto/digest.h"
 #include "kafka/iam/sigv4.h"
 #include "services/components/installer.h"
-#include "services/kafka_connect/plugins/plugin_archive.h"
-#include "services/kafka_connect/plugins/plugin_store.h"
 
 #include <fmt/format.h>
 

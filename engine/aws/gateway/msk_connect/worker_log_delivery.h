@@ -4,7 +4,7 @@
 // MSK Connect".
 #pragma once
 
-#include "api/commands/worker_commands.h"
+#include "features/kafka_connect/api/worker_commands.h"
 
 #include <array>
 

@@ -3,8 +3,8 @@
 // connector capacity".
 #pragma once
 
-#include "api/commands/worker_commands.h"
 #include "aws/gateway/store/connect_store.h"
+#include "features/kafka_connect/api/worker_commands.h"
 
 namespace gateway::msk_connect {
 

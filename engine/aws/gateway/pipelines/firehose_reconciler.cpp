@@ -5,8 +5,8 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/pipelines/firehose/delivery_worker.h"
-#include "aws/pipelines/firehose/object_key.h"
+#include "features/pipelines/firehose/delivery_worker.h"
+#include "features/pipelines/firehose/object_key.h"
 #include "kafka/iam/cluster_access.h"
 
 #include <fmt/format.h>

@@ -6,8 +6,8 @@
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/pipelines/lambda/mapping_problems.h"
-#include "aws/pipelines/lambda/poller.h"
+#include "features/pipelines/lambda/mapping_problems.h"
+#include "features/pipelines/lambda/poller.h"
 #include "kafka/iam/cluster_access.h"
 
 #include <algorithm>

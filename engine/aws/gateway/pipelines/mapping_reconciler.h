@@ -3,8 +3,8 @@
 #pragma once
 
 #include "aws/gateway/pipelines/starting_position.h"
-#include "aws/pipelines/function.h"
-#include "aws/pipelines/lambda/mapping_monitor.h"
+#include "features/pipelines/function.h"
+#include "features/pipelines/lambda/mapping_monitor.h"
 
 #include <optional>
 

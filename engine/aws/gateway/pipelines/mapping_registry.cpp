@@ -3,7 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/pipelines/service_role.h"
 #include "aws/gateway/pipelines/source_connection.h"
-#include "session/schemas/confluent_client.h"
+#include "features/schema_registry/client/confluent_client.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -47,8 +47,9 @@ FoundSchema await_glue_schema(AwsGateway* gateway, const std::string& registry, 
 /// The URL can name any server that this machine reaches, so an error never quotes a response.
 FoundSchema fetch_confluent_schema(const http::ClientRequest& prototype, const serde::SchemaId& id,
                                    const std::stop_token& stop) {
-    base::Error failure = schemas::unexpected_response();
-    schemas::ConfluentClient client(prototype, [&](http::ClientRequest request, schemas::Stop cancel) {
+    base::Error failure = schema_registry::unexpected_response();
+    schema_registry::ConfluentClient client(prototype, [&](http::ClientRequest request,
+                                                           schema_registry::Stop cancel) {
         constexpr std::int64_t schema_not_found = 40403;
         request.max_response_bytes = 4 * serde::max_schema_bytes;
         auto response = http::fetch(request, cancel);

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "aws/gateway/store/lambda_store.h"
-#include "aws/pipelines/lambda/schema_validator.h"
+#include "features/pipelines/lambda/schema_validator.h"
 
 namespace gateway {
 

@@ -3,7 +3,7 @@
 // methods".
 #pragma once
 
-#include "aws/pipelines/kafka_source.h"
+#include "features/pipelines/kafka_source.h"
 
 namespace gateway {
 

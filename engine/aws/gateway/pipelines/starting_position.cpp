@@ -3,7 +3,7 @@
 #include "aws/gateway/aws_gateway.h"
 #include "aws/gateway/call.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/pipelines/topic_lookup.h"
+#include "features/pipelines/topic_lookup.h"
 
 #include <fmt/format.h>
 

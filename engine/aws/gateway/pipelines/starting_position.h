@@ -3,8 +3,8 @@
 // 0106.
 #pragma once
 
-#include "aws/pipelines/kafka_source.h"
 #include "base/json/fields.h"
+#include "features/pipelines/kafka_source.h"
 
 namespace gateway {
 

@@ -6,8 +6,8 @@
 #include "aws/gateway/pipelines/source_connection.h"
 #include "aws/gateway/service.h"
 #include "aws/gateway/service_topic_guard.h"
-#include "aws/pipelines/firehose/settings.h"
 #include "base/base64.h"
+#include "features/pipelines/firehose/settings.h"
 
 #include <fmt/format.h>
 

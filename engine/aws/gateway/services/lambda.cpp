@@ -8,7 +8,7 @@
 #include "aws/gateway/service.h"
 #include "aws/gateway/service_topic_guard.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/pipelines/lambda/event_filter.h"
+#include "features/pipelines/lambda/event_filter.h"
 #include "kafka/iam/cluster_access.h"
 #include "kafka/iam/sigv4.h"
 

@@ -2,9 +2,9 @@
 // emulator. Plain values; any thread. Private to engine/aws/gateway.
 #pragma once
 
-#include "aws/pipelines/start_offsets.h"
 #include "base/clock.h"
 #include "base/json/fields.h"
+#include "features/pipelines/start_offsets.h"
 
 #include <map>
 

@@ -12,10 +12,10 @@
 #include "aws/gateway/upstream/native_routes.h"
 #include "aws/gateway/upstream/payload_verifier.h"
 #include "aws/gateway/upstream/upstream.h"
-#include "aws/pipelines/function.h"
 #include "base/log.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "features/pipelines/function.h"
 #include "io/http/buffer_budget.h"
 #include "io/net/peer_user.h"
 

@@ -2,8 +2,8 @@
 // but never run. Private to engine/aws/gateway. Source: decision 0108.
 #pragma once
 
-#include "aws/pipelines/aws_client.h"
 #include "base/json/members.h"
+#include "features/pipelines/aws_client.h"
 
 namespace gateway {
 

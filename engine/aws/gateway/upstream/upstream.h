@@ -3,7 +3,7 @@
 // 0076.
 #pragma once
 
-#include "aws/pipelines/aws_client.h"
+#include "features/pipelines/aws_client.h"
 #include "services/components/supervisor.h"
 
 #include <optional>

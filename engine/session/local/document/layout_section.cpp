@@ -1,11 +1,11 @@
 #include "session/local/document/layout_section.h"
 
 #include "api/rows/remote_store.h"
+#include "features/kafka_connect/workers/worker_config.h"
+#include "features/sql/servers/server_config.h"
 #include "io/net/address.h"
 #include "io/net/network_rules.h"
 #include "kafka/metadata/configs/configs.h"
-#include "services/kafka_connect/workers/worker_config.h"
-#include "services/sql/server_config.h"
 
 #include <fmt/format.h>
 

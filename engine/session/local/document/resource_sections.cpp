@@ -5,9 +5,9 @@
 #include "api/documents/pipeline_specs.h"
 #include "base/secrets/secrets.h"
 #include "base/text.h"
+#include "features/schema_registry/schema_section.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/metadata/topic_names.h"
-#include "session/local/document/schema_section.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,10 +1,10 @@
 #include "session/local/security/approval_scan.h"
 
 #include "api/rows/remote_store.h"
+#include "features/kafka_connect/workers/worker_config.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "metrics/documents.h"
-#include "services/kafka_connect/workers/worker_config.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/topology/document.h"
 #include "session/local/topology/node_list.h"

@@ -4,8 +4,8 @@
 // Source: decision 0071.
 
 #include "api/commands/resource_commands.h"
-#include "session/local/services/declared_connector_service.h"
-#include "session/local/sql/declared_sql_service.h"
+#include "features/kafka_connect/declared_connector_service.h"
+#include "features/sql/declared_sql_service.h"
 
 namespace local {
 

@@ -2,7 +2,8 @@
 
 #include "api/analysis/resource_diff.h"
 #include "api/rows/remote_store.h"
-#include "api/sql_declarations.h"
+#include "features/schema_registry/schema_section.h"
+#include "features/sql/api/sql_declarations.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/storage/disk/posix_disk.h"
@@ -10,7 +11,6 @@
 #include "session/admin/resources/seed_file.h"
 #include "session/local/document/layout_section.h"
 #include "session/local/document/resource_sections.h"
-#include "session/local/document/schema_section.h"
 #include "session/local/topology/node_list.h"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // The decisions and documents of an event source mapping, without a broker or a function.
-#include "aws/pipelines/function.h"
-#include "aws/pipelines/lambda/event_filter.h"
-#include "aws/pipelines/lambda/mapping_monitor.h"
-#include "aws/pipelines/lambda/retry_plan.h"
 #include "base/rng.h"
+#include "features/pipelines/function.h"
+#include "features/pipelines/lambda/event_filter.h"
+#include "features/pipelines/lambda/mapping_monitor.h"
+#include "features/pipelines/lambda/retry_plan.h"
 #include "support/test_program.h"
 
 namespace {

@@ -1,0 +1,284 @@
+// ripariumctl mapping: Lambda event source mappings for Kafka.
+
+#include "app/ctl/commands/aws/account_client.h"
+#include "app/ctl/option_values.h"
+#include "app/ctl/output.h"
+#include "app/ctl/quantities.h"
+#include "app/ctl/table.h"
+#include "base/text.h"
+#include "features/pipelines/function.h"
+#include "features/pipelines/status.h"
+#include "kafka/iam/cluster_access.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace ctl {
+
+namespace {
+
+using pipelines::PipelineStatus;
+
+constexpr const char* mappings_path = "/2015-03-31/event-source-mappings";
+
+/// The mapping that the first argument names by the start of its UUID, or by its function.
+struct SelectedMapping {
+    AccountClient account;
+    PipelineStatus status;
+
+    static base::Result<SelectedMapping> find(const Invocation& call) {
+        auto account = AccountClient::open(call);
+        auto all = account ? account->pipeline_statuses("mapping") : account.error();
+        if (!all) return all.error();
+        const std::string& name = call.arguments[0];
+        const auto has_function = [&](const PipelineStatus& it) {
+            return pipelines::function_name(it.target) == name;
+        };
+        const bool by_function = std::ranges::any_of(*all, has_function);
+        std::erase_if(*all, [&](const PipelineStatus& it) {
+            return by_function ? !has_function(it) : name.size() < 4 || !it.id.starts_with(name);
+        });
+        if (all->size() == 1) return SelectedMapping{std::move(*account), std::move(all->front())};
+        return base::Error(kafka::ErrorCode::resource_not_found,
+                           fmt::format("{} {}. Use a UUID from 'ripariumctl mapping list'.",
+                                       all->empty() ? "No mapping matches" : "Several mappings match", name));
+    }
+
+    base::Result<base::JsonObject> send(const std::string& method, const base::JsonObject& input = {}) const {
+        return account.call_rest("lambda", method, fmt::format("{}/{}", mappings_path, status.id), input,
+                                 status.region);
+    }
+};
+
+/// Returns nullopt after printing a usage error.
+std::optional<base::JsonObject> mapping_request(const Invocation& call) {
+    base::JsonObject request{{"FunctionName", call.arguments[0]}, {"Enabled", !call.has("--disabled")}};
+    request["Topics"] = base::array_of({call.arguments[1]});
+    for (const auto& [option, member] :
+         {std::pair{"--batch-size", "BatchSize"}, {"--max-retries", "MaximumRetryAttempts"}}) {
+        const auto text = call.value(option);
+        if (text && !integer(*text)) {
+            usage_error(fmt::format("{} must be a whole number.", option));
+            return std::nullopt;
+        }
+        if (text) request[member] = *integer(*text);
+    }
+    ValueReader values(call);
+    if (call.has("--window"))
+        request["MaximumBatchingWindowInSeconds"] =
+            (values.duration_ms("--window", 0, 300'000, 0) + 999) / 1000;
+    if (call.has("--max-record-age"))
+        request["MaximumRecordAgeInSeconds"] =
+            values.duration_ms("--max-record-age", 60'000, 604'800'000, 0) / 1000;
+    if (!values.ok()) return std::nullopt;
+    request["StartingPosition"] = call.has("--from-beginning") ? "TRIM_HORIZON" : "LATEST";
+    if (const auto text = call.value("--from-time")) {
+        const auto time = parse_timestamp_ms(*text, base::SystemClock().wall_ms());
+        if (!time || call.has("--from-beginning")) {
+            usage_error(
+                "--from-time must be a time or a duration such as 10min, and excludes --from-beginning.");
+            return std::nullopt;
+        }
+        request["StartingPosition"] = "AT_TIMESTAMP";
+        request["StartingPositionTimestamp"] = static_cast<double>(*time) / 1000;
+    }
+    for (const std::string& pattern : call.values("--filter"))
+        base::make_array_at(request, "FilterCriteria.Filters")
+            .push_back(base::JsonObject{{"Pattern", pattern}});
+    if (const auto destination = call.value("--on-failure"))
+        base::make_at(request, "DestinationConfig.OnFailure.Destination") = *destination;
+    if (call.has("--bisect")) request["BisectBatchOnFunctionError"] = true;
+    if (call.has("--report-item-failures"))
+        request["FunctionResponseTypes"] = base::array_of({"ReportBatchItemFailures"});
+    if (call.has("--max-retries") || call.has("--max-record-age") || call.has("--bisect") ||
+        call.has("--report-item-failures") || call.value("--on-failure").value_or("").starts_with("kafka://"))
+        base::make_at(request, "ProvisionedPollerConfig.MinimumPollers") = 1;
+    if (const auto secret = call.value("--scram-secret"))
+        base::make_array_at(request, "SourceAccessConfigurations")
+            .push_back(base::JsonObject{{"Type", "SASL_SCRAM_512_AUTH"}, {"URI", *secret}});
+    return request;
+}
+
+int mapping_create(const Invocation& call) {
+    const auto cluster = call.value("--cluster"), servers = call.value("--bootstrap-server");
+    if (cluster.has_value() == servers.has_value())
+        return usage_error("mapping create requires either --cluster NAME or --bootstrap-server HOST:PORT.");
+    auto request = mapping_request(call);
+    if (!request) return exit_usage;
+    const auto account = AccountClient::open(call);
+    if (!account) return report_failure(account.error().detail);
+    std::string regional_arn = call.arguments[0];
+    if (cluster) {
+        const auto arn = account->cluster_arn(*cluster);
+        if (!arn) return report_failure(arn.error().detail);
+        (*request)["EventSourceArn"] = regional_arn = *arn;
+    } else {
+        base::make_at(*request, "SelfManagedEventSource.Endpoints.KAFKA_BOOTSTRAP_SERVERS") =
+            base::array_of(base::split(*servers, ','));
+    }
+    if (const auto group = call.value("--group"))
+        (*request)[cluster ? "AmazonManagedKafkaEventSourceConfig" : "SelfManagedKafkaEventSourceConfig"] =
+            base::JsonObject{{"ConsumerGroupId", *group}};
+    const auto created = account->call_rest(
+        "lambda", "POST", mappings_path, *request,
+        std::string(regional_arn.starts_with("arn:") ? iam::region_of(regional_arn) : "us-east-1"));
+    if (!created) return report_failure(created.error().detail);
+    return call.wants_json() ? print_json(*created) : print(base::text_at(*created, "UUID") + '\n');
+}
+
+int mapping_list(const Invocation& call) {
+    const auto account = AccountClient::open(call);
+    const auto all = account ? account->pipeline_statuses("mapping") : account.error();
+    if (!all) return report_failure(all.error().detail);
+    base::JsonArray json;
+    Table table{"UUID", "STATE", "FUNCTION", "TOPIC", "LAG", "DELIVERED", "FAILED", "PROBLEM"};
+    for (const PipelineStatus& status : *all) {
+        base::JsonObject one = base::to_json(status);
+        one.erase("batches");
+        one.erase("log");
+        json.push_back(std::move(one));
+        table.row({status.id, status.state, pipelines::function_name(status.target),
+                   fmt::format("{}", fmt::join(status.topics, ",")), pipeline_lag_text(status),
+                   std::to_string(status.delivered_records), std::to_string(status.failed_records),
+                   status.problem.substr(0, status.problem.find(':'))});
+    }
+    if (call.wants_json()) return print_json(json);
+    return print(all->empty() ? "No mappings. Create one with 'ripariumctl mapping create'.\n"
+                              : table.text());
+}
+
+int describe_mapping_batch(const Invocation& call, const SelectedMapping& mapping) {
+    const auto id = positive_int_option(call, "--batch", 0);
+    if (!id) return exit_usage;
+    const auto batch =
+        mapping.account.call("riparium", "GetBatch", {{"id", mapping.status.id}, {"batchId", *id}});
+    if (!batch) return report_failure(batch.error().detail);
+    if (call.wants_json()) return print_json(*batch);
+    return print(fmt::format("Event:\n{}\n\nResponse:\n{}\n\nLog:\n{}\n", base::text_at(*batch, "event"),
+                             base::text_at(*batch, "response"), base::text_at(*batch, "log")));
+}
+
+int mapping_describe(const Invocation& call) {
+    const auto mapping = SelectedMapping::find(call);
+    if (!mapping) return report_failure(mapping.error().detail);
+    if (call.has("--batch")) return describe_mapping_batch(call, *mapping);
+    const PipelineStatus& status = mapping->status;
+    const auto configuration = mapping->send("GET");
+    if (!configuration) return report_failure(configuration.error().detail);
+    if (call.wants_json()) {
+        base::JsonObject json = base::to_json(status);
+        json["configuration"] = *configuration;
+        return print_json(json);
+    }
+    std::string text;
+    const auto line = [&](std::string_view label, const std::string& value) {
+        if (!value.empty()) text += fmt::format("{:<13}{}\n", label, value);
+    };
+    line("UUID:", status.id);
+    line("State:", status.state);
+    line("Last result:", base::text_at(*configuration, "LastProcessingResult"));
+    line("Source:", status.source);
+    line("Topic:", fmt::format("{}", fmt::join(status.topics, ", ")));
+    line("Group:", status.group);
+    line("Function:", status.target);
+    line("On failure:", base::text_at(*configuration, "DestinationConfig.OnFailure.Destination"));
+    line("Records:", fmt::format("{} delivered, {} failed, lag {}", status.delivered_records,
+                                 status.failed_records, pipeline_lag_text(status)));
+    line("Problem:", status.problem);
+    line("Fix:", status.fix);
+    Table table{"BATCH", "TIME", "RECORDS", "MS", "ATTEMPTS", "OFFSETS", "ERROR"};
+    for (const pipelines::BatchSummary& batch : status.batches)
+        table.row({std::to_string(batch.id), time_text(batch.time), std::to_string(batch.records),
+                   std::to_string(batch.duration_ms), std::to_string(batch.attempts), batch.offsets,
+                   batch.error});
+    if (!status.batches.empty()) text += '\n' + table.text();
+    return print(text + pipeline_log_text(status));
+}
+
+int mapping_change(const Invocation& call) {
+    const auto mapping = SelectedMapping::find(call);
+    if (!mapping) return report_failure(mapping.error().detail);
+    const bool deletes = call.command_name == "mapping delete",
+               enables = call.command_name == "mapping enable";
+    if (deletes && !confirm(call, fmt::format("Delete the mapping {}?", mapping->status.id)))
+        return exit_failed;
+    const auto changed = deletes ? mapping->send("DELETE") : mapping->send("PUT", {{"Enabled", enables}});
+    if (!changed) return report_failure(changed.error().detail);
+    return report_done(fmt::format("{} the mapping {}.",
+                                   deletes   ? "Deleted"
+                                   : enables ? "Enabled"
+                                             : "Disabled",
+                                   mapping->status.id));
+}
+
+int mapping_replay(const Invocation& call) {
+    const auto mapping = SelectedMapping::find(call);
+    if (!mapping) return report_failure(mapping.error().detail);
+    std::int64_t batch_id = 0;
+    for (const pipelines::BatchSummary& batch : mapping->status.batches)
+        if (!batch.error.empty()) batch_id = batch.id;
+    if (call.has("--batch")) {
+        const auto id = positive_int_option(call, "--batch", 0);
+        if (!id) return exit_usage;
+        batch_id = *id;
+    }
+    if (batch_id == 0)
+        return report_failure("No batch has failed. Choose one from 'mapping describe' with --batch N.");
+    const auto result =
+        mapping->account.call("riparium", "ReplayBatch", {{"id", mapping->status.id}, {"batchId", batch_id}},
+                              mapping->status.region, std::chrono::hours(25));
+    if (!result) return report_failure(result.error().detail);
+    const int printed =
+        call.wants_json() ? print_json(*result) : print(base::text_at(*result, "response") + '\n');
+    if (const std::string log = base::text_at(*result, "log"); !log.empty() && !call.wants_json())
+        std::fputs((printable_lines(base::trimmed(log)) + '\n').c_str(), stderr);
+    if (base::text_at(*result, "functionError").empty()) return printed;
+    return report_failure(fmt::format("The function failed for batch {}.", batch_id));
+}
+
+} // namespace
+
+// clang-format off
+Commands mapping_commands() {
+    return {
+        {section::aws, "mapping create", "FUNCTION TOPIC", "Invoke a Lambda function with a topic's records", Target::no_cluster, mapping_create,
+         {{"--cluster", "NAME", "Read from this MSK cluster of the account, given by name or ARN"},
+          {"--bootstrap-server", "HOST:PORT", "Read from self-managed Kafka instead"},
+          {"--group", "GROUP", "Use this consumer group (default: the mapping's UUID)"},
+          {"--from-beginning", "", "Start at the earliest offset (default: with the records that follow)"},
+          {"--from-time", "TIME", "Start at this time, or this long ago"},
+          {"--batch-size", "N", "Send at most N records in one event (default: 100)"},
+          {"--window", "DURATION", "Wait this long for a full batch, rounded up to seconds (default: 500ms)"},
+          {"--filter", "PATTERN", "Send only records that match an EventBridge pattern", true},
+          {"--on-failure", "DESTINATION", "Send failed records to kafka://TOPIC, or to the ARN of a queue, an SNS topic or a bucket"},
+          {"--max-retries", "N", "Retry a batch N times before it goes to the destination (default: 10)"},
+          {"--max-record-age", "DURATION", "Send older records to the destination"},
+          {"--bisect", "", "Split a failed batch in two and retry each half"},
+          {"--report-item-failures", "", "Retry only the records in the response's batchItemFailures"},
+          {"--scram-secret", "ARN", "Authenticate with the SASL/SCRAM credentials in this secret"},
+          {"--disabled", "", "Create the mapping without starting it"},
+          account_option, output_option},
+         "Prints the mapping's UUID. Without --on-failure, a failed batch is retried until it succeeds.\n"
+         "  ripariumctl mapping create orders orders --cluster shop --from-beginning\n"
+         "  ripariumctl mapping create audit orders --bootstrap-server localhost:9092 --bisect --on-failure kafka://orders-dlq"},
+        {section::aws, "mapping list", "", "List the event source mappings with their state and lag", Target::no_cluster, mapping_list,
+         {account_option, output_option},
+         "  ripariumctl mapping list --account account"},
+        {section::aws, "mapping describe", "MAPPING", "Show a mapping's problem, latest batches and log", Target::no_cluster, mapping_describe,
+         {{"--batch", "N", "Show the event, the response and the log of this batch"}, account_option, output_option},
+         "MAPPING is a UUID, its first characters, or the name of the mapping's function.\n"
+         "  ripariumctl mapping describe orders\n  ripariumctl mapping describe orders --batch 7"},
+        {section::aws, "mapping enable|disable", "MAPPING", "Start or stop a mapping", Target::no_cluster, mapping_change,
+         {account_option},
+         "A mapping continues at its consumer group's committed offsets.\n  ripariumctl mapping disable orders"},
+        {section::aws, "mapping delete", "MAPPING", "Delete a mapping", Target::no_cluster, mapping_change,
+         {account_option, yes_option},
+         "Its consumer group and the offsets remain.\n  ripariumctl mapping delete orders"},
+        {section::aws, "mapping replay", "MAPPING", "Invoke the function again with the event of a batch", Target::no_cluster, mapping_replay,
+         {{"--batch", "N", "Replay this batch (default: the latest that failed)"}, account_option, output_option},
+         "Prints the response, and the function's log on standard error. No offset changes.\n  ripariumctl mapping replay orders"},
+    };
+}
+// clang-format on
+
+} // namespace ctl

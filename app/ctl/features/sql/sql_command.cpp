@@ -1,0 +1,89 @@
+// ripariumctl sql, sql diagnose and sql infer.
+
+#include "app/ctl/features/sql/diagnostics_text.h"
+#include "app/ctl/features/sql/sql_shell.h"
+#include "app/ctl/option_values.h"
+#include "app/ctl/output.h"
+#include "app/ctl/table.h"
+#include "features/sql/api/sql_settings.h"
+
+#include <csignal>
+#include <iostream>
+
+namespace ctl {
+namespace {
+
+/// Lets a query be closed on the server before the process ends. With `once`, a second signal ends it at
+/// once.
+void interrupt_sql_on(int signal, bool once) {
+    struct sigaction action{};
+    action.sa_handler = [](int number) { sql_interrupt = number; };
+    action.sa_flags = once ? static_cast<int>(SA_RESETHAND) : 0;
+    ::sigaction(signal, &action, nullptr);
+}
+
+int run_sql(const Invocation& call) {
+    auto properties = key_value_options(call, "--property");
+    const auto variables = properties ? key_value_options(call, "--define") : std::nullopt;
+    if (!variables) return exit_usage;
+    if (call.has("--from-beginning")) (*properties)[api::sql_offset_reset] = "earliest";
+    BlockingSession session(call);
+    if (!session) return session.exit_code();
+    StatementRunner runner(call, session, *properties, *variables);
+    const bool has_script = call.has("--execute") || call.has("--file");
+    if (!has_script && is_interactive()) {
+        interrupt_sql_on(SIGINT, false);
+        return run_sql_shell(session, runner);
+    }
+    for (const int signal : {SIGINT, SIGTERM}) interrupt_sql_on(signal, true);
+    std::signal(SIGPIPE, SIG_IGN);
+    if (!has_script) return runner.run_file("-");
+    int code = 0;
+    for (const auto& [option, value] : call.options) {
+        if (code == 0 && option == "--execute") code = runner.run_script(value, "<execute>");
+        if (code == 0 && option == "--file") code = runner.run_file(value);
+    }
+    return code;
+}
+
+int diagnose_sql_query(const Invocation& call) {
+    BlockingSession session(call);
+    const auto query =
+        session.send_request<api::SqlDiagnosticsResponse>(api::DiagnoseSqlQuery{call.arguments[0]});
+    if (!query) return session.exit_code();
+    return call.wants_json() ? print_json(diagnostics_json(*query)) : print(diagnostics_text(*query));
+}
+
+int infer_sql_stream(const Invocation& call) {
+    BlockingSession session(call);
+    const auto stream =
+        session.send_request<api::SqlInferenceResponse>(api::InferSqlStream{call.arguments[0]});
+    if (!stream) return session.exit_code();
+    for (const std::string& warning : stream->warnings)
+        std::cerr << "Warning: " << printable(warning) << '\n';
+    return print(stream->statement + '\n');
+}
+
+} // namespace
+
+// clang-format off
+Commands sql_commands() {
+    return {
+        {section::sql, "sql", "", "Run SQL statements, or start an interactive shell", Target::any_cluster, run_sql,
+         {{"--execute", "STATEMENT", "Run these statements instead of the shell", true},
+          {"--file", "FILE", "Run the statements in a file; - is standard input", true},
+          {"--from-beginning", "", "Start queries at the oldest record (auto.offset.reset=earliest)"},
+          {"--property", "NAME=VALUE", "Set a property for the queries, like SET", true},
+          {"--define", "NAME=VALUE", "Define a variable, like DEFINE", true},
+          {"--output", "text|json|csv", "Output format; json prints one object per row (default: text)"},
+          confirm_option},
+         "The dialect is compatible with ksqlDB. Without --execute and --file, statements come from the shell or from a pipe. A script stops at its first error, with the exit code 1. Ctrl+C stops a query, and ends a script with 130. Rows go to standard output, and messages to standard error.\n  ripariumctl sql\n  ripariumctl sql --from-beginning -e 'SELECT * FROM orders EMIT CHANGES LIMIT 10'\n  ripariumctl sql -f pipeline.sql --define topic=orders"},
+        {section::sql, "sql diagnose", "QUERY-ID", "Explain why a query has no output", Target::any_cluster, diagnose_sql_query, {output_option},
+         "It shows where the query started, the rows that it dropped with an example for each reason, its stream time, and when its next window closes. SHOW QUERIES lists the IDs.\n  ripariumctl sql diagnose CTAS_PER_SENSOR_1"},
+        {section::sql, "sql infer", "TOPIC", "Print a CREATE STREAM statement that fits a topic's records", Target::any_cluster, infer_sql_stream, {},
+         "It changes nothing. To run the statement, pipe it to `sql`.\n  ripariumctl sql infer orders"},
+    };
+}
+// clang-format on
+
+} // namespace ctl

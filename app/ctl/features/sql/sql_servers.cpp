@@ -1,0 +1,112 @@
+// ripariumctl sql enable, disable, servers and logs: the SQL servers of a local cluster.
+
+#include "app/ctl/blocking_session.h"
+#include "app/ctl/option_values.h"
+#include "app/ctl/output.h"
+#include "app/ctl/table.h"
+#include "features/sql/api/sql_commands.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace ctl {
+namespace {
+
+constexpr const char* no_sql_servers_text = "No SQL servers. Start one with 'ripariumctl sql enable'.\n";
+
+/// Waits until each server runs, has failed or has ended. Returns false after an error.
+bool scale_sql_servers(BlockingSession& session, std::int32_t servers) {
+    if (!session.send_request(api::EnableSql{servers})) return false;
+    const auto is_pending = [](const api::SqlServerStatus& server) {
+        return server.state == "starting" || server.state == "stopping";
+    };
+    for (;; session.pause()) {
+        const auto listed = session.send_request<api::SqlServersResponse>(api::ListSqlServers{});
+        if (!listed) return false;
+        // The row also stays `starting` while the statements of the cluster file are applied.
+        if (std::ranges::none_of(listed->servers, is_pending) &&
+            (servers == 0 || session.rows().cluster.sql.state != api::SqlRow::State::starting))
+            return true;
+    }
+}
+
+int sql_enable(const Invocation& call) {
+    BlockingSession session(call, BlockingSession::Rows::with);
+    if (!session.send_request<api::SqlServersResponse>(api::ListSqlServers{}))
+        return exit_failed; // The rows arrive with it.
+    const auto servers =
+        positive_int_option(call, "--servers", std::max(1, session.rows().cluster.layout.sql_servers));
+    if (!servers) return exit_usage;
+    if (!scale_sql_servers(session, *servers)) return exit_failed;
+    const api::SqlRow& row = session.rows().cluster.sql;
+    if (row.state != api::SqlRow::State::running)
+        return report_failure("Streaming SQL is enabled, but no server runs. " + row.problem);
+    return report_done(fmt::format("Streaming SQL has {} at {}{}", pluralize(*servers, "server"), row.url,
+                                   row.problem.empty() ? "" : '\n' + row.problem));
+}
+
+int sql_disable(const Invocation& call) {
+    BlockingSession session(call);
+    if (!scale_sql_servers(session, 0)) return exit_failed;
+    return report_done("Streaming SQL is disabled. Its streams, tables and queries are kept.");
+}
+
+int sql_list_servers(const Invocation& call) {
+    BlockingSession session(call, BlockingSession::Rows::with);
+    const auto listed = session.send_request<api::SqlServersResponse>(api::ListSqlServers{});
+    if (!listed) return exit_failed;
+    boost::json::array servers;
+    Table table{"SERVER", "AZ", "STATE", "PID", "RESTARTS", "MEMORY"};
+    std::string problems;
+    for (const api::SqlServerStatus& server : listed->servers) {
+        servers.push_back({{"url", server.url},
+                           {"az", server.az},
+                           {"state", server.state},
+                           {"pid", server.pid},
+                           {"restarts", server.restarts},
+                           {"memory_bytes", server.memory_bytes},
+                           {"problem", server.problem}});
+        table.row({server.url, server.az, server.state, server.pid > 0 ? std::to_string(server.pid) : "-",
+                   std::to_string(server.restarts), fmt::format("{} MB", server.memory_bytes / 1'000'000)});
+        if (!server.problem.empty()) problems += fmt::format("{}: {}\n", server.url, server.problem);
+    }
+    if (call.wants_json()) return print_json(servers);
+    if (!servers.empty()) return print(table.text() + problems);
+    const std::string& problem = session.rows().cluster.sql.problem;
+    return print(problem.empty() ? no_sql_servers_text : problem + '\n');
+}
+
+int sql_logs(const Invocation& call) {
+    const auto count = positive_int_option(call, "--tail", 100);
+    if (!count) return exit_usage;
+    const auto listed =
+        BlockingSession(call).send_request<api::SqlServersResponse>(api::ListSqlServers{*count});
+    if (!listed) return exit_failed;
+    std::string text = listed->servers.empty() ? no_sql_servers_text : "";
+    for (const api::SqlServerStatus& server : listed->servers) {
+        if (listed->servers.size() > 1) text += fmt::format("==> {} <==\n", server.url);
+        for (const std::string& line : server.log) text += line + '\n';
+    }
+    return print(text);
+}
+
+} // namespace
+
+// clang-format off
+Commands sql_server_commands() {
+    return {
+        {section::sql, "sql enable", "", "Start streaming SQL, or change its number of servers", Target::local_cluster, sql_enable,
+         {{"--servers", "N", "Number of servers, from 1 to 10, spread over the AZs (default: unchanged, or 1)"}},
+         "Waits until the servers answer, and saves the choice. It downloads nothing: run `components install sql` first. For an external cluster, use `context set --sql-servers`.\n  ripariumctl sql enable --servers 2"},
+        {section::sql, "sql disable", "", "Stop the SQL servers", Target::local_cluster, sql_disable, {},
+         "The statements are kept, and the queries continue when you enable SQL again.\n  ripariumctl sql disable"},
+        {section::sql, "sql servers", "", "List the SQL servers", Target::local_cluster, sql_list_servers, {output_option},
+         "Also shows why each server last ended.\n  ripariumctl sql servers"},
+        {section::sql, "sql logs", "", "Print the logs of the SQL servers", Target::local_cluster, sql_logs,
+         {{"--tail", "N", "Print the last N lines of each server (default: 100)"}},
+         "Passwords are masked.\n  ripariumctl sql logs --tail 20"},
+    };
+}
+// clang-format on
+
+} // namespace ctl

@@ -1,0 +1,168 @@
+#include "app/ctl/features/sql/statement_runner.h"
+
+#include "app/ctl/features/sql/diagnostics_text.h"
+#include "app/ctl/input_file.h"
+#include "app/ctl/output.h"
+#include "base/utf8.h"
+#include "features/sql/api/sql_settings.h"
+
+#include <fmt/format.h>
+#include <iostream>
+
+namespace ctl {
+namespace {
+
+void print_sql_note(const std::string& text) {
+    if (!text.empty()) std::cerr << printable_lines(text) + '\n';
+}
+
+/// Returns the line at `position`, and below it a caret.
+std::string sql_excerpt(std::string_view script, api::SqlPosition position) {
+    constexpr std::int32_t context = 100; // Columns on each side.
+    const std::size_t begin = api::sql_offset_at(script, {position.line, position.column - context}),
+                      end = api::sql_offset_at(script, {position.line, position.column + context});
+    std::string_view line = script.substr(begin, end - begin);
+    std::string indent;
+    for (auto before = line.substr(0, api::sql_offset_at(script, position) - begin); !before.empty();)
+        indent += base::take_utf8(before) == '\t' ? '\t' : ' ';
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    return fmt::format("  {}\n  {}^", line, indent);
+}
+
+int exit_code_of_interrupt() {
+    return 128 + sql_interrupt;
+}
+
+} // namespace
+
+/// A statement in its script.
+struct StatementRunner::Place {
+    int fail(const api::SqlError& error) const {
+        const api::SqlPosition at = statement.position_of(error);
+        print_sql_note(fmt::format("{}:{}:{}: error: {}", origin, at.line, at.column, error.message));
+        if (error.line > 0) print_sql_note(sql_excerpt(script, at));
+        if (!error.corrected_statement.empty())
+            print_sql_note("Corrected statement:\n  " + error.corrected_statement);
+        return exit_failed;
+    }
+    int fail_request(const base::Error& error) const {
+        if (!sql_interrupt) return fail({.message = error.detail});
+        if (api::sql_may_write(statement.text))
+            print_sql_note("Interrupted. The statement may still be applied.");
+        return exit_code_of_interrupt();
+    }
+
+    const std::string& origin;
+    std::string_view script;
+    const api::SqlStatement& statement;
+};
+
+StatementRunner::StatementRunner(const Invocation& call, BlockingSession& session,
+                                 api::SqlProperties properties, api::SqlProperties variables)
+    : call_(call), session_(session), properties_(std::move(properties)), variables_(std::move(variables)) {
+    if (call.wants_json()) format_ = ResultPrinter::Format::json;
+    if (call.value("--output") == "csv") format_ = ResultPrinter::Format::csv;
+    session.interrupt_when([] { return sql_interrupt != 0; });
+}
+
+int StatementRunner::run_file(const std::string& path) {
+    constexpr int max_open_files = 16;
+    if (open_files_ == max_open_files)
+        return report_failure(printable(path) +
+                              ": RUN SCRIPT is nested too deeply. Does a script run itself?");
+    const auto text = read_input_file(path, 16);
+    if (!text)
+        return sql_interrupt ? exit_code_of_interrupt()
+                             : report_failure(printable(path + ": " + text.error().detail));
+    ++open_files_;
+    const int code = run_script(*text, path == "-" ? "<stdin>" : path);
+    --open_files_;
+    return code;
+}
+
+int StatementRunner::run_script(std::string_view text, const std::string& origin) {
+    for (const api::SqlStatement& statement : api::split_sql(text)) {
+        if (sql_interrupt) return exit_code_of_interrupt();
+        if (const int code = run({origin, text, statement}); code != 0) return code;
+    }
+    return 0;
+}
+
+bool StatementRunner::confirm_statement(const std::string& statement) const {
+    const api::SqlStatementKind kind = api::sql_statement_kind(statement);
+    if (kind != api::SqlStatementKind::drop && kind != api::SqlStatementKind::terminate) return true;
+    std::vector<std::string> names{api::sql_target(statement)};
+    std::erase(names, "");
+    return confirm_in_production(call_, statement, names);
+}
+
+int StatementRunner::run(const Place& place) {
+    const auto sql = api::ExpandedSql::of(place.statement.text, variables_);
+    if (!sql) return place.fail_request(sql.error());
+    if (const auto tokens = api::sql_tokens_without_comments(sql->text()); tokens[0].is("RUN")) {
+        if (tokens.size() != 4 || !tokens[1].is("SCRIPT") || tokens[2].kind != api::SqlToken::Kind::string)
+            return place.fail({.message = "Write the statement as RUN SCRIPT 'file';"});
+        return run_file(tokens[2].value());
+    }
+    if (!confirm_statement(sql->text())) return exit_failed;
+    const auto result = session_.request<api::SqlResultResponse>(
+        api::ExecuteSql{place.statement.text, properties_, variables_});
+    if (!result) return place.fail_request(result.error());
+    if (result->error) return place.fail(*result->error);
+    properties_ = result->properties;
+    variables_ = result->variables;
+    for (const std::string& warning : result->warnings)
+        print_sql_note(fmt::format("{}:{}: warning: {}", place.origin, place.statement.start.line, warning));
+    if (result->cursor != 0) {
+        const int code = print_cursor(*result, place);
+        const int signal = sql_interrupt.exchange(0); // Only a further signal interrupts the closing.
+        if (code != 0) (void)session_.request(api::CloseSqlCursor{result->cursor});
+        if (signal != 0) sql_interrupt = signal;
+        return code;
+    }
+    const bool is_description =
+        !result->columns.empty() && !result->message.empty() && format_ == ResultPrinter::Format::table;
+    if (!is_description) print_sql_note(result->message);
+    if (result->columns.empty()) return 0;
+    return print((is_description ? printable_lines(result->message) + "\n\n" : "") +
+                 ResultPrinter(format_, result->columns, false).text(result->rows));
+}
+
+int StatementRunner::print_cursor(const api::SqlResultResponse& result, const Place& place) {
+    using Clock = std::chrono::steady_clock;
+    ResultPrinter printer(format_, result.columns, true);
+    for (auto hint_time = Clock::now() + std::chrono::seconds(5); !sql_interrupt;) {
+        const auto fetched = session_.request<api::SqlRowsResponse>(api::FetchSqlRows{result.cursor});
+        if (!fetched) return place.fail_request(fetched.error());
+        if (!fetched->rows.empty() || fetched->finished) {
+            hint_time = Clock::time_point::max();
+            if (print(printer.text(fetched->rows)) != 0) return exit_failed;
+        }
+        if (fetched->error) return place.fail(*fetched->error);
+        // The first line only says that the query ended. Further lines report skipped records.
+        if (const auto line_end = fetched->message.find('\n'); line_end != std::string::npos)
+            print_sql_note(fetched->message.substr(line_end + 1));
+        if (fetched->finished) return 0;
+        if (Clock::now() < hint_time) continue;
+        hint_time = Clock::time_point::max();
+        explain_silence(result.query_id, place.statement.text);
+    }
+    return exit_code_of_interrupt();
+}
+
+void StatementRunner::explain_silence(const std::string& query_id, const std::string& statement) {
+    const api::SqlStatementKind kind = api::sql_statement_kind(statement);
+    if (kind == api::SqlStatementKind::print)
+        return print_sql_note(
+            "No records yet. Without FROM BEGINNING, PRINT shows only new records. Ctrl+C stops it.");
+    if (kind != api::SqlStatementKind::push_query) return;
+    const auto diagnostics = session_.request<api::SqlDiagnosticsResponse>(api::DiagnoseSqlQuery{query_id});
+    if (sql_interrupt) return;
+    print_sql_note("No rows yet. Ctrl+C stops the query.");
+    if (diagnostics)
+        for (const std::string& reason : silence_reasons(*diagnostics)) print_sql_note(reason);
+    else if (!properties_.contains(api::sql_offset_reset))
+        print_sql_note(sql_offset_hint);
+}
+
+} // namespace ctl

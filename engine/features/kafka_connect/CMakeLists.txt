@@ -1,0 +1,2 @@
+riparium_library(kafka_connect ASIO LINKS riparium_schema_registry riparium_components)
+riparium_cold(riparium_kafka_connect -Og)

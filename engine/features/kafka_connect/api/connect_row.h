@@ -1,0 +1,26 @@
+#pragma once
+// The summary of a cluster's Kafka Connect workers. The details are in
+// features/kafka_connect/api/connector_commands.h and worker_commands.h. Values only; any thread.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace api {
+
+struct ConnectRow {
+    /// The state of a local cluster's default workers, or of the Connect cluster that a context names.
+    enum class State { off, not_installed, starting, running, failed };
+    State state = State::off;
+    std::string url;     ///< Connect's REST API, such as "http://127.10.0.1:8083". Empty for MSK Connect.
+    std::string problem; ///< Why Connect is unavailable or at risk, and the next step.
+    std::vector<std::string> other_urls; ///< Such as the URL on localhost.
+    /// The following members include the workers and connectors of MSK Connect.
+    std::int32_t workers = 0, connectors = 0;
+    std::int32_t billed_mcus = 0;  ///< The MSK Connect units of all workers, for the cost estimate.
+    std::int64_t memory_bytes = 0; ///< Resident memory of local workers.
+    std::vector<std::string> failing_connectors;
+    bool operator==(const ConnectRow&) const = default;
+};
+
+} // namespace api

@@ -1,0 +1,51 @@
+#include "features/kafka_connect/client/analysis/sink_position.h"
+
+#include "base/text.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace kafka_connect {
+
+std::vector<std::string> topics_of(const ConnectorReport& report) {
+    std::set<std::string> topics;
+    if (report.type == api::ConnectorType::sink)
+        for (const std::string& name : base::split(setting(report.config, "topics"), ','))
+            topics.emplace(base::trimmed(name));
+    topics.erase("");
+    if (topics.empty()) topics.insert(report.active_topics.begin(), report.active_topics.end());
+    return {topics.begin(), topics.end()};
+}
+
+std::string consumer_group_of(const ConnectorReport& report) {
+    return setting(report.config, "consumer.override.group.id", "connect-" + report.name);
+}
+
+SinkPosition position_of(const ConnectorReport& report, const RowLookup& rows) {
+    SinkPosition position;
+    if (report.type != api::ConnectorType::sink) return position;
+    std::map<api::PartitionKey, std::int64_t> committed;
+    if (const auto group = rows.group(consumer_group_of(report)))
+        for (const api::GroupOffset& it : group->offsets) committed[{it.topic, it.partition}] = it.offset;
+    const bool starts_at_end = setting(report.config, "consumer.override.auto.offset.reset") == "latest";
+    const std::int64_t explained =
+        std::max<std::int64_t>(1, std::strtoll(setting(report.config, "flush.size").c_str(), nullptr, 10));
+    for (const std::string& topic : topics_of(report)) {
+        api::PartitionKey key{topic, 0};
+        for (; const auto row = rows.partition(key); ++key.partition) {
+            const auto found = committed.find(key);
+            const std::int64_t end = row->high_watermark;
+            const std::int64_t next = found != committed.end() ? std::min(found->second, end)
+                                      : starts_at_end          ? end
+                                                               : 0;
+            const std::int64_t lag = std::max<std::int64_t>(0, end - std::max(next, row->log_start_offset));
+            position.lag = position.lag.value_or(0) + lag;
+            position.committed += next;
+            position.backlog += std::max<std::int64_t>(0, lag - explained);
+        }
+        if (key.partition == 0) position.missing_topics.push_back(topic);
+    }
+    return position;
+}
+
+} // namespace kafka_connect

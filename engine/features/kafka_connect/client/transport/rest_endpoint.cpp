@@ -1,0 +1,138 @@
+#include "features/kafka_connect/client/transport/rest_endpoint.h"
+
+#include "base/text.h"
+#include "features/kafka_connect/client/analysis/diagnosis.h"
+#include "features/kafka_connect/client/transport/connect_json.h"
+
+#include <algorithm>
+#include <boost/json/parse.hpp>
+#include <condition_variable>
+#include <fmt/format.h>
+
+namespace kafka_connect {
+
+RestEndpoint::RestEndpoint(RestOptions options) : options_(std::move(options)) {
+    for (const std::string& part : base::split(options_.prototype.url, ',')) {
+        const std::string_view url = base::trimmed(part);
+        state_.running.push_back({{}, std::string(url.substr(0, url.find_last_not_of('/') + 1))});
+    }
+    options_.prototype.max_response_bytes = max_response_bytes;
+    for (const char* header : {"accept", "content-type"})
+        options_.prototype.headers.emplace_back(header, "application/json");
+}
+
+RestEndpoint::State RestEndpoint::state() const {
+    const std::lock_guard lock(mutex_);
+    return state_;
+}
+
+void RestEndpoint::set_workers(const api::WorkerGroupStatus& group) {
+    using enum api::WorkerStatus::State;
+    const std::lock_guard lock(mutex_);
+    state_ = {{}, group.workers.empty() && group.problem.empty(), group.problem, state_.preferred};
+    for (const api::WorkerStatus& worker : group.workers) {
+        if (worker.state == running) state_.running.push_back({worker.id, worker.url});
+        state_.expects_workers |= worker.state != az_down && group.problem.empty();
+        if (state_.problem.empty()) state_.problem = worker.problem;
+    }
+}
+
+void RestEndpoint::repeat(base::Duration timeout, Stop stop, const std::function<bool()>& attempt) const {
+    const base::SystemClock clock;
+    const base::Instant deadline = clock.now() + std::min(timeout, options_.max_wait);
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any stopped;
+    while (!stop.stop_requested() && !attempt() && clock.now() < deadline)
+        stopped.wait_for(lock, stop, options_.retry_delay, [] { return false; });
+}
+
+base::Result<RestResponse> RestEndpoint::call(const RestRequest& request, Stop stop) {
+    using enum kafka::ErrorCode;
+    base::Result<RestResponse> result = base::Error(operation_not_attempted, "The request was cancelled.");
+    repeat(request.is_poll ? base::Duration() : options_.max_wait, stop, [&] {
+        result = call_any(request, stop);
+        return !failed_with(result, rebalance_in_progress) &&
+               !(failed_with(result, network_exception) && state().expects_workers);
+    });
+    return result;
+}
+
+base::Result<RestResponse> RestEndpoint::call_any(const RestRequest& request, Stop stop) {
+    using enum kafka::ErrorCode;
+    const State now = state();
+    base::Error error(network_exception,
+                      "No Kafka Connect worker is running. " +
+                          (now.problem.empty() ? "Check the workers' log and their AZs." : now.problem));
+    for (std::size_t i = 0; i < now.running.size() && !stop.stop_requested(); ++i) {
+        const std::size_t index = (now.preferred + i) % now.running.size();
+        auto result = call_worker(now.running[index], request, stop);
+        if (failed_with(result, network_exception) || failed_with(result, rebalance_in_progress) ||
+            (failed_with(result, request_timed_out) && request.method == "GET")) {
+            if (error.code != rebalance_in_progress) error = result.error();
+            continue;
+        }
+        const std::lock_guard lock(mutex_);
+        state_.preferred = index + failed_with(result, request_timed_out);
+        return result;
+    }
+    return error;
+}
+
+base::Result<RestResponse> RestEndpoint::call_worker(const Worker& worker, const RestRequest& request,
+                                                     Stop stop) const {
+    http::ClientRequest sent = options_.prototype;
+    sent.method = request.method;
+    sent.url = worker.url + request.target;
+    // Connect itself gives up after 90 s, and its message says what it was waiting for.
+    sent.timeout = std::chrono::seconds(request.is_poll ? 10 : request.method == "GET" ? 30 : 100);
+    sent.keep_connection = request.is_poll;
+    if (!request.body.empty()) sent.body = base::json_text(request.body);
+    const auto response = options_.transport(sent, stop);
+    if (!response)
+        return base::Error(response.error().code,
+                           fmt::format("Cannot reach Kafka Connect: {}.", response.error().detail));
+    if (response->status / 100 != 2) return error_of(*response, request.secrets);
+    RestResponse parsed;
+    boost::json::error_code malformed;
+    if (!response->body.empty()) parsed.json = boost::json::parse(response->body, malformed);
+    if (malformed) return unexpected_response();
+    const base::Json notices =
+        boost::json::parse(http::header_value(response->headers, "riparium-notices"), malformed);
+    for (const base::Json& notice : elements_of(notices))
+        if (notice.is_string()) parsed.notices.emplace_back(notice.get_string());
+    return parsed;
+}
+
+base::Error RestEndpoint::error_of(const http::ClientResponse& response, const ConfigSecrets& secrets) const {
+    using enum kafka::ErrorCode;
+    const int status = response.status;
+    const base::JsonObject body = base::parse_object(response.body).value_or(base::JsonObject());
+    const std::string message = base::text_at(
+        body, "message", fmt::format("Kafka Connect responded with the HTTP status {}.", status));
+    const auto says = [&](std::string_view text) { return message.find(text) != message.npos; };
+    if (status == 401)
+        return {sasl_authentication_failed,
+                "Kafka Connect requires valid credentials. Check the user name and the password."};
+    // Until a worker has started, its web server responds with a 404 that has no error_code.
+    if (status / 100 == 3 || status == 502 || status == 503 ||
+        (status == 404 && !body.contains("error_code")))
+        return {network_exception,
+                fmt::format("Kafka Connect is not ready, or its URL is wrong (HTTP status {}).", status)};
+    if (status == 405 || (status == 404 && says("HTTP 404")))
+        return {unsupported_version,
+                "This Kafka Connect cluster lacks the operation. Stopping a connector and reading "
+                "its offsets need version 3.5, and changing them needs 3.6."};
+    if ((status == 409 && !says("already exists")) ||
+        (status == 500 && says("trying to forward REST request")))
+        return {rebalance_in_progress,
+                "The workers are rebalancing. Try again later. " + secrets.mask(message)};
+    kafka::ErrorCode code = status / 100 == 4 ? invalid_request : unknown_server_error;
+    if (status == 403) code = cluster_authorization_failed;
+    if (status == 404) code = resource_not_found;
+    if (says("Failed to find any class") || (status == 400 && !secrets.masked_config().empty()))
+        code = invalid_config;
+    return {code, explain_refusal(message, secrets, options_.deployment)};
+}
+
+} // namespace kafka_connect

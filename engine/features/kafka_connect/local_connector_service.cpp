@@ -1,0 +1,20 @@
+#include "features/kafka_connect/local_connector_service.h"
+
+namespace kafka_connect {
+
+LocalConnectorService::LocalConnectorService(local::ClusterContext& cluster)
+    : cluster_(cluster), service_(
+                             {cluster.control,
+                              cluster.clock,
+                              cluster.responder,
+                              {std::bind_front(&local::ClusterStateAggregator::group_row, &cluster.state),
+                               std::bind_front(&local::ClusterStateAggregator::partition, &cluster.state)}},
+                             [this] { publish_changes(); }, cluster.when_running()) {}
+
+void LocalConnectorService::publish_changes() {
+    const api::ConnectRow before = cluster_.row.connect;
+    update_row();
+    if (cluster_.row.connect != before) cluster_.publish_row();
+}
+
+} // namespace kafka_connect

@@ -1,0 +1,123 @@
+#include "features/pipelines/kafka_handle.h"
+
+#include "base/process/shutdown.h"
+#include "io/net/peer_user.h"
+
+#include <array>
+#include <poll.h>
+#include <unistd.h>
+
+namespace pipelines {
+namespace {
+
+int open_proxy_socket(int domain, int type, int protocol, void*) {
+    const int socket = ::socket(domain, type | SOCK_CLOEXEC, protocol);
+    if (socket < 0 || net::mark_as_proxy(socket)) return socket;
+    ::close(socket);
+    return -1;
+}
+
+/// Returns 0 or an errno. It blocks only the thread that librdkafka has for this broker.
+int connect_to_own_server(int socket, const sockaddr* address, int size, const char*, void*) {
+    constexpr int timeout_ms = 500;
+    if (::connect(socket, address, static_cast<socklen_t>(size)) != 0 && errno != EINPROGRESS) return errno;
+    if (pollfd connected{socket, POLLOUT, 0}; ::poll(&connected, 1, timeout_ms) != 1) return ETIMEDOUT;
+    return net::reaches_own_server(socket) ? 0 : ECONNREFUSED;
+}
+
+} // namespace
+
+KafkaPtr<rd_kafka_topic_partition_list_t> partition_list(const Offsets& offsets) {
+    KafkaPtr<rd_kafka_topic_partition_list_t> list(
+        rd_kafka_topic_partition_list_new(static_cast<int>(offsets.size())));
+    for (const auto& [id, offset] : offsets)
+        rd_kafka_topic_partition_list_add(list.get(), id.topic.c_str(), id.partition)->offset = offset;
+    return list;
+}
+
+Offsets offsets_of(const rd_kafka_topic_partition_list_t& list) {
+    Offsets offsets;
+    for (int i = 0; i < list.cnt; ++i)
+        if (const auto& entry = list.elems[i]; !entry.err)
+            offsets[{entry.topic, entry.partition}] = entry.offset;
+    return offsets;
+}
+
+KafkaHandle::KafkaHandle(SourceConnection connection, Callbacks callbacks)
+    : state_(new State{std::move(connection), std::move(callbacks), nullptr}) {}
+
+KafkaHandle::~KafkaHandle() {
+    if (!get()) return;
+    state_->callbacks = {};
+    base::run_or_abandon(std::chrono::seconds(1), [state = state_.release()] { delete state; });
+}
+
+base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std::string> properties) {
+    properties.insert(state_->connection.properties.begin(), state_->connection.properties.end());
+    properties.insert({{"bootstrap.servers", state_->connection.bootstrap_servers},
+                       {"reconnect.backoff.max.ms", "1000"},
+                       {"allow.auto.create.topics", "false"}});
+    KafkaPtr<rd_kafka_conf_t> conf(rd_kafka_conf_new());
+    std::array<char, 512> reason{};
+    // The reason is not reported here, because it can quote a secret value.
+    for (const auto& [name, value] : properties)
+        if (rd_kafka_conf_set(conf.get(), name.c_str(), value.c_str(), reason.data(), reason.size()) !=
+            RD_KAFKA_CONF_OK)
+            return base::Error(kafka::ErrorCode::invalid_config,
+                               "The value of the Kafka client property " + name + " is invalid.");
+    install_callbacks(conf.get(), type);
+    // The creator of a mapping chooses its topics and its group, so the client must not be the owner.
+    rd_kafka_conf_set_socket_cb(conf.get(), open_proxy_socket);
+    if (state_->connection.requires_own_server)
+        rd_kafka_conf_set_connect_cb(conf.get(), connect_to_own_server);
+    state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
+    if (!get())
+        return base::Error(kafka::ErrorCode::invalid_config,
+                           std::string("Cannot create the Kafka client: ") + reason.data());
+    (void)conf.release(); // The client owns it now.
+    // The token must also be renewed while the caller waits for a function.
+    if (state_->connection.iam_token)
+        rd_kafka_error_destroy(rd_kafka_sasl_background_callbacks_enable(get()));
+    return {};
+}
+
+void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type) {
+    using List = rd_kafka_topic_partition_list_t;
+    static constexpr auto self = [](void* opaque) { return static_cast<const State*>(opaque); };
+    rd_kafka_conf_set_opaque(conf, state_.get());
+    rd_kafka_conf_set_log_cb(conf, [](const rd_kafka_t*, int, const char*, const char*) {});
+    rd_kafka_conf_set_error_cb(conf, [](rd_kafka_t*, int error, const char* reason, void* opaque) {
+        if (const auto& on_error = self(opaque)->callbacks.on_error)
+            on_error(static_cast<rd_kafka_resp_err_t>(error), reason);
+    });
+    if (type == RD_KAFKA_PRODUCER) {
+        rd_kafka_conf_set_dr_msg_cb(conf, [](rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
+            if (const auto& on_delivery = self(opaque)->callbacks.on_delivery) on_delivery(message->err);
+        });
+    } else {
+        rd_kafka_conf_set_rebalance_cb(
+            conf, [](rd_kafka_t*, rd_kafka_resp_err_t event, List* list, void* opaque) {
+                if (const auto& on_rebalance = self(opaque)->callbacks.on_rebalance)
+                    on_rebalance(event == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS,
+                                 list ? offsets_of(*list) : Offsets());
+            });
+        rd_kafka_conf_set_offset_commit_cb(
+            conf, [](rd_kafka_t*, rd_kafka_resp_err_t error, List* list, void* opaque) {
+                if (const auto& on_commit = self(opaque)->callbacks.on_commit)
+                    on_commit(error, list && !error ? offsets_of(*list) : Offsets());
+            });
+    }
+    if (!state_->connection.iam_token) return;
+    rd_kafka_conf_enable_sasl_queue(conf, 1);
+    rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf, [](rd_kafka_t* client, const char*, void* opaque) {
+        constexpr base::TimestampMs lifetime_ms = 15 * 60 * 1000;
+        const SourceConnection& connection = self(opaque)->connection;
+        std::array<char, 256> reason{};
+        if (rd_kafka_oauthbearer_set_token(
+                client, connection.iam_token().c_str(), base::SystemClock().wall_ms() + lifetime_ms,
+                connection.principal.c_str(), nullptr, 0, reason.data(), reason.size()))
+            rd_kafka_oauthbearer_set_token_failure(client, reason.data());
+    });
+}
+
+} // namespace pipelines

@@ -1,0 +1,106 @@
+// The Kafka consumer of a pipeline: a member of a consumer group that commits only when it is told to. It
+// keeps its membership while the caller is busy, and reconnects by itself. One thread, which may block.
+#pragma once
+
+#include "base/clock.h"
+#include "base/result.h"
+#include "features/pipelines/start_offsets.h"
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace pipelines {
+
+struct SourceConnection {
+    std::string bootstrap_servers;
+    std::map<std::string, std::string> properties; ///< librdkafka's. They can contain secrets.
+    /// For IAM authentication: returns a new OAUTHBEARER token that is valid for 15 minutes. Any thread.
+    std::function<std::string()> iam_token;
+    std::string principal;            ///< For whom `iam_token` signs.
+    bool requires_own_server = false; ///< A local broker without TLS must run as this user (decision 0111).
+
+    bool operator==(const SourceConnection& other) const {
+        return bootstrap_servers == other.bootstrap_servers && properties == other.properties &&
+               principal == other.principal;
+    }
+};
+
+struct SourceOptions {
+    SourceConnection connection;
+    std::string client_id, group;
+    std::vector<std::string> topics;
+    StartOffsets start;
+};
+
+struct TopicPartition {
+    std::string topic;
+    std::int32_t partition = 0;
+    auto operator<=>(const TopicPartition&) const = default;
+};
+/// The next offset to read in each partition.
+using Offsets = std::map<TopicPartition, std::int64_t>;
+
+struct SourceRecord {
+    TopicPartition partition;
+    std::int64_t offset = 0;
+    base::TimestampMs timestamp = 0;
+    bool has_log_append_time = false;
+    std::optional<std::string> key, value;
+    std::vector<std::pair<std::string, std::string>> headers;
+};
+
+struct SourceProblem {
+    enum class Kind { connection, authentication, authorization, missing_topic, other };
+    Kind kind = Kind::other;
+    std::string message;
+};
+
+/// Offsets that retention or DeleteRecords removed before they were read.
+struct SourceLoss {
+    std::int64_t count = 0; ///< Includes transaction markers and compacted records.
+    std::string message;
+};
+
+struct PollResult {
+    /// Partitions that this member lost before `records` were read. The caller must drop their uncommitted
+    /// records, because their next owner reads them again.
+    std::vector<TopicPartition> revoked;
+    std::vector<SourceRecord> records; ///< Committed records only, in offset order within each partition.
+    std::vector<SourceLoss> losses;
+};
+
+inline constexpr std::string_view topic_deleted_message =
+    "The topic was deleted, together with any records that were still waiting in it. A new topic of this "
+    "name is read from its beginning.";
+
+class KafkaSource {
+public:
+    /// Does not wait for a connection. Fails only on an invalid property.
+    static base::Result<std::unique_ptr<KafkaSource>> open(SourceOptions options);
+    /// Repeats a pending commit and leaves the group. Takes a few seconds if the brokers do not respond.
+    virtual ~KafkaSource() = default;
+
+    /// Waits up to `timeout` for the first record, and then takes what has been fetched. It must be called
+    /// at least every 20 minutes. With `max_records` 0, it only serves the group and the connection.
+    virtual PollResult poll(base::Duration timeout, std::size_t max_records) = 0;
+    /// Commits in the background, and repeats a failed commit during later polls. A crash can lose the
+    /// latest commit, which only causes duplicates.
+    virtual void commit(const Offsets& offsets) = 0;
+    /// Writes a record to a topic of the same cluster, and waits until it is acknowledged.
+    virtual base::Result<> produce(const std::string& topic, const std::optional<std::string>& key,
+                                   const std::string& value) = 0;
+
+    /// The number of offsets after the committed ones in the assigned partitions, if any. Does not block.
+    virtual std::optional<std::int64_t> lag() const = 0;
+    /// Why records cannot be read now, if that is known.
+    virtual std::optional<SourceProblem> problem() const = 0;
+    /// Whether a topic that this source has read was deleted, and perhaps recreated. The source then returns
+    /// and commits nothing more. A new one reads the new topic from its beginning.
+    virtual bool is_topic_deleted() const = 0;
+};
+
+} // namespace pipelines

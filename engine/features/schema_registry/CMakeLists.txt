@@ -1,0 +1,2 @@
+riparium_library(schema_registry ASIO LINKS riparium_local riparium_external)
+riparium_cold(riparium_schema_registry)

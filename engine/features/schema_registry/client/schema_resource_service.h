@@ -1,0 +1,27 @@
+#pragma once
+// SchemaResourceService extends DumpResources, PlanResources and ApplyResources with the schemas. Thread: the
+// SchemaService's loop.
+
+#include "features/schema_registry/client/schema_service.h"
+#include "session/router/plan_runner.h"
+
+namespace schema_registry {
+
+class SchemaResourceService final : public router::Service {
+public:
+    SchemaResourceService(SchemaService& schemas, router::Responder& responder)
+        : schemas_(schemas), responder_(responder) {}
+
+    /// REQUIRES: the admin service has registered its commands.
+    void register_commands(router::CommandRouter& router) override;
+
+private:
+    bool involves_registry(const api::ClusterResources& resources) const;
+    void add_to_dump(api::RequestId request_id, api::ResponseBody body);
+
+    SchemaService& schemas_;
+    router::Responder& responder_;
+    router::PlanRunner runner_{responder_};
+};
+
+} // namespace schema_registry

@@ -1,0 +1,214 @@
+#include "features/schema_registry/schema_registry_service.h"
+
+#include "base/log.h"
+#include "features/schema_registry/client/confluent_client.h"
+#include "io/net/tls/secure_random.h"
+
+#include <algorithm>
+
+namespace schema_registry {
+namespace {
+
+const std::string registry_topic(api::schemas_topic);
+const std::string registry_worker_user = "__riparium_connect";
+
+bool accepts_only_certificates(const api::ListenerPlan& plan) {
+    return plan.tls && !plan.allows_unauthenticated() && !plan.scram && !plan.sasl_plaintext;
+}
+
+bool registry_needs_password(const api::ListenerPlan& plan) {
+    return !plan.allows_unauthenticated() && !accepts_only_certificates(plan);
+}
+
+} // namespace
+
+void SchemaRegistryService::register_commands(router::CommandRouter& router) {
+    router.add_immediate<api::EnableSchemaRegistry>(
+        {}, [this](const api::EnableSchemaRegistry& command) { return enable(command.enabled); });
+}
+
+base::Result<> SchemaRegistryService::enable(bool enabled) {
+    const bool previous = cluster_.layout.schema_registry;
+    const auto saved =
+        cluster_.change_layout([&](api::ClusterLayout& layout) { layout.schema_registry = enabled; });
+    if (!saved) return saved;
+    if (!cluster_.fleet)
+        choice_for_next_start_ = enabled;
+    else if (enabled != previous)
+        enabled ? start() : on_stopping();
+    update_row();
+    cluster_.publish_row();
+    return {};
+}
+
+base::Result<> SchemaRegistryService::prepare() {
+    if (!choice_for_next_start_) return {};
+    cluster_.layout.schema_registry = *choice_for_next_start_;
+    cluster_.refresh_row();
+    return {};
+}
+
+void SchemaRegistryService::start() {
+    choice_for_next_start_.reset();
+    if (!cluster_.layout.schema_registry) return client_.disconnect();
+    server_ =
+        std::make_unique<Server>(log_connection(), [this] { cluster_.control.post([this] { publish(); }); });
+    client_.connect(std::make_shared<ConfluentClient>(http::ClientRequest(),
+                                                      std::bind_front(&Server::call, server_.get())));
+    open_listeners();
+    publish();
+}
+
+void SchemaRegistryService::on_stopping() {
+    if (!server_) return;
+    client_.disconnect(cluster_.layout.schema_registry ? router::not_running() : no_registry());
+    server_.reset();
+    listeners_.clear();
+    access_ = {};
+    update_row();
+}
+
+void SchemaRegistryService::tick() {
+    if (!server_) return;
+    const auto topic = cluster_.state.topic_row(registry_topic);
+    const std::pair log_end(topic ? topic->id : base::TopicId(), topic ? topic->records : 0);
+    if (std::exchange(seen_log_end_, log_end) != log_end) server_->store().refresh();
+    follow_default_port();
+    publish();
+}
+
+void SchemaRegistryService::on_brokers_changed() {
+    if (!server_) return;
+    server_->store().reconnect(log_connection());
+    if (plan_ != cluster_.layout.listeners || public_host_ != cluster_.public_host) open_listeners();
+    publish();
+}
+
+LogConnection SchemaRegistryService::log_connection() const {
+    return {
+        admin_.client_options(),
+        static_cast<std::int16_t>(std::min<std::size_t>(3, cluster_.layout.broker_count())),
+        [&state = cluster_.state] { return state.topic_row(registry_topic).value_or(api::TopicRow()).id; }};
+}
+
+base::Result<> SchemaRegistryService::configure_access(const std::string& host) {
+    access_ = {.network_rules = cluster_.network_rules};
+    if (plan_.plaintext) return {};
+    if (registry_needs_password(plan_)) {
+        if (worker_password_.empty()) worker_password_ = net::secure_nonce();
+        constexpr auto mechanism = security::ScramMechanism::sha512;
+        // The password is random, so more iterations would add no protection.
+        const security::ScramCredentials worker{
+            {mechanism, security::scram_credential(mechanism, worker_password_, net::secure_random(16), 1)}};
+        access_.users = [&state = cluster_.state, worker](const std::string& user) {
+            return user == registry_worker_user ? worker : state.scram_credentials(user);
+        };
+    }
+    // The registry gets its certificate as a node does, so it is renewed and reloaded with theirs.
+    node::Config identity;
+    identity.name = "schema-registry";
+    identity.endpoint.host = host;
+    identity.settings = cluster_.plan.brokers.front().settings;
+    identity.listeners.push_back({cluster_.public_host.empty() ? "SSL" : "SSL_PUBLIC",
+                                  base::SecurityProtocol::ssl,
+                                  {cluster_.public_host, 0},
+                                  nullptr});
+    const auto certificates = accepts_only_certificates(plan_) ? net::ClientCertificate::required
+                              : plan_.tls && access_.users     ? net::ClientCertificate::requested
+                                                               : net::ClientCertificate::none;
+    const auto configured = security_.tls().configure_tls(identity, certificates);
+    access_.tls = identity.listeners.front().tls;
+    return configured;
+}
+
+std::string SchemaRegistryService::worker_user_info() const {
+    return registry_worker_user + ':' + worker_password_;
+}
+
+void SchemaRegistryService::open_listeners() {
+    for (const Listener& listener : std::exchange(listeners_, {})) server_->close(listener.requested);
+    plan_ = cluster_.layout.listeners;
+    public_host_ = cluster_.public_host;
+    listener_problem_.clear();
+    localhost_attempts_ = 0;
+    const std::int32_t range = cluster_.addresses.plan.range;
+    const std::string host = fmt::format("127.{}.0.1", std::max(range, 0)); // It belongs to no AZ.
+    if (const auto configured = configure_access(host); !configured) {
+        listener_problem_ = "The schema registry has no certificate: " + configured.error().detail;
+        return;
+    }
+    if (const auto opened = listen({host, default_port}); !opened) {
+        listener_problem_ = opened.error().detail;
+        if (!listen({host, 0})) return;
+        listener_problem_ += " The schema registry uses another port until that one is free at a start.";
+    }
+    follow_default_port();
+    if (cluster_.public_host.empty() ||
+        (plan_.reach == api::ListenerReach::network && plan_.allows_unauthenticated()))
+        return;
+    const auto port =
+        static_cast<std::uint16_t>(local::first_public_port(cluster_.plan.brokers.front().endpoint) + 1);
+    if (const auto opened = listen({cluster_.public_host, port}); !opened)
+        listener_problem_ =
+            opened.error().detail + " The schema registry is reachable from this machine only.";
+}
+
+base::Result<> SchemaRegistryService::listen(const net::Endpoint& endpoint) {
+    const auto port = server_->listen(endpoint, access_);
+    if (!port) return port.error();
+    listeners_.push_back(
+        {endpoint, fmt::format("{}://{}:{}", access_.tls ? "https" : "http", endpoint.host, *port)});
+    return {};
+}
+
+void SchemaRegistryService::follow_default_port() {
+    constexpr int max_attempts = 5; // The previous owner closes the port within a tick.
+    const net::Endpoint localhost("127.0.0.1", default_port);
+    const auto open = std::ranges::find(listeners_, localhost, &Listener::requested);
+    if (open == listeners_.begin()) return; // There is no listener, or this is the main one.
+    if (cluster_.row.default_port.listening && !access_.tls) {
+        if (open != listeners_.end() || localhost_attempts_ == max_attempts) return;
+        if (const auto opened = listen(localhost); !opened && ++localhost_attempts_ == max_attempts)
+            base::log::warn("cluster", "{} Use {} for the schema registry.", opened.error().detail,
+                            listeners_.front().url);
+        return;
+    }
+    localhost_attempts_ = 0;
+    if (open == listeners_.end()) return;
+    server_->close(localhost);
+    listeners_.erase(open);
+}
+
+std::string SchemaRegistryService::current_problem() const {
+    const StoreStatus status = server_->store().status();
+    if (!status.unavailable.empty()) return status.unavailable;
+    if (const auto topic = cluster_.state.topic_row(registry_topic);
+        topic && topic->records > 0 && topic->cleanup_policy != "compact")
+        return fmt::format(
+            "The topic _schemas has cleanup.policy={}, so retention will delete schemas. Set it to compact.",
+            topic->cleanup_policy);
+    return status.damage.empty() ? listener_problem_ : status.damage;
+}
+
+void SchemaRegistryService::update_row() {
+    api::SchemaRegistryRow& row = cluster_.row.schema_registry;
+    row = {};
+    if (!cluster_.layout.schema_registry) return;
+    row.kind = api::SchemaRegistryRow::Kind::confluent;
+    row.basic_auth = registry_needs_password(cluster_.layout.listeners);
+    if (!server_) return;
+    for (const Listener& listener : listeners_)
+        (row.url.empty() ? row.url : row.other_urls.emplace_back()) = listener.url;
+    row.problem = current_problem();
+    row.revision = server_->store().status().revision;
+}
+
+void SchemaRegistryService::publish() {
+    const api::SchemaRegistryRow before = cluster_.row.schema_registry;
+    update_row();
+    const api::SchemaRegistryRow& row = cluster_.row.schema_registry;
+    if (!row.problem.empty() && before.problem.empty()) base::log::warn("cluster", "{}", row.problem);
+    if (row != before) cluster_.publish_row();
+}
+
+} // namespace schema_registry

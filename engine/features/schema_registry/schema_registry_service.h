@@ -1,0 +1,61 @@
+#pragma once
+// SchemaRegistryService runs the cluster's schema registry while the layout enables it. The registry is as
+// open as the cluster's most open listener. Thread: control. Source: decision 0083.
+
+#include "features/schema_registry/client/schema_service.h"
+#include "features/schema_registry/server/server.h"
+#include "session/local/services/local_admin_service.h"
+#include "session/local/services/security_service.h"
+
+namespace schema_registry {
+
+class SchemaRegistryService final : public local::ClusterService {
+public:
+    SchemaRegistryService(local::ClusterContext& cluster, local::SecurityService& security,
+                          const local::LocalAdminService& admin, SchemaService& client)
+        : cluster_(cluster), security_(security), admin_(admin), client_(client) {}
+
+    void register_commands(router::CommandRouter& router) override;
+    base::Result<> prepare() override;
+    void start() override;
+    void tick() override;
+    void on_stopping() override;
+    void update_row() override;
+    void on_brokers_changed() override;
+
+    /// The NAME:PASSWORD of the default Kafka Connect workers, while the registry requires a password.
+    std::string worker_user_info() const;
+
+private:
+    struct Listener {
+        net::Endpoint requested;
+        std::string url;
+    };
+
+    base::Result<> enable(bool enabled);
+    LogConnection log_connection() const;
+    base::Result<> configure_access(const std::string& host);
+    void open_listeners();
+    base::Result<> listen(const net::Endpoint& endpoint);
+    /// The cluster that answers on localhost:9092 also answers on localhost:8081.
+    void follow_default_port();
+    std::string current_problem() const;
+    void publish();
+
+    local::ClusterContext& cluster_;
+    local::SecurityService& security_;
+    const local::LocalAdminService& admin_;
+    SchemaService& client_;
+    std::optional<bool> choice_for_next_start_;
+    api::ListenerPlan plan_;  ///< The plan that the listeners were opened for.
+    std::string public_host_; ///< The public address that they were opened for.
+    AccessConfig access_;
+    std::vector<Listener> listeners_; ///< The first has the registry's main URL.
+    std::string listener_problem_;
+    std::string worker_password_;
+    int localhost_attempts_ = 0;
+    std::pair<base::TopicId, std::int64_t> seen_log_end_;
+    std::unique_ptr<Server> server_;
+};
+
+} // namespace schema_registry

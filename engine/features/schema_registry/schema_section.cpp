@@ -1,0 +1,127 @@
+#include "features/schema_registry/schema_section.h"
+
+#include "api/analysis/resource_diff.h"
+#include "features/schema_registry/client/schema_graph.h"
+
+namespace schema_registry {
+namespace {
+
+template <class Enum>
+Enum read_schema_enum(const local::DocumentField& field) {
+    const auto names = enum_names(Enum());
+    return static_cast<Enum>(field.choice(local::DocumentField::Words(names.begin(), names.end())));
+}
+
+std::int32_t read_schema_version(const local::DocumentField& item, std::int32_t otherwise) {
+    return item["version"] ? static_cast<std::int32_t>(item["version"].integer(1, INT32_MAX)) : otherwise;
+}
+
+api::SchemaSpec read_schema(const local::DocumentField& item) {
+    item.expect_keys({"subject", "type", "file", "schema", "version", "references", "compatibility"});
+    api::SchemaSpec spec;
+    spec.subject = item["subject"].text();
+    if (!item["file"] == !item["schema"])
+        item.fail("a schema needs either a file or, in the key schema, its text.");
+    if (const auto field = item["schema"]) spec.definition.text = field.text();
+    if (const auto field = item["file"]) spec.file = field.text();
+    spec.definition.type = item["type"] ? read_schema_enum<serde::SchemaType>(item["type"])
+                                        : schema_type_of_file(spec.file).value_or(serde::SchemaType::avro);
+    spec.version = read_schema_version(item, 0);
+    if (const auto field = item["compatibility"])
+        spec.compatibility = read_schema_enum<serde::CompatibilityLevel>(field);
+    if (const auto field = item["references"])
+        for (const local::DocumentField& it : field.items()) {
+            it.expect_keys({"name", "subject", "version"});
+            spec.definition.references.push_back(
+                {it["name"].text(), it["subject"].text(), read_schema_version(it, serde::latest_version)});
+        }
+    return spec;
+}
+
+} // namespace
+
+std::optional<serde::SchemaType> schema_type_of_file(std::string_view path) {
+    if (path.ends_with(".avsc")) return serde::SchemaType::avro;
+    if (path.ends_with(".proto")) return serde::SchemaType::protobuf;
+    if (path.ends_with(".json")) return serde::SchemaType::json;
+    return std::nullopt;
+}
+
+void read_schemas(const local::DocumentField& section, api::ClusterResources& resources) {
+    auto& specs = resources.schemas.emplace();
+    std::map<std::string, std::int64_t> versions;
+    std::map<std::string, serde::CompatibilityLevel> levels;
+    for (const local::DocumentField& item : section.items()) {
+        const api::SchemaSpec& spec = specs.emplace_back(read_schema(item));
+        std::int64_t& version = versions[spec.subject];
+        if (spec.version != 0 && spec.version <= version)
+            item["version"].fail("the versions of a subject must be listed in ascending order.");
+        version = spec.version != 0 ? spec.version : version + 1;
+        if (spec.compatibility &&
+            levels.emplace(spec.subject, *spec.compatibility).first->second != spec.compatibility)
+            item["compatibility"].fail("this subject already has another level. Remove one of them.");
+        for (const std::string& field : {std::string(), std::to_string(specs.size() - 1)})
+            resources.locations[api::location_key(api::ResourceType::schema, spec.subject, field)] =
+                item.location();
+    }
+}
+
+void write_schemas(const api::ClusterResources& resources, local::DocumentNode& root) {
+    using enum local::DocumentNode::Kind;
+    if (!resources.schemas) return;
+    local::DocumentNode& section = root.add("schemas", list);
+    for (const api::SchemaSpec& spec : *resources.schemas) {
+        local::DocumentNode& item = section.add({}, map);
+        item.add("subject", string, spec.subject);
+        if (spec.version > 0) item.add("version", number, std::to_string(spec.version));
+        item.add("type", string, std::string(serde::name_of(spec.definition.type)));
+        if (spec.compatibility)
+            item.add("compatibility", string, std::string(serde::name_of(*spec.compatibility)));
+        item.add("schema", string, spec.definition.text);
+        if (spec.definition.references.empty()) continue;
+        local::DocumentNode& references = item.add("references", list);
+        for (const serde::SchemaReference& it : spec.definition.references) {
+            local::DocumentNode& reference = references.add({}, map);
+            reference.add("name", string, it.name);
+            reference.add("subject", string, it.subject);
+            if (it.version > 0) reference.add("version", number, std::to_string(it.version));
+        }
+    }
+}
+
+base::Error schema_error(const api::ClusterResources& resources, std::size_t index,
+                         std::string_view message) {
+    return {kafka::ErrorCode::invalid_request,
+            api::located_message(resources, api::ResourceType::schema, (*resources.schemas)[index].subject,
+                                 std::to_string(index), message)};
+}
+
+base::Result<> validate_schemas(const api::ClusterResources& resources) {
+    const SchemaGraph graph(*resources.schemas);
+    const auto order = graph.registration_order();
+    if (!order)
+        return base::Error(order.error().code, api::located_message(resources, api::ResourceType::schema, {},
+                                                                    {}, order.error().detail));
+    // A schema is parsed again for each of its referrers.
+    constexpr std::size_t max_parsed_bytes = 64 << 20;
+    std::size_t bytes = 0;
+    const auto lookup = [&](const serde::SchemaReference& it) -> base::Result<serde::SchemaDefinition> {
+        const auto index = graph.find(it);
+        if (!index) return base::Error(kafka::ErrorCode::resource_not_found);
+        bytes += (*resources.schemas)[*index].definition.text.size();
+        return (*resources.schemas)[*index].definition;
+    };
+    for (const std::size_t index : *order) {
+        const auto source = resolve_references((*resources.schemas)[index].definition, lookup);
+        if (bytes > max_parsed_bytes)
+            return schema_error(resources, index,
+                                "the references add up to more than 64 MiB. Divide the file.");
+        if (!source) continue; // The plan resolves it with the registry.
+        if (const auto parsed = serde::parse_schema(*source); !parsed)
+            return schema_error(resources, index,
+                                "the schema is invalid: " + serde::describe(parsed.error()));
+    }
+    return {};
+}
+
+} // namespace schema_registry

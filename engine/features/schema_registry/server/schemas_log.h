@@ -1,0 +1,52 @@
+#pragma once
+// SchemasLog creates, reads and appends to the topic `_schemas`. Run one operation at a time. Errors are
+// those of client::ClusterClient. Thread: its loop, which must be stopped before the log is destroyed.
+
+#include "features/schema_registry/server/core/log_records.h"
+#include "io/net/loop.h"
+#include "kafka/client/scan/scan.h"
+
+namespace schema_registry {
+
+struct LogConnection {
+    client::ClusterOptions client;
+    std::int16_t replication_factor = 1; ///< Used when the first write creates the topic.
+    /// The topic's ID according to the controller, or zero if there is no topic. A broker's metadata can be
+    /// stale.
+    std::function<base::TopicId()> topic_id;
+};
+
+class SchemasLog {
+public:
+    struct Callbacks {
+        std::function<void(std::int64_t offset, const EncodedRecord&)> on_record;
+        /// The topic was deleted or truncated. Reading starts again at its beginning.
+        std::function<void()> on_reset;
+    };
+
+    SchemasLog(net::Loop& loop, Callbacks callbacks) : loop_(loop), callbacks_(std::move(callbacks)) {}
+
+    /// Call this first. A later call fails the operation in progress with NETWORK_EXCEPTION.
+    void connect(LogConnection connection);
+    /// Passes all new committed records to `on_record`.
+    client::Awaitable<base::Result<>> catch_up();
+    /// Writes with acks=all, and reads the records back. After an error, they may still be committed.
+    client::Awaitable<base::Result<>> append(LogRecords records);
+
+private:
+    using Client = std::shared_ptr<client::ClusterClient>;
+    client::Awaitable<base::Result<>> create_topic(Client client);
+    client::Awaitable<base::Result<>> read_new_records(Client client);
+    void deliver(const client::ScanPage& page);
+    void reset();
+
+    net::Loop& loop_;
+    const Callbacks callbacks_;
+    const base::SystemClock clock_{};
+    LogConnection connection_;
+    Client client_;
+    base::TopicId topic_id_;
+    std::int64_t position_ = 0; ///< The next offset to read.
+};
+
+} // namespace schema_registry

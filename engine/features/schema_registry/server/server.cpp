@@ -1,0 +1,122 @@
+#include "features/schema_registry/server/server.h"
+
+#include "io/net/peer_user.h"
+
+#include <condition_variable>
+#include <fmt/format.h>
+
+namespace schema_registry {
+namespace {
+
+/// Escaping a schema as a JSON string can double its size.
+constexpr std::size_t max_request_bytes = 2 * serde::max_schema_bytes + (64 << 10);
+
+/// A web page can send requests to loopback. They have an Origin header, or after DNS rebinding the page's
+/// host name.
+bool may_be_from_web_page(const http::Request& request, bool uses_tls) {
+    const std::string_view host = http::header_value(request.headers, "host"),
+                           name = host.substr(0, host.find(':'));
+    const bool known_host = uses_tls || host.empty() || http::is_local_host_header(host) ||
+                            name == "host.docker.internal" || name == "host.containers.internal";
+    return !known_host || !http::header_value(request.headers, "origin").empty();
+}
+
+http::Response login_failure(Authenticator::Outcome outcome) {
+    if (outcome == Authenticator::Outcome::overloaded)
+        return error_response(ErrorCode::overloaded, "Too many logins are waiting. Try again later.");
+    http::Response response = error_response(
+        ErrorCode::unauthorized, "Unauthorized. Send the name and password of one of the cluster's SCRAM "
+                                 "users, as in basic.auth.user.info=NAME:PASSWORD.");
+    response.headers.emplace_back("WWW-Authenticate", R"(Basic realm="SchemaRegistry")");
+    return response;
+}
+
+} // namespace
+
+Server::Server(LogConnection connection, std::function<void()> on_change)
+    : store_(std::move(connection), std::move(on_change)),
+      direct_router_(make_router(std::bind_front(&Store::submit, &store_))) {
+    loop_.start();
+}
+
+Server::~Server() {
+    loop_.stop();
+}
+
+base::Result<std::uint16_t> Server::listen(const net::Endpoint& endpoint, const AccessConfig& access) {
+    http::ServerOptions options;
+    options.max_body_bytes = max_request_bytes;
+    options.handle_too_large = true;
+    options.tls = access.tls;
+    options.admit = [rules = access.network_rules](const http::Request& request) {
+        return !rules || rules->admit(net::source_address(request.remote), request.local.port);
+    };
+    base::Result<std::uint16_t> port;
+    loop_.run([&] {
+        auto opened = http::Server::open(
+            loop_, endpoint, make_router(std::bind_front(&Server::handle, this, access)), options);
+        if (!opened) return void(port = opened.error());
+        port = (*opened)->port();
+        listeners_[endpoint] = std::move(*opened);
+    });
+    return port;
+}
+
+void Server::close(const net::Endpoint& endpoint) {
+    loop_.run([&] { listeners_.erase(endpoint); });
+}
+
+void Server::handle(const AccessConfig& access, Operation operation, http::Request request,
+                    http::Responder respond) {
+    if (may_be_from_web_page(request, access.tls != nullptr))
+        return respond(error_response(ErrorCode::forbidden,
+                                      "Requests from web pages are refused. Use the IP address or "
+                                      "localhost, and send no Origin header."));
+    if (request.too_large)
+        return respond(error_response(ErrorCode::invalid_schema,
+                                      fmt::format("Invalid schema: it is larger than the limit of {} bytes.",
+                                                  serde::max_schema_bytes)));
+    if (!access.users || !request.client_principal.empty())
+        return submit(operation, std::move(request), std::move(respond));
+    if (!authenticator_) authenticator_.emplace(loop_);
+    const auto held = std::make_shared<http::Request>(std::move(request));
+    authenticator_->check(*held, access.users,
+                          [this, operation, held, respond](Authenticator::Outcome outcome) {
+                              if (outcome != Authenticator::Outcome::accepted)
+                                  return respond(login_failure(outcome));
+                              submit(operation, std::move(*held), respond);
+                          });
+}
+
+void Server::submit(Operation operation, http::Request request, http::Responder respond) {
+    store_.submit(
+        operation, std::move(request),
+        [this, respond = std::move(respond)](std::optional<http::Response> response) {
+            if (loop_.on_loop()) return respond(std::move(response));
+            loop_.post([respond, response = std::move(response)]() mutable { respond(std::move(response)); });
+        });
+}
+
+base::Result<http::ClientResponse> Server::call(const http::ClientRequest& request,
+                                                const std::stop_token& stop) {
+    struct PendingResponse {
+        std::mutex mutex;
+        std::condition_variable_any arrived;
+        std::optional<http::Response> response;
+    };
+    const auto pending = std::make_shared<PendingResponse>();
+    http::Request direct{.method = request.method, .target = request.url, .body = request.body};
+    http::Router::Match match = direct_router_.match(direct.method, direct.path());
+    direct.path_parameters = std::move(match.path_parameters);
+    (*match.handler)(std::move(direct), [pending](std::optional<http::Response> response) {
+        const std::lock_guard lock(pending->mutex);
+        pending->response = std::move(response);
+        pending->arrived.notify_one();
+    });
+    std::unique_lock lock(pending->mutex);
+    if (!pending->arrived.wait(lock, stop, [&] { return pending->response.has_value(); }))
+        return base::Error(kafka::ErrorCode::operation_not_attempted, "The request was cancelled.");
+    return http::ClientResponse{pending->response->status, {}, std::move(pending->response->body)};
+}
+
+} // namespace schema_registry

@@ -1,0 +1,2 @@
+riparium_library(sql_api LINKS riparium_api)
+riparium_cold(riparium_sql_api)

@@ -1,0 +1,27 @@
+#pragma once
+// The summary of a cluster's streaming SQL servers. The details are in features/sql/api/sql_commands.h.
+// Values only; any thread.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace api {
+
+struct SqlRow {
+    enum class State { off, not_installed, installing, starting, running, failed };
+    State state = State::off;
+    bool managed = true;                 ///< False for a ksqlDB server that a context names.
+    std::string url;                     ///< The REST API, such as "http://127.10.0.1:8088".
+    std::string problem;                 ///< Why SQL is unavailable, and the next step.
+    std::vector<std::string> other_urls; ///< Such as the URL on localhost.
+    std::int32_t servers = 0;            ///< The number of managed servers that should run.
+    std::int64_t memory_bytes = 0;       ///< Resident memory of the managed servers.
+    std::int64_t download_bytes = 0;     ///< What InstallSql would download. 0 if it is installed.
+    std::string install_step;            ///< While installing.
+    double install_fraction = 0;         ///< While installing: from 0 to 1.
+    std::vector<std::string> failing_queries;
+    bool operator==(const SqlRow&) const = default;
+};
+
+} // namespace api

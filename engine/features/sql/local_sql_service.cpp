@@ -1,0 +1,132 @@
+#include "features/sql/local_sql_service.h"
+
+#include "base/log.h"
+#include "features/kafka_connect/workers/worker_placement.h"
+
+namespace sql {
+
+LocalSqlService::LocalSqlService(local::ClusterContext& cluster,
+                                 const schema_registry::SchemaRegistryService& registry,
+                                 DeclaredSqlService& declared)
+    : cluster_(cluster), registry_(registry), declared_(declared),
+      client_(
+          cluster.control, cluster.clock, cluster.responder, [this] { publish(); }, cluster.when_running()),
+      servers_(cluster.control, cluster.responder,
+               [this] {
+                   publish();
+                   cluster_.waits.notify();
+               }),
+      relay_(cluster, {"streaming SQL", rest_port, fallback_rest_port},
+             [this] { return servers_.status().running(); }) {
+    cluster.row.sql = servers_.connect_client(client_, router::not_running());
+}
+
+void LocalSqlService::register_commands(router::CommandRouter& router) {
+    client_.register_commands(router);
+    servers_.register_commands(router);
+    router.add_immediate<api::EnableSql>({},
+                                         [this](api::EnableSql command) { return enable(command.servers); });
+    // The next statement may need the registry, so it must wait for the servers' restart.
+    router.decorate<api::EnableSchemaRegistry>({}, [this](api::RequestId request_id,
+                                                          api::EnableSchemaRegistry command,
+                                                          const router::CommandRouter::Handler& next) {
+        next(request_id, command);
+        submit_plan();
+    });
+}
+
+base::Result<> LocalSqlService::enable(std::int32_t servers) {
+    if (const auto valid = validate_server_count(servers); !valid) return valid;
+    const auto saved =
+        cluster_.change_layout([&](api::ClusterLayout& layout) { layout.sql_servers = servers; });
+    if (!saved) return saved;
+    if (!cluster_.fleet) choice_for_next_start_ = servers;
+    servers_.retry();
+    submit_plan();
+    cluster_.publish_row();
+    return {};
+}
+
+base::Result<> LocalSqlService::prepare() {
+    if (!choice_for_next_start_) return {};
+    cluster_.layout.sql_servers = *choice_for_next_start_;
+    cluster_.refresh_row();
+    return {};
+}
+
+void LocalSqlService::start() {
+    choice_for_next_start_.reset();
+    active_ = true;
+    submit_plan();
+}
+
+void LocalSqlService::tick() {
+    submit_plan();
+    client_.tick();
+}
+
+void LocalSqlService::drain(std::function<void()> done) {
+    active_ = false;
+    access_.clear();
+    submit_plan();
+    const auto have_ended = [this] { return servers_.status().servers.empty(); };
+    if (have_ended()) return done();
+    // The teardown closes the waits, so it must not run inside one of them.
+    cluster_.waits.until(have_ended, local::no_timeout, [this, done](bool) { cluster_.control.post(done); });
+}
+
+ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& access) const {
+    ServerConfig config = user_config_;
+    config.kill_with_parent = true;
+    config.properties["bootstrap.servers"] = access.bootstrap;
+    config.environment["RIPARIUM_HELPER_CLUSTER"] = access.bootstrap; // See ServerCheck.java.
+    config.properties.merge(kafka_connect::local_client_properties(access));
+    const std::string key = access.identity_pem.substr(0, access.identity_pem.find("-----BEGIN CERTIFICATE"));
+    const std::string certificates = access.identity_pem.substr(key.size());
+    config.add_tls("", access.trusted_pem, certificates, key);
+    // The credentials are only for the cluster's own registry.
+    const api::SchemaRegistryRow& registry = cluster_.row.schema_registry;
+    if (!registry.url.empty() && config.properties.emplace("ksql.schema.registry.url", registry.url).second) {
+        config.add_tls("ksql.schema.registry.", access.trusted_pem, certificates, key);
+        if (registry.basic_auth)
+            config.add_secret("ksql.schema.registry.basic.auth.user.info", registry_.worker_user_info());
+    }
+    return config;
+}
+
+base::Result<PoolPlan> LocalSqlService::make_plan() {
+    if (!wants_servers()) return PoolPlan();
+    const auto access = access_.access_for(kafka_connect::WorkerAccess::Listener::automatic);
+    if (!access) return access.error();
+    PoolPlan plan{make_config(*access), {}};
+    const auto zones = kafka_connect::worker_zones(
+        cluster_.layout, std::max(cluster_.addresses.plan.range, 0), cluster_.faults.all());
+    constexpr std::size_t first_host = 181; // Connect's workers follow from 201.
+    for (std::size_t i = 0; std::cmp_less(i, cluster_.layout.sql_servers); ++i) {
+        const kafka_connect::WorkerZone& zone = zones[i % zones.size()];
+        const std::string host = zone.address_prefix + std::to_string(first_host + i / zones.size());
+        plan.servers.push_back({{host, rest_port}, zone.name, zone.down});
+    }
+    return plan;
+}
+
+void LocalSqlService::submit_plan() {
+    servers_.update(make_plan());
+    publish();
+}
+
+void LocalSqlService::publish() {
+    api::SqlRow row = servers_.connect_client(client_, active_ ? no_sql_server() : router::not_running());
+    if (wants_servers())
+        relay_.listen(row.url, row.other_urls, row.problem);
+    else
+        relay_.close();
+    declared_.amend(row);
+    if (row == cluster_.row.sql) return;
+    if (!row.problem.empty() && row.problem != cluster_.row.sql.problem)
+        base::log::warn("cluster", "{}", row.problem);
+    cluster_.row.sql = std::move(row);
+    cluster_.publish_row();
+}
+
+} // namespace sql

@@ -1,0 +1,45 @@
+#pragma once
+// LocalSqlService plans the cluster's SQL servers, relays their REST API, and keeps ClusterRow::sql current.
+// Thread: control. Source: decision 0099.
+
+#include "features/kafka_connect/rest_relay.h"
+#include "features/kafka_connect/worker_access.h"
+#include "features/schema_registry/schema_registry_service.h"
+#include "features/sql/client/managed_servers.h"
+#include "features/sql/declared_sql_service.h"
+
+namespace sql {
+
+class LocalSqlService final : public local::ClusterService {
+public:
+    LocalSqlService(local::ClusterContext& cluster, const schema_registry::SchemaRegistryService& registry,
+                    DeclaredSqlService& declared);
+
+    void register_commands(router::CommandRouter& router) override;
+    base::Result<> prepare() override;
+    void start() override;
+    void tick() override;
+    void drain(std::function<void()> done) override;
+    void on_brokers_changed() override { submit_plan(); }
+
+private:
+    base::Result<> enable(std::int32_t servers);
+    bool wants_servers() const { return active_ && cluster_.layout.sql_servers > 0; }
+    ServerConfig make_config(const kafka_connect::KafkaAccess& access) const;
+    base::Result<PoolPlan> make_plan();
+    void submit_plan();
+    void publish();
+
+    local::ClusterContext& cluster_;
+    const schema_registry::SchemaRegistryService& registry_;
+    DeclaredSqlService& declared_;
+    const ServerConfig user_config_ = user_config(components::current_environment());
+    std::optional<std::int32_t> choice_for_next_start_;
+    bool active_ = false; ///< From start() until drain().
+    kafka_connect::WorkerAccess access_{cluster_, "sql-server"};
+    SqlService client_;
+    ManagedServers servers_;
+    kafka_connect::RestRelay relay_;
+};
+
+} // namespace sql

@@ -1,2 +1,0 @@
-riparium_library(kafka_connect LINKS riparium_api riparium_components riparium_http riparium_storage)
-riparium_cold(riparium_kafka_connect -Og)

@@ -1,2 +1,0 @@
-riparium_library(schema_registry ASIO LINKS riparium_http riparium_client riparium_serde)
-riparium_cold(riparium_schema_registry)

@@ -1,2 +1,0 @@
-riparium_library(schemas LINKS riparium_router riparium_aws_sdk riparium_serde)
-riparium_cold(riparium_schemas)

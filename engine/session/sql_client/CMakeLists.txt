@@ -1,2 +1,0 @@
-riparium_library(sql_client LINKS riparium_router riparium_sql riparium_http riparium_iam riparium_serde)
-riparium_cold(riparium_sql_client -Og)
