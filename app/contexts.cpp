@@ -56,7 +56,7 @@ std::unique_ptr<api::Session> openContextSession(const api::Context& context) {
     external::SessionOptions options;
     options.context = context;
     options.load_secrets = true;
-    options.starts_sql = true;
+    options.is_long_lived = true;
     options.state_folder = contexts::ContextStore().state_folder(context.name);
     return external::open_session(std::move(options));
 }

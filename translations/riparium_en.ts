@@ -265,13 +265,6 @@
 </context>
 <context>
     <name>ui::Problems</name>
-    <message numerus="yes">
-        <source>%n failing connector(s)</source>
-        <translation>
-            <numerusform>%n failing connector</numerusform>
-            <numerusform>%n failing connectors</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ui::ProblemsDock</name>
@@ -376,6 +369,16 @@
         <translation>
             <numerusform>%n broker</numerusform>
             <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::ConnectorsPage</name>
+    <message numerus="yes">
+        <source>%n failing connector(s)</source>
+        <translation>
+            <numerusform>%n failing connector</numerusform>
+            <numerusform>%n failing connectors</numerusform>
         </translation>
     </message>
 </context>

@@ -4630,6 +4630,20 @@ Bảng cho biết những việc còn lại.</translation>
 <context>
     <name>ui::ConnectorsPage</name>
     <message>
+        <source>Show connectors</source>
+        <translation>Xem connector</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failing connector(s)</source>
+        <translation>
+            <numerusform>%n connector đang lỗi</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Kafka Connect is unavailable</source>
+        <translation>Kafka Connect không khả dụng</translation>
+    </message>
+    <message>
         <source>Connectors</source>
         <translation>Connector</translation>
     </message>
@@ -13488,18 +13502,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
         <translation>các group hoặc giao dịch của nó không dùng được cho đến khi một bản sao nguyên vẹn làm leader</translation>
     </message>
     <message>
-        <source>Open the SQL page</source>
-        <translation>Mở trang SQL</translation>
-    </message>
-    <message>
-        <source>Streaming SQL is unavailable</source>
-        <translation>Streaming SQL không khả dụng</translation>
-    </message>
-    <message>
-        <source>Failing SQL queries: %1</source>
-        <translation>Truy vấn SQL bị lỗi: %1</translation>
-    </message>
-    <message>
         <source>Hanging transaction in %1</source>
         <translation>Giao dịch treo trong %1</translation>
     </message>
@@ -13582,20 +13584,6 @@ và không thể giảm số lượng. Số partition mới:</translation>
     <message>
         <source>Undoing the fault restores power, but not unflushed data. All in-sync replicas of %1 lose power. Brokers flush every %2 ms; later records are lost permanently, even if acknowledged with acks=all.</source>
         <translation>Hoàn tác sự cố sẽ có điện lại, nhưng không lấy lại dữ liệu chưa flush. Mọi bản sao đồng bộ của %1 đều mất điện. Broker flush mỗi %2 ms; bản ghi sau đó mất vĩnh viễn, dù đã xác nhận với acks=all.</translation>
-    </message>
-    <message>
-        <source>Show connectors</source>
-        <translation>Xem connector</translation>
-    </message>
-    <message>
-        <source>Kafka Connect is unavailable</source>
-        <translation>Kafka Connect không khả dụng</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n failing connector(s)</source>
-        <translation>
-            <numerusform>%n connector đang lỗi</numerusform>
-        </translation>
     </message>
     <message>
         <source>The volume of %1 is full</source>
@@ -18228,6 +18216,18 @@ FULL: cả hai. TRANSITIVE kiểm tra mọi phiên bản thay vì bản mới nh
 </context>
 <context>
     <name>ui::SqlPage</name>
+    <message>
+        <source>Open the SQL page</source>
+        <translation>Mở trang SQL</translation>
+    </message>
+    <message>
+        <source>Failing SQL queries: %1</source>
+        <translation>Truy vấn SQL bị lỗi: %1</translation>
+    </message>
+    <message>
+        <source>Streaming SQL is unavailable</source>
+        <translation>Streaming SQL không khả dụng</translation>
+    </message>
     <message>
         <source>Query a topic with SQL…</source>
         <translation>Truy vấn topic bằng SQL…</translation>

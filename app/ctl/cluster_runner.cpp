@@ -66,11 +66,11 @@ std::string ClusterRunner::ready_line() const {
                              {"brokers", std::move(brokers)}};
     if (row_.security.plan != api::ListenerPlan()) local::add_listeners_json(line, row_.security);
     if (row_.default_port.listening) line["default_port"] = local::default_kafka_address;
-    if (!row_.schema_registry.url.empty()) line["schema_registry"] = row_.schema_registry.url;
-    if (row_.connect.state == api::ConnectRow::State::running) line["connect"] = row_.connect.url;
-    if (!row_.connect.problem.empty()) line["connect_problem"] = row_.connect.problem;
-    if (row_.sql.state == api::SqlRow::State::running) line["sql"] = row_.sql.url;
-    if (!row_.sql.problem.empty()) line["sql_problem"] = row_.sql.problem;
+    for (const api::ServiceStatus& service : row_.features.statuses()) {
+        if (service.state ? service.state == api::ServiceState::running : !service.url.empty())
+            line[service.id] = service.url;
+        if (service.state && !service.problem.empty()) line[service.id + "_problem"] = service.problem;
+    }
     if (!row_.findings.empty()) {
         boost::json::array& found = line["found"].emplace_array();
         for (const api::Finding& finding : row_.findings) found.emplace_back(local::finding_message(finding));

@@ -4,6 +4,7 @@
 #include "base/result.h"
 #include "session/local/embedded_cluster.h"
 
+#include <algorithm>
 #include <csignal>
 #include <map>
 #include <optional>
@@ -30,11 +31,11 @@ public:
     const api::ClusterRow& cluster() const { return row_; }
     /// Whether the cluster has stopped since start(). The state is also `stopped` before the start begins.
     bool has_stopped() const { return !pending_start_ && row_.state == api::ClusterState::stopped; }
-    /// Whether the cluster runs, and Kafka Connect and SQL are off, answer or have failed.
+    /// Whether the cluster runs, and its services are off, answer or have failed.
     bool is_ready() const {
         return row_.state == api::ClusterState::running &&
-               row_.connect.state != api::ConnectRow::State::starting &&
-               row_.sql.state != api::SqlRow::State::starting;
+               std::ranges::count(row_.features.statuses(), api::ServiceState::starting,
+                                  &api::ServiceStatus::state) == 0;
     }
     /// One JSON object with the cluster's addresses and brokers.
     std::string ready_line() const;

@@ -2,6 +2,7 @@
 
 #include "api/client_config.h"
 #include "api/rows/rows.h"
+#include "api/rows/schema_registry_row.h"
 #include "base/properties.h"
 
 #include <boost/json/serialize.hpp>
@@ -76,7 +77,7 @@ std::string go_registry_text(const RegistryAccess& registry) {
 } // namespace
 
 RegistryAccess registry_access(const ClusterRow& cluster, const ClientAccess& access) {
-    const SchemaRegistryRow& row = cluster.schema_registry;
+    const SchemaRegistryRow& row = cluster.features.get<SchemaRegistryRow>();
     if (row.kind != SchemaRegistryRow::Kind::confluent) return {};
     RegistryAccess registry{.url = row.url};
     if (row.basic_auth) {

@@ -53,6 +53,8 @@ public:
 
     /// The type of the value, or typeid(void).
     const std::type_info& type() const { return type_ ? type_->id : typeid(void); }
+    /// The sizeof of the value, or 0.
+    std::size_t value_size() const { return type_ ? type_->size : 0; }
 
     template <AlternativeOf<Tag> T>
     bool is() const {
@@ -100,6 +102,7 @@ public:
 private:
     struct Type {
         const std::type_info& id;
+        std::size_t size;
         void* (*copy)(const void*);
         void (*destroy)(void*);
     };
@@ -112,7 +115,7 @@ private:
         delete static_cast<T*>(value);
     }
     template <class T>
-    static constexpr Type type_of{typeid(T), &copy<T>, &destroy<T>};
+    static constexpr Type type_of{typeid(T), sizeof(T), &copy<T>, &destroy<T>};
 
     template <class T>
     static T* checked(T* value) {

@@ -25,7 +25,7 @@ target_link_libraries(riparium_tls_bench PRIVATE riparium_net)
 # The time to the first rows of an external session, and its steady traffic.
 add_executable(riparium_polling_bench EXCLUDE_FROM_ALL polling.cpp)
 target_include_directories(riparium_polling_bench PRIVATE "${CMAKE_SOURCE_DIR}/tests")
-target_link_libraries(riparium_polling_bench PRIVATE riparium_external riparium_local)
+target_link_libraries(riparium_polling_bench PRIVATE riparium_features)
 
 # The window's event-loop gap with a data flow graph of 200 nodes.
 if(RIPARIUM_UI)

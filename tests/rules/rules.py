@@ -13,12 +13,12 @@ import source
 import structure
 
 FOLDERS = ('app', 'engine', 'ui', 'tests')
-ASIO_HOMES = ('net', 'client', 'replication', 'schema_registry', 'node', 'controller', 'broker', 'ipc', 'admin', 'external', 'local')
+ASIO_HOMES = ('net', 'client', 'replication', 'schema_registry', 'kafka_connect', 'node', 'controller', 'broker', 'ipc', 'admin', 'external', 'local')
 # Which headers of other libraries may be included, and by whom: pattern, folders, only in .cpp files, why.
 LIBRARIES = [
     (r'boost/asio', ASIO_HOMES + ('http', 'pipelines'), False, 'Asio lives in net, http, client, the nodes and the sessions'),
     (r'boost/beast|curl/', ('http',), True, 'Beast and libcurl stay behind io/http'),
-    (r'openssl/', ASIO_HOMES + ('security',), False, 'OpenSSL lives where Asio does'),
+    (r'openssl/', ASIO_HOMES + ('crypto', 'security'), False, 'OpenSSL lives where Asio does'),
     (r'spdlog/', ('base', 'app'), True, 'spdlog is behind base/log.h'),
     (r're2/', ('groups', 'serde'), True, 'RE2 stays behind groups/topic_pattern.h and serde/json_schema/pattern.h'),
     (r'google/protobuf/', ('serde',), False, 'libprotobuf stays behind serde/protobuf/protobuf_schema.h'),
@@ -55,13 +55,18 @@ def allowed_folders(root):
     return table
 
 
+def layer_order(root):
+    """The top-level folders of engine/ from the line "a < b < c" of engine/README.md."""
+    return re.search(r'^\w+( < \w+)+$', (root / 'engine/README.md').read_text(), re.M)[0].split(' < ')
+
+
 def layer_of(path):
-    return (structure.library_folder(path) or path.parts[:1])[-1]
+    return (structure.library_folder(path) or path.parts[:2 if path.parts[0] == 'engine' else 1])[-1]
 
 
 def library_folders(root):
     for folder in sorted((root / 'engine').iterdir()):
-        if folder.is_dir() and folder.name != 'docs':
+        if folder.is_dir() and folder.name not in ('docs', 'java'):
             yield from sorted(filter(pathlib.Path.is_dir, folder.iterdir())) if folder.name in structure.GROUPS else [folder]
 
 
@@ -75,7 +80,7 @@ def check_includes(root, path, text, table):
     for line, name, quoted in source.includes(text):
         parts = name.split('/')
         target = parts[1] if parts[0] in structure.GROUPS and len(parts) > 2 else parts[0]
-        if quoted and target in table and layer != 'tests' and target != layer \
+        if quoted and target in table and target != 'features' and layer != 'tests' and target != layer \
                 and target not in table.get(layer, set()):
             yield line, f'{layer} may not include {target}: engine/README.md'
         if quoted and target != layer and layer != 'tests' and is_private(root, name):
@@ -210,6 +215,7 @@ def violations(root):
             yield f'{path}:{line}: {what}'
     yield from check_batches(sources)
     yield from structure.violations(sources)
+    yield from structure.check_layers(sources, layer_order(root))
     yield from check_pages(root)
     yield from check_translations(root)
 

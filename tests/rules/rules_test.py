@@ -8,6 +8,7 @@ import rules
 
 TABLE = '''
 ```
+base < io < net < kafka < wire < storage < client < records < security < features
 base      <-
 wire      <- base
 net       <- base wire
@@ -48,6 +49,13 @@ class Rules(unittest.TestCase):
     def test_a_folder_includes_only_what_the_table_allows(self):
         self.refused('engine/wire/a.cpp', '#include "net/b.h"\n', 'wire may not include net')
         self.accepted('engine/wire/a.cpp', '#include "base/b.h"\n#include "wire/c.h"\n')
+
+    def test_the_table_cannot_allow_a_higher_layer(self):
+        self.refused('engine/net/a.cpp', '#include "wire/b.h"\n', 'net is below wire')
+
+    def test_the_window_includes_only_the_api_of_a_feature(self):
+        self.refused('ui/panes/a.cpp', '#include "features/sql/servers/b.h"\n', 'only the api folder')
+        self.accepted('ui/panes/a.cpp', '#include "features/sql/api/b.h"\n')
 
     def test_java_has_the_same_size_limits(self):
         text = 'public class A {\nrecord B(int b) {\nvoid put(R record) throws E {\nf("""\n}""");\n%s}\n}\n}\n'

@@ -6,7 +6,7 @@ import re
 import source
 
 # These folders only group libraries.
-GROUPS = ('io', 'kafka', 'session', 'services', 'aws')
+GROUPS = ('io', 'kafka', 'session', 'services', 'features', 'aws')
 MAX_FILES_PER_FOLDER = 40
 # The lines of all member functions that are defined outside the class, in any number of files.
 MAX_CLASS_LINES = 700
@@ -23,7 +23,25 @@ def library_folder(path):
 
 def batch_folder(path):
     """Sources with the same value are compiled together. riparium_batches in packaging/cmake has the same rule."""
+    if path.parts[:2] == ('engine', 'features') or path.parts[:3] == ('app', 'ctl', 'features'):
+        return path.parent.parts[:4]
     return library_folder(path) or (path.parts[:2] if path.parts[:2] in (('ui', 'shell'), ('app', 'ctl')) else path.parent.parts)
+
+
+def check_layers(sources, layers):
+    """`layers`: the top-level folders of engine/, lowest first. A folder includes only those before it."""
+    for path, (text, _) in sources.items():
+        if path.parts[0] == 'engine' and path.parts[1] not in layers:
+            yield f'{path}: engine/{path.parts[1]} is not among the layers of engine/README.md'
+            continue
+        for line, name, quoted in source.includes(text):
+            target = name.split('/')
+            if not quoted or target[0] not in layers:
+                continue
+            if path.parts[0] == 'engine' and layers.index(target[0]) > layers.index(path.parts[1]):
+                yield f'{path}:{line}: {path.parts[1]} is below {target[0]}, and may not include it'
+            if path.parts[0] == 'ui' and target[0] == 'features' and target[2:3] != ['api']:
+                yield f'{path}:{line}: the window includes only the api folder of a feature'
 
 
 def ui_folder(parts):

@@ -1,5 +1,6 @@
 // The scenes of the Schemas page and its dialogs.
 
+#include "api/rows/schema_registry_row.h"
 #include "support/scenes.h"
 #include "ui/features/schemas/schema_editor.h"
 

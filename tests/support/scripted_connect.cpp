@@ -228,7 +228,7 @@ void ScriptedSession::add_sample_connectors() {
 
 void ScriptedSession::publish_connect() {
     cluster_.layout.connect_workers = connect.workers;
-    cluster_.connect = connect.row();
+    cluster_.features.edit<api::ConnectRow>() = connect.row();
     feed_.put(cluster_);
 }
 
@@ -236,7 +236,7 @@ bool ScriptedSession::run_connect(api::RequestId request_id, const api::Command&
     if (!command.is_one_of(api::ConnectorCommands()) && !command.is_one_of(api::WorkerCommands()))
         return false;
     feed_.respond(request_id, connect.run(command));
-    if (connect.row() != cluster_.connect) publish_connect();
+    if (connect.row() != cluster_.features.get<api::ConnectRow>()) publish_connect();
     return true;
 }
 

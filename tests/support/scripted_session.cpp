@@ -103,7 +103,7 @@ api::RequestId ScriptedSession::submit(api::Command command) {
 void ScriptedSession::set_schema_registry(api::SchemaRegistryRow row) {
     row.revision = schemas.revision;
     cluster_.layout.schema_registry = row.kind != api::SchemaRegistryRow::Kind::none;
-    cluster_.schema_registry = std::move(row);
+    cluster_.features.edit<api::SchemaRegistryRow>() = std::move(row);
     feed_.put(cluster_);
 }
 
@@ -115,7 +115,8 @@ api::ResponseBody ScriptedSession::run_schema_command(const api::Command& comman
     if (!cluster_.layout.schema_registry)
         return api::Failed{kafka::ErrorCode::unsupported_version, "The cluster has no schema registry."};
     api::ResponseBody response = schemas.run(command);
-    if (schemas.revision != cluster_.schema_registry.revision) set_schema_registry(cluster_.schema_registry);
+    if (schemas.revision != cluster_.features.get<api::SchemaRegistryRow>().revision)
+        set_schema_registry(cluster_.features.get<api::SchemaRegistryRow>());
     return response;
 }
 

@@ -12,6 +12,7 @@
 #include "api/commands/transaction_commands.h"
 #include "api/feed.h"
 #include "api/rows/layout.h"
+#include "api/rows/schema_registry_row.h"
 #include "api/session.h"
 #include "metrics/alarms.h"
 #include "support/scripted_connect.h"

@@ -127,14 +127,14 @@ void ScriptedSession::add_sample_sql() {
 
 void ScriptedSession::publish_sql() {
     cluster_.layout.sql_servers = sql.row.servers;
-    cluster_.sql = sql.row;
+    cluster_.features.edit<api::SqlRow>() = sql.row;
     feed_.put(cluster_);
 }
 
 bool ScriptedSession::run_sql(api::RequestId request_id, const api::Command& command) {
     if (!command.is_one_of(api::SqlCommands())) return false;
     feed_.respond(request_id, sql.run(command));
-    if (sql.row != cluster_.sql) publish_sql();
+    if (sql.row != cluster_.features.get<api::SqlRow>()) publish_sql();
     return true;
 }
 

@@ -1,5 +1,6 @@
 // The scenes of the SQL page.
 
+#include "features/sql/api/sql_row.h"
 #include "support/scenes.h"
 
 #include <QAbstractButton>
@@ -72,10 +73,7 @@ std::vector<Scene> sqlScenes() {
     return {
         {"sql", [](F& f) { sqlResultScene(f, 0); }},
         {"sql-chart", [](F& f) { sqlResultScene(f, 1); }},
-        {"sql-diagnostics",
-         [](F& f) {
-             sqlScene(f, {u"query"_s, u"CTAS_REVENUE_2"_s});
-         }},
+        {"sql-diagnostics", [](F& f) { sqlScene(f, {u"query"_s, u"CTAS_REVENUE_2"_s}); }},
         {"sql-no-output", sqlNoOutputScene},
         {"sql-error", sqlErrorScene},
         {"sql-not-installed", [](F& f) { sqlStateScene(f, {.download_bytes = 118'000'000}); }},

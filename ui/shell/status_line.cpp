@@ -2,6 +2,7 @@
 
 #include "ui/core/bridge/health.h"
 #include "ui/core/models/data_status.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/icons.h"
 #include "ui/core/style/state_labels.h"
@@ -139,10 +140,10 @@ void StatusLine::update() {
         if (!note.empty()) parts << QString::fromStdString(note);
     }
     if (!usageText_.isEmpty()) parts << usageText_;
-    if (const std::int64_t memory = cluster_ ? cluster_->bridge().cluster().connect.memory_bytes : 0)
-        parts << u"Connect "_s + format::bytes(memory);
-    if (const std::int64_t memory = cluster_ ? cluster_->bridge().cluster().sql.memory_bytes : 0)
-        parts << u"SQL "_s + format::bytes(memory);
+    if (cluster_)
+        for (const api::ServiceStatus& service : cluster_->bridge().cluster().features.statuses())
+            if (service.memory_bytes > 0)
+                parts << serviceText(service.id).shortName + u' ' + format::bytes(service.memory_bytes);
     if (cluster_)
         if (const QString used = ComponentMonitor::of(cluster_->account()).usageText(); !used.isEmpty())
             parts << used;

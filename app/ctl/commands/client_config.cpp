@@ -2,6 +2,7 @@
 
 #include "api/client_config.h"
 #include "api/commands/security_commands.h"
+#include "api/rows/schema_registry_row.h"
 #include "app/ctl/blocking_session.h"
 #include "app/ctl/cluster_selection.h"
 #include "app/ctl/output.h"
@@ -127,7 +128,8 @@ int client_config(const Invocation& call) {
     auto access = select_client_listener(call, cluster.rows().cluster.security);
     if (!access) return report_failure(access.error().detail);
     static const base::SystemClock clock;
-    if (access->encrypted || cluster.rows().cluster.schema_registry.url.starts_with("https:"))
+    if (access->encrypted ||
+        cluster.rows().cluster.features.get<api::SchemaRegistryRow>().url.starts_with("https:"))
         access->authority = absolute(local::Secrets(*data_dir_of(call), clock).trusted().string());
     if (const auto certificate = call.value("--certificate")) access->certificate = absolute(*certificate);
     if (const auto user = call.value("--user")) {

@@ -5,14 +5,12 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
-#include "features/kafka_connect/connect_settings.h"
-#include "features/schema_registry/client/registry_client.h"
-#include "features/schema_registry/registry_settings.h"
-#include "features/sql/sql_settings.h"
+#include "base/extensions.h"
 #include "services/aws_sdk/msk_client.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
+#include "session/contexts/service_check.h"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -146,36 +144,6 @@ std::string connection_step_text(const api::ConnectionStepResult& result) {
     return text + '\n';
 }
 
-base::Result<> test_schema_registry(const api::Context& context) {
-    const auto client = schema_registry::registry_client(context);
-    if (!client) return client.error();
-    if (!*client) return {};
-    const auto listed = (*client)->list_subjects({}, {});
-    return listed ? base::Result<>() : listed.error();
-}
-
-base::Result<> test_ksqldb(const api::Context& context) {
-    const auto settings = sql::sql_settings(context);
-    if (!settings) return settings.error();
-    if (!settings->ksqldb) return {};
-    http::ClientRequest request = settings->ksqldb->prototype;
-    request.url = settings->ksqldb->urls.front() + "/info";
-    const auto response = http::fetch(request);
-    if (!response) return response.error();
-    if (response->status == 200) return {};
-    return base::Error(kafka::ErrorCode::invalid_config,
-                       fmt::format("The server responded with HTTP {}. Check ksql.url and its credentials.",
-                                   response->status));
-}
-
-base::Result<> test_kafka_connect(const api::Context& context) {
-    const auto client = kafka_connect::connect_client(context);
-    if (!client) return client.error();
-    if (!*client) return {};
-    const auto listed = (*client)->list({});
-    return listed ? base::Result<>() : listed.error();
-}
-
 int context_test(const Invocation& call) {
     const auto listed = context_to_test(call);
     if (!listed) return usage_error(listed.error().detail);
@@ -197,15 +165,12 @@ int context_test(const Invocation& call) {
                          {"duration_ms", result.duration_ms}});
     }
     if (call.wants_json() && print_json(steps) != 0) return exit_failed;
-    if (const auto usable = failed_step ? base::Result<>() : test_schema_registry(*context); !usable)
-        return report_failure("Schema registry: " + printable(usable.error().detail));
-    if (const auto usable = failed_step ? base::Result<>() : test_kafka_connect(*context); !usable)
-        return report_failure("Kafka Connect: " + printable(usable.error().detail));
-    if (const auto usable = failed_step ? base::Result<>() : test_ksqldb(*context); !usable)
-        return report_failure("Streaming SQL: " + printable(usable.error().detail));
-    return failed_step
-               ? report_failure(fmt::format("The connection test failed at the step {}.", failed_step))
-               : report_done("The connection works.");
+    if (failed_step)
+        return report_failure(fmt::format("The connection test failed at the step {}.", failed_step));
+    for (const auto& service : base::extensions<contexts::ServiceCheck>())
+        if (const auto usable = service.test(*context); !usable)
+            return report_failure(fmt::format("{}: {}", service.title, printable(usable.error().detail)));
+    return report_done("The connection works.");
 }
 
 int context_discover(const Invocation& call) {

@@ -5,16 +5,15 @@
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
 #include "app/ctl/table.h"
+#include "base/extensions.h"
 #include "base/text.h"
-#include "features/kafka_connect/connect_settings.h"
-#include "features/schema_registry/registry_settings.h"
-#include "features/sql/sql_settings.h"
 #include "services/aws_sdk/msk_client.h"
 #include "session/contexts/client_options.h"
 #include "session/contexts/cluster_identity.h"
 #include "session/contexts/connection_check.h"
 #include "session/contexts/context_store.h"
 #include "session/contexts/properties_file.h"
+#include "session/contexts/service_check.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -138,12 +137,9 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
         if (!complete) return report_failure(complete.error().detail);
         if (const auto valid = contexts::client_options(*complete); !valid)
             return report_failure(valid.error().detail);
-        if (const auto valid = schema_registry::registry_client(*complete); !valid)
-            return report_failure(valid.error().detail);
-        if (const auto valid = kafka_connect::connect_client(*complete); !valid)
-            return report_failure(valid.error().detail);
-        if (const auto valid = sql::sql_settings(*complete); !valid)
-            return report_failure(valid.error().detail);
+        for (const auto& service : base::extensions<contexts::ServiceCheck>())
+            if (const auto valid = service.validate(*complete); !valid)
+                return report_failure(valid.error().detail);
         if (const std::string warning = contexts::iam_host_warning(*complete); !warning.empty())
             std::cerr << "Warning: " << warning << '\n';
     }

@@ -20,12 +20,10 @@ std::string failure_line(const std::string& message) {
 }
 
 base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
-    if (const api::ClusterRow& row = runner.cluster();
-        row.layout.connect_workers > 0 && row.connect.state != api::ConnectRow::State::running)
-        return base::Error(kafka::ErrorCode::operation_not_attempted, row.connect.problem);
-    if (const api::ClusterRow& row = runner.cluster();
-        row.layout.sql_servers > 0 && row.sql.state != api::SqlRow::State::running)
-        return base::Error(kafka::ErrorCode::operation_not_attempted, row.sql.problem);
+    for (const api::ServiceStatus& service : runner.cluster().features.statuses())
+        if (service.state && service.state != api::ServiceState::off &&
+            service.state != api::ServiceState::running)
+            return base::Error(kafka::ErrorCode::operation_not_attempted, service.problem);
     if (const auto applied = runner.execute(api::ApplyResources{plan.resources, false, std::nullopt});
         !applied)
         return applied;

@@ -198,7 +198,7 @@ void add_partitions(const RowStore& rows, std::vector<Problem>& problems) {
         problems.back().node = edge->broker_in_most_isrs();
 }
 
-void add_losses(const RowStore& rows, ProblemKind kind, Severity severity, std::int64_t RecordLoss::*records,
+void add_losses(const RowStore& rows, ProblemKind kind, Severity severity, std::int64_t RecordLoss::* records,
                 std::vector<Problem>& problems) {
     Problem result{.kind = kind, .severity = severity};
     for (const auto& [key, row] : rows.partitions) {
@@ -231,7 +231,7 @@ void add_matching_partitions(const RowStore& rows, ProblemKind kind, PartitionPr
 
 /// Lists the partitions that report `error`, with the first one's message.
 Problem remote_error_problem(const RowStore& rows, ProblemKind kind, Severity severity,
-                             std::string RemoteLogState::*error) {
+                             std::string RemoteLogState::* error) {
     Problem result{.kind = kind, .severity = severity};
     for (const auto& [key, row] : rows.partitions) {
         if (!row.remote || ((*row.remote).*error).empty()) continue;
@@ -286,20 +286,14 @@ void add_restart_and_key_problems(const ClusterRow& cluster, std::vector<Problem
                                 .total = static_cast<std::int32_t>(key.id)});
 }
 
-void add_connect_problems(const ConnectRow& connect, std::vector<Problem>& problems) {
-    if (connect.state == ConnectRow::State::failed || connect.state == ConnectRow::State::not_installed)
-        problems.push_back({.kind = ProblemKind::connect_failed});
-    if (!connect.failing_connectors.empty())
-        problems.push_back({.kind = ProblemKind::connectors_failing,
-                            .total = static_cast<std::int32_t>(connect.failing_connectors.size())});
-}
-
-void add_sql_problems(const SqlRow& sql, std::vector<Problem>& problems) {
-    if (sql.state == SqlRow::State::failed || sql.state == SqlRow::State::not_installed)
-        problems.push_back({.kind = ProblemKind::sql_failed});
-    if (!sql.failing_queries.empty())
-        problems.push_back({.kind = ProblemKind::sql_queries_failing,
-                            .total = static_cast<std::int32_t>(sql.failing_queries.size())});
+void add_service_problems(const ServiceStatus& service, std::vector<Problem>& problems) {
+    if (service.state == ServiceState::failed || service.state == ServiceState::not_installed)
+        problems.push_back(
+            {.kind = ProblemKind::service_unavailable, .detail = service.problem, .service = service.id});
+    if (!service.failing_jobs.empty())
+        problems.push_back({.kind = ProblemKind::service_jobs_failing,
+                            .total = static_cast<std::int32_t>(service.failing_jobs.size()),
+                            .service = service.id});
 }
 
 } // namespace
@@ -322,8 +316,8 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     };
     add_matching_partitions(rows, ProblemKind::hanging_transaction, hangs, problems);
     add_restart_and_key_problems(rows.cluster, problems);
-    add_connect_problems(rows.cluster.connect, problems);
-    add_sql_problems(rows.cluster.sql, problems);
+    for (const ServiceStatus& service : rows.cluster.features.statuses())
+        add_service_problems(service, problems);
     // Only a notice: the cluster is slow, but its health is not affected.
     if (const std::int32_t percent = rows.cluster.overload_percent; percent > 0)
         problems.push_back(

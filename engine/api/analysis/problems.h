@@ -40,10 +40,8 @@ enum class ProblemKind {
     certificate_expired,    ///< Expired at `since_ms`: the certificate imported for `node`, or else the CA.
     certificate_misplaced,  ///< The certificate imported for `node` lacks the node's address.
     certificate_expires,    ///< Like certificate_expired, but in the near future.
-    connect_failed,         ///< The default workers cannot run; see ConnectRow::problem.
-    connectors_failing,     ///< `total` connectors; see ConnectRow::failing_connectors.
-    sql_failed,             ///< The SQL servers cannot run; see SqlRow::problem.
-    sql_queries_failing,    ///< `total` queries; see SqlRow::failing_queries.
+    service_unavailable,    ///< `service` cannot run: `detail`
+    service_jobs_failing,   ///< `total` jobs of `service`; see ServiceStatus::failing_jobs.
     machine_overloaded,     ///< Nodes were delayed for `total` percent of the last seconds.
 };
 
@@ -82,6 +80,7 @@ struct Problem {
     std::int64_t records = 0;          ///< The total over all `partitions`.
     std::vector<PartitionLoss> losses; ///< Largest first; at most PartitionSet::max_named.
     std::string detail;                ///< The engine's error message.
+    std::string service;               ///< A ServiceStatus::id.
 };
 
 /// Returns the most severe first, and causes before effects. Empty unless the cluster is running.

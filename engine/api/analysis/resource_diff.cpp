@@ -1,12 +1,9 @@
 #include "api/analysis/resource_diff.h"
 
 #include "api/acl_text.h"
-#include "api/documents/pipeline_specs.h"
+#include "base/extensions.h"
 #include "base/text.h"
 #include "base/topics/service_topics.h"
-#include "features/schema_registry/client/schema_graph.h"
-#include "features/sql/api/sql_declarations.h"
-#include "features/sql/api/sql_settings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -16,9 +13,6 @@ namespace api {
 namespace {
 
 using ChangeAction = ResourceChange::Action;
-/// A resource's settings by field name, and all resources of one type by name.
-using ResourceFields = std::map<std::string, std::string>;
-using ResourceTable = std::map<std::string, ResourceFields>;
 
 template <class Number>
 std::optional<Number> whole_text_as(std::string_view text) {
@@ -77,54 +71,6 @@ ResourceTable resource_table(const std::vector<Quota>& quotas) {
     for (const Quota& quota : quotas)
         for (const auto& [key, limit] : quota.limits)
             table[quota_description(quota.owner)][key] = fmt::format("{}", limit);
-    return table;
-}
-
-/// Describes the latest version of each subject, because a document need not declare the earlier ones.
-ResourceTable resource_table(const std::vector<SchemaSpec>& schemas) {
-    const SchemaGraph graph(schemas);
-    ResourceTable table;
-    for (const SchemaSpec& spec : schemas) {
-        ResourceFields& fields = table[spec.subject];
-        if (spec.compatibility || fields.empty())
-            fields["compatibility"] =
-                serde::name_of(spec.compatibility.value_or(serde::CompatibilityLevel::backward));
-        if (&spec != &schemas[*graph.find({{}, spec.subject, serde::latest_version})]) continue;
-        fields["type"] = serde::name_of(spec.definition.type);
-        std::string& text = fields["schema"] = graph.normalized_text(spec.definition);
-        std::ranges::replace(text, '\n', ' ');
-        for (const auto& it : spec.definition.references) fields["references." + it.name] = it.subject;
-    }
-    return table;
-}
-
-ResourceTable resource_table(const std::vector<ConnectorSpec>& connectors) {
-    ResourceTable table;
-    for (const ConnectorSpec& spec : connectors) {
-        ResourceFields& fields = table[spec.name] = spec.config;
-        for (const auto& [key, variable] : spec.config_env) fields[key] = "(secret)";
-    }
-    return table;
-}
-
-ResourceTable resource_table(const std::vector<SqlScriptSpec>& scripts) {
-    ResourceTable table;
-    if (const auto declared = sql_declarations({.sql = scripts}))
-        for (const SqlDeclaration& it : *declared)
-            if (it.outline.kind == SqlOutline::Kind::source ||
-                it.outline.kind == SqlOutline::Kind::insert_query) {
-                ResourceFields& fields = table[it.outline.label()];
-                fields["statement"] += it.outline.canonical + ';';
-                if (!it.outline.inputs.empty())
-                    fields.insert(it.command.properties.begin(), it.command.properties.end());
-                fields.erase(sql_offset_reset); // It only matters when a query starts.
-            }
-    return table;
-}
-
-ResourceTable resource_table(const std::vector<PipelineSpec>& pipelines) {
-    ResourceTable table;
-    for (const PipelineSpec& spec : pipelines) table[spec.name] = pipeline_fields(pipeline_request(spec));
     return table;
 }
 
@@ -198,13 +144,10 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
     append(ResourceType::user, before.users, after.users);
     append(ResourceType::quota, before.quotas, after.quotas);
     append(ResourceType::acl, before.acls, after.acls);
-    // These have their own plans: see features/schema_registry/client/schema_reconciler.h and
-    // connector_plan.h.
-    if (mode != DiffMode::compare) return changes;
-    append(ResourceType::schema, before.schemas, after.schemas);
-    append(ResourceType::connector, before.connectors, after.connectors);
-    append(ResourceType::sql, before.sql, after.sql);
-    for (const PipelineSection& it : pipeline_sections) append(it.type, before.*it.list, after.*it.list);
+    if (mode != DiffMode::compare) return changes; // Features make their own plans.
+    for (const ComparedResource& resource : base::extensions<ComparedResource>())
+        if (const auto old = resource.table(before), wanted = resource.table(after); old && wanted)
+            append_differences(resource.type, *old, *wanted, mode, changes);
     return changes;
 }
 

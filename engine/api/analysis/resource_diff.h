@@ -3,6 +3,8 @@
 
 #include "api/commands/resource_commands.h"
 
+#include <functional>
+
 namespace api {
 
 /// Whether Kafka, Riparium or a vendor owns the topic. Such topics are never declared, dumped or pruned.
@@ -34,6 +36,23 @@ bool deletes_something(const ResourceChange& change);
 /// limits and credentials of a declared resource stay too.
 std::vector<ResourceChange> plan_changes(const ClusterResources& current, const ClusterResources& desired,
                                          bool prune);
+
+/// A resource's settings by field name, and all resources of one type by name.
+using ResourceFields = std::map<std::string, std::string>;
+using ResourceTable = std::map<std::string, ResourceFields>;
+
+/// The extension point of compare_resources() (base/extensions.h).
+struct ComparedResource {
+    template <class List>
+    ComparedResource(ResourceType resource_type, std::optional<List> ClusterResources::* list,
+                     ResourceTable (*table_of)(const List&))
+        : type(resource_type), table([=](const ClusterResources& resources) {
+              return resources.*list ? std::optional(table_of(*(resources.*list))) : std::nullopt;
+          }) {}
+
+    ResourceType type;
+    std::function<std::optional<ResourceTable>(const ClusterResources&)> table;
+};
 
 /// Returns the differences, as if `right` were to replace `left`: `remove` is only in `left`, `create` is
 /// only in `right`, and `update` differs.

@@ -17,10 +17,8 @@ Verdict verdict_of(const Problem& problem) {
         return Verdict::no_controller;
     case ProblemKind::records_lost:
         return Verdict::records_lost;
-    case ProblemKind::connect_failed:
-    case ProblemKind::connectors_failing:
-    case ProblemKind::sql_failed:
-    case ProblemKind::sql_queries_failing:
+    case ProblemKind::service_unavailable:
+    case ProblemKind::service_jobs_failing:
         return Verdict::healthy; // The verdict is about the brokers and their data.
     default:
         return problem.severity == Severity::info ? Verdict::healthy : Verdict::at_risk;

@@ -1,6 +1,6 @@
 #pragma once
-// Every command and response type. Only the IPC codec and tests should include this, because a source that
-// does is recompiled whenever any command changes.
+// Every command and response type, except those of features. Only the IPC codec and tests should include
+// this, because a source that does is recompiled whenever any command changes.
 
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
@@ -12,7 +12,6 @@
 #include "api/commands/quota_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/resource_commands.h"
-#include "api/commands/schema_commands.h"
 #include "api/commands/security_commands.h"
 #include "api/commands/session_commands.h"
 #include "api/commands/storage_commands.h"
@@ -20,21 +19,17 @@
 #include "api/commands/traffic_commands.h"
 #include "api/commands/transaction_commands.h"
 #include "api/commands/wire_commands.h"
-#include "features/kafka_connect/api/connector_commands.h"
-#include "features/sql/api/sql_commands.h"
 
 namespace api {
 
-using AllCommands =
-    decltype(LifecycleCommands() + TopicCommands() + RecordCommands() + ConfigCommands() + FaultCommands() +
-             GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
-             TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
-             MetadataCommands() + SessionCommands() + ResourceCommands() + SchemaCommands() +
-             WorkerCommands() + ConnectorCommands() + TrafficCommands() + SqlCommands() + StorageCommands());
+using AllCommands = decltype(LifecycleCommands() + TopicCommands() + RecordCommands() + ConfigCommands() +
+                             FaultCommands() + GroupCommands() + MetricCommands() + QuotaCommands() +
+                             SecurityCommands() + TransactionCommands() + FaultRuleCommands() +
+                             CaptureCommands() + LoadGeneratorCommands() + MetadataCommands() +
+                             SessionCommands() + ResourceCommands() + TrafficCommands() + StorageCommands());
 using AllResponses = decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
                               GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
                               TransactionResponses() + CaptureResponses() + MetadataResponses() +
-                              ResourceResponses() + SchemaResponses() + WorkerResponses() +
-                              ConnectorResponses() + TrafficResponses() + SqlResponses());
+                              ResourceResponses() + TrafficResponses());
 
 } // namespace api

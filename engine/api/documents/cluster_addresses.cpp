@@ -1,5 +1,6 @@
 #include "api/documents/cluster_addresses.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "base/text.h"
 
 #include <algorithm>
@@ -17,9 +18,10 @@ std::vector<std::pair<std::string, std::string>> own_addresses(const ClusterRow&
         if (!addresses.empty())
             all.emplace_back(fmt::format("{}{}}}", address_placeholder_prefix, name), addresses);
     };
-    if (cluster.schema_registry.kind == SchemaRegistryRow::Kind::confluent) {
-        add("schema.registry.url", cluster.schema_registry.url);
-        for (const std::string& url : cluster.schema_registry.other_urls) add("schema.registry.url", url);
+    if (cluster.features.get<SchemaRegistryRow>().kind == SchemaRegistryRow::Kind::confluent) {
+        add("schema.registry.url", cluster.features.get<SchemaRegistryRow>().url);
+        for (const std::string& url : cluster.features.get<SchemaRegistryRow>().other_urls)
+            add("schema.registry.url", url);
     }
     // In the order of ListenerKind.
     constexpr std::array suffixes{"", ".tls", ".scram", ".sasl_plaintext", ".iam"};

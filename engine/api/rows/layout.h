@@ -27,6 +27,9 @@ struct AzLayout {
     bool operator==(const AzLayout&) const = default;
 };
 
+/// The most processes of one service, such as the workers of a Connect group. MSK Connect has this limit.
+inline constexpr std::int32_t max_service_processes = 10;
+
 struct ClusterLayout {
     std::string name;
     std::vector<AzLayout> azs;           ///< 1 to 3

@@ -4,13 +4,12 @@
 
 #include "api/rows/external.h"
 #include "api/rows/faults.h"
+#include "api/rows/feature_rows.h"
 #include "api/rows/findings.h"
 #include "api/rows/layout.h"
 #include "api/rows/security.h"
 #include "base/types.h"
 #include "base/uuid.h"
-#include "features/kafka_connect/api/connect_row.h"
-#include "features/sql/api/sql_row.h"
 
 #include <map>
 #include <optional>
@@ -57,22 +56,6 @@ struct DefaultPortRow {
     bool operator==(const DefaultPortRow&) const = default;
 };
 
-/// The schema registry that a local cluster serves, or that the context of an external cluster names.
-struct SchemaRegistryRow {
-    enum class Kind { none, confluent, glue };
-    Kind kind = Kind::none;
-    /// "http://127.10.1.1:8081", or the name of a Glue registry. Empty while a local registry is not
-    /// listening.
-    std::string url;
-    /// The URLs on localhost and for containers or the network, where a local registry has them.
-    std::vector<std::string> other_urls;
-    bool basic_auth = false; ///< Clients must send a user name and a password.
-    std::string problem;     ///< Why the registry is unavailable or at risk, and the next step.
-    /// Changes with every write to a local registry, so that cached schemas can be dropped.
-    std::int64_t revision = 0;
-    bool operator==(const SchemaRegistryRow&) const = default;
-};
-
 struct ClusterRow {
     std::string name;
     std::string cluster_id; ///< Empty until the cluster's first start.
@@ -103,9 +86,7 @@ struct ClusterRow {
     std::int64_t loaded_at_ms = 0;
     std::optional<ExternalRow> external; ///< Unset for a local cluster.
     DefaultPortRow default_port;
-    SchemaRegistryRow schema_registry;
-    ConnectRow connect;
-    SqlRow sql;
+    FeatureRows features;
 };
 
 struct AzRow {

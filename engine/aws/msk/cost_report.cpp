@@ -2,6 +2,7 @@
 
 #include "api/analysis/tier_sizes.h"
 #include "aws/msk/catalogue.h"
+#include "features/kafka_connect/api/connect_row.h"
 
 #include <algorithm>
 #include <array>
@@ -147,7 +148,7 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
         usage.stored_bytes += double(api::unreplicated_size(rows, topic));
         if (topic.remote_storage) usage.tiered_topics.push_back(tiered_topic_of(rows, topic, what_if));
     }
-    usage.connect_mcus = rows.cluster.connect.billed_mcus;
+    usage.connect_mcus = rows.cluster.features.get<api::ConnectRow>().billed_mcus;
     usage.retention_s = average_retention_seconds(rows);
     return usage;
 }

@@ -9,6 +9,7 @@
 namespace base {
 
 inline constexpr std::string_view connect_prefix = "__riparium_connect";
+inline constexpr const char* connect_config_topic = "__riparium_connect_configs";
 inline constexpr std::string_view msk_connect_prefix = "__amazon_msk_connect_";
 inline constexpr std::string_view sql_prefix = "_confluent-ksql-";
 inline constexpr std::string_view schemas_topic = "_schemas";

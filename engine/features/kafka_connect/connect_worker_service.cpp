@@ -1,6 +1,10 @@
 #include "features/kafka_connect/connect_worker_service.h"
 
+#include "api/rows/layout.h"
+#include "api/rows/schema_registry_row.h"
 #include "base/log.h"
+#include "base/topics/service_topics.h"
+#include "features/kafka_connect/api/connect_row.h"
 #include "io/crypto/digest.h"
 #include "services/components/installer.h"
 #include "session/local/security/approval_scan.h"
@@ -16,7 +20,7 @@ bool has_config_topic_files(const std::filesystem::path& data_dir) {
     std::error_code error;
     for (std::filesystem::recursive_directory_iterator at(data_dir, error), end; !error && at != end;
          at.increment(error))
-        if (at->path().filename().native().starts_with(default_config_topic)) return true;
+        if (at->path().filename().native().starts_with(base::connect_config_topic)) return true;
     return static_cast<bool>(error);
 }
 
@@ -24,7 +28,7 @@ std::vector<std::filesystem::path> config_topic_folders(local::ClusterContext& c
     std::vector<std::filesystem::path> folders;
     for (const std::int32_t broker : local::broker_folders(cluster.posix_disk, cluster.data_dir.path()))
         folders.push_back(cluster.data_dir.path() /
-                          fmt::format("broker-{}/{}-0", broker, default_config_topic));
+                          fmt::format("broker-{}/{}-0", broker, base::connect_config_topic));
     return folders;
 }
 
@@ -84,9 +88,10 @@ void ConnectWorkerService::register_commands(router::CommandRouter& router) {
 // ---- Commands
 
 base::Result<> ConnectWorkerService::enable(std::int32_t workers) {
-    if (workers < 0 || workers > max_group_workers)
-        return base::Error(kafka::ErrorCode::invalid_request,
-                           fmt::format("Kafka Connect runs with at most {} workers.", max_group_workers));
+    if (workers < 0 || workers > api::max_service_processes)
+        return base::Error(
+            kafka::ErrorCode::invalid_request,
+            fmt::format("Kafka Connect runs with at most {} workers.", api::max_service_processes));
     const auto saved =
         cluster_.change_layout([&](api::ClusterLayout& layout) { layout.connect_workers = workers; });
     if (!saved) return saved;
@@ -135,7 +140,7 @@ void ConnectWorkerService::start() {
     active_ = true;
     approved_ = false;
     // Without the topic, the folder holds no connectors that somebody else could have put there.
-    if (wants_default_group() && !cluster_.state.topic_row(default_config_topic) &&
+    if (wants_default_group() && !cluster_.state.topic_row(base::connect_config_topic) &&
         !has_config_topic_files(cluster_.data_dir.path()))
         approvals_.approve(local::connectors_approval(cluster_.data_dir.path()));
     submit_plan();
@@ -187,7 +192,8 @@ api::WorkerGroupSpec ConnectWorkerService::default_spec(const base::JsonObject& 
                       [](const auto& variable) { return variable.first.starts_with("AWS_"); });
         spec.environment.merge(account_environment(account));
     }
-    if (const api::SchemaRegistryRow& registry = cluster_.row.schema_registry; !registry.url.empty()) {
+    if (const api::SchemaRegistryRow& registry = cluster_.row.features.get<api::SchemaRegistryRow>();
+        !registry.url.empty()) {
         spec.environment["SCHEMA_REGISTRY_URL"] = registry.url;
         if (registry.basic_auth) spec.environment["SCHEMA_REGISTRY_USER_INFO"] = registry_.worker_user_info();
     }
@@ -235,9 +241,9 @@ void ConnectWorkerService::update_row() {
         rest_.close();
     if (row.problem.empty() && row.state == api::ConnectRow::State::running)
         row.problem = declared_.problem();
-    row.connectors = cluster_.row.connect.connectors;
-    row.failing_connectors = cluster_.row.connect.failing_connectors;
-    cluster_.row.connect = std::move(row);
+    row.connectors = cluster_.row.features.get<api::ConnectRow>().connectors;
+    row.failing_connectors = cluster_.row.features.get<api::ConnectRow>().failing_connectors;
+    cluster_.row.features.edit<api::ConnectRow>() = std::move(row);
 }
 
 void ConnectWorkerService::publish() {
@@ -247,9 +253,9 @@ void ConnectWorkerService::publish() {
         if (const auto* known = previous.find(group.name);
             !group.problem.empty() && (!known || known->problem != group.problem))
             base::log::warn("cluster", "{}", group.problem);
-    const api::ConnectRow before = cluster_.row.connect;
+    const api::ConnectRow before = cluster_.row.features.get<api::ConnectRow>();
     update_row();
-    if (cluster_.row.connect != before) cluster_.publish_row();
+    if (cluster_.row.features.get<api::ConnectRow>() != before) cluster_.publish_row();
     cluster_.waits.notify();
 }
 

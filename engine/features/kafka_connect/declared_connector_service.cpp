@@ -1,13 +1,16 @@
 #include "features/kafka_connect/declared_connector_service.h"
 
 #include "base/log.h"
+#include "features/kafka_connect/api/connect_row.h"
 #include "session/local/security/approval_scan.h"
 
 namespace kafka_connect {
 
-void DeclaredConnectorService::declare(const std::vector<api::ConnectorSpec>& specs) {
+void DeclaredConnectorService::take_declared(api::ClusterResources& resources) {
+    const auto specs = std::exchange(resources.connectors, {});
+    if (!specs) return;
     pending_.clear();
-    for (const api::ConnectorSpec& spec : specs) pending_[spec.name].spec = spec;
+    for (const api::ConnectorSpec& spec : *specs) pending_[spec.name].spec = spec;
 }
 
 std::string DeclaredConnectorService::problem() const {
@@ -17,7 +20,8 @@ std::string DeclaredConnectorService::problem() const {
 }
 
 void DeclaredConnectorService::tick() {
-    if (applying_ || pending_.empty() || cluster_.row.connect.state != api::ConnectRow::State::running)
+    if (applying_ || pending_.empty() ||
+        cluster_.row.features.get<api::ConnectRow>().state != api::ConnectRow::State::running)
         return;
     PendingConnector& next =
         std::ranges::min_element(pending_, {}, [](const auto& it) { return it.second.next_attempt; })->second;
@@ -44,7 +48,7 @@ void DeclaredConnectorService::apply(PendingConnector& connector) {
         pending_.erase(found);
     };
     api::ApplyResources command;
-    command.resources.connectors.emplace().push_back(connector.spec);
+    command.resources.connectors = std::vector{connector.spec};
     applying_ = true;
     cluster_.commands.dispatch(cluster_.responder.request_with_callback(on_response), std::move(command));
 }

@@ -14,10 +14,10 @@ public:
 
     /// REQUIRES: the admin and schema services have registered their commands.
     void register_commands(router::CommandRouter& router) override { resources_.register_commands(router); }
+    void take_declared(api::ClusterResources& resources) override;
     void tick() override;
     void on_stopped() override { pending_.clear(); }
 
-    void declare(const std::vector<api::ConnectorSpec>& specs);
     /// Why the first connector that is still missing was not created, and the next step. Empty if none
     /// failed.
     std::string problem() const;

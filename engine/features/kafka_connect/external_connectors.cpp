@@ -1,5 +1,6 @@
 #include "features/kafka_connect/external_connectors.h"
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/connect_settings.h"
 
 namespace kafka_connect {
@@ -16,13 +17,25 @@ RowLookup row_lookup_of(const external::ClusterModel& model) {
 
 } // namespace
 
-ExternalConnectors::ExternalConnectors(net::Loop& loop, const base::Clock& clock,
-                                       router::Responder& responder, external::ClusterModel& model)
-    : model_(model), service_({loop, clock, responder, row_lookup_of(model)}, [this] { publish_changes(); }) {
+ExternalConnectors::ExternalConnectors(const external::FeatureHost& host)
+    : model_(host.model),
+      service_({host.loop, host.clock, host.responder, row_lookup_of(model_)}, [this] { publish_changes(); }),
+      resources_(host.responder, model_.cluster) {}
+
+void ExternalConnectors::register_commands(router::CommandRouter&, router::CommandRouter& cluster_router) {
+    service_.register_commands(cluster_router);
+    resources_.register_commands(cluster_router);
 }
 
-void ExternalConnectors::connect(const api::Context& context,
-                                 const base::Result<std::shared_ptr<ConnectClient>>& client) {
+void ExternalConnectors::plan_refresh(const api::Command& command, external::RefreshPlan& plan) const {
+    if (const auto* offsets = command.get_if<api::AlterConnectorOffsets>()) {
+        plan.polls = {external::PollKind::groups};
+        plan.group = "connect-" + offsets->ref.name;
+    }
+}
+
+void ExternalConnectors::configure(const api::Context& context, const std::any& settings) {
+    const auto client = std::any_cast<base::Result<std::shared_ptr<ConnectClient>>>(settings);
     api::ConnectRow row;
     row.url = connect_url(context);
     if (client) {
@@ -33,13 +46,13 @@ void ExternalConnectors::connect(const api::Context& context,
         row.state = api::ConnectRow::State::failed;
         row.problem = client.error().detail;
     }
-    model_.cluster.connect = std::move(row);
+    model_.cluster.features.edit<api::ConnectRow>() = std::move(row);
 }
 
 void ExternalConnectors::publish_changes() {
-    const api::ConnectRow before = model_.cluster.connect;
-    service_.update_row(model_.cluster.connect);
-    if (model_.cluster.connect != before) model_.publish_cluster_row();
+    const api::ConnectRow before = model_.cluster.features.get<api::ConnectRow>();
+    service_.update_row(model_.cluster.features.edit<api::ConnectRow>());
+    if (model_.cluster.features.get<api::ConnectRow>() != before) model_.publish_cluster_row();
 }
 
 } // namespace kafka_connect

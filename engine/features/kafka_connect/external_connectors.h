@@ -1,27 +1,31 @@
 #pragma once
 // ExternalConnectors serves the connectors of the Connect cluster that a context names, and keeps
-// ClusterRow::connect current. Thread: the session's loop.
+// ConnectRow current. Thread: the session's loop.
 
-#include "api/contexts/context.h"
+#include "features/kafka_connect/client/connector_resource_service.h"
 #include "features/kafka_connect/client/connector_service.h"
-#include "session/external/model/cluster_model.h"
+#include "session/external/feature_service.h"
 
 namespace kafka_connect {
 
-class ExternalConnectors {
+class ExternalConnectors final : public external::FeatureService {
 public:
-    ExternalConnectors(net::Loop& loop, const base::Clock& clock, router::Responder& responder,
-                       external::ClusterModel& model);
+    explicit ExternalConnectors(const external::FeatureHost& host);
 
-    /// `client` is null if the context names no Connect cluster. The caller publishes the cluster row.
-    void connect(const api::Context& context, const base::Result<std::shared_ptr<ConnectClient>>& client);
-    ConnectorService& service() { return service_; }
+    void register_commands(router::CommandRouter&, router::CommandRouter& cluster_router) override;
+    void configure(const api::Context& context, const std::any& settings) override;
+    void tick(bool has_rows) override {
+        if (has_rows) service_.tick();
+    }
+    void cancel_changes() override { service_.cancel_changes(); }
+    void plan_refresh(const api::Command& command, external::RefreshPlan& plan) const override;
 
 private:
     void publish_changes();
 
     external::ClusterModel& model_;
     ConnectorService service_;
+    ConnectorResourceService resources_;
 };
 
 } // namespace kafka_connect

@@ -1,5 +1,7 @@
 #include "features/kafka_connect/local_connector_service.h"
 
+#include "features/kafka_connect/api/connect_row.h"
+
 namespace kafka_connect {
 
 LocalConnectorService::LocalConnectorService(local::ClusterContext& cluster)
@@ -12,9 +14,9 @@ LocalConnectorService::LocalConnectorService(local::ClusterContext& cluster)
                              [this] { publish_changes(); }, cluster.when_running()) {}
 
 void LocalConnectorService::publish_changes() {
-    const api::ConnectRow before = cluster_.row.connect;
+    const api::ConnectRow before = cluster_.row.features.get<api::ConnectRow>();
     update_row();
-    if (cluster_.row.connect != before) cluster_.publish_row();
+    if (cluster_.row.features.get<api::ConnectRow>() != before) cluster_.publish_row();
 }
 
 } // namespace kafka_connect

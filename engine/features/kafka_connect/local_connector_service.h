@@ -2,6 +2,7 @@
 // LocalConnectorService registers the connector commands of a local cluster, and keeps the number of
 // connectors and the failing ones in the cluster row. Thread: control.
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/client/connector_service.h"
 #include "session/local/cluster_context.h"
 
@@ -14,7 +15,7 @@ public:
     void register_commands(router::CommandRouter& router) override { service_.register_commands(router); }
     void tick() override { service_.tick(); }
     void stop() override { service_.disconnect(); }
-    void update_row() override { service_.update_row(cluster_.row.connect); }
+    void update_row() override { service_.update_row(cluster_.row.features.edit<api::ConnectRow>()); }
 
 private:
     void publish_changes();

@@ -10,15 +10,16 @@ namespace schema_registry {
 
 class LocalSchemaService final : public local::ClusterService {
 public:
-    LocalSchemaService(local::ClusterContext& cluster, SchemaService& schemas)
-        : cluster_(cluster), schemas_(schemas) {}
+    explicit LocalSchemaService(local::ClusterContext& cluster) : cluster_(cluster) {}
+
+    SchemaService& client() { return schemas_; }
 
     /// REQUIRES: the admin service has registered its commands.
     void register_commands(router::CommandRouter& router) override;
 
 private:
     local::ClusterContext& cluster_;
-    SchemaService& schemas_;
+    SchemaService schemas_{cluster_.control, cluster_.responder};
     SchemaResourceService resources_{schemas_, cluster_.responder};
 };
 

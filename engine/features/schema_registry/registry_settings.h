@@ -3,6 +3,7 @@
 
 #include "api/contexts/context.h"
 #include "api/rows/rows.h"
+#include "api/rows/schema_registry_row.h"
 #include "features/schema_registry/client/registry_client.h"
 
 namespace schema_registry {

@@ -1,5 +1,6 @@
 #include "features/schema_registry/schema_registry_service.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "base/log.h"
 #include "features/schema_registry/client/confluent_client.h"
 #include "io/net/tls/secure_random.h"
@@ -191,7 +192,7 @@ std::string SchemaRegistryService::current_problem() const {
 }
 
 void SchemaRegistryService::update_row() {
-    api::SchemaRegistryRow& row = cluster_.row.schema_registry;
+    api::SchemaRegistryRow& row = cluster_.row.features.edit<api::SchemaRegistryRow>();
     row = {};
     if (!cluster_.layout.schema_registry) return;
     row.kind = api::SchemaRegistryRow::Kind::confluent;
@@ -204,9 +205,9 @@ void SchemaRegistryService::update_row() {
 }
 
 void SchemaRegistryService::publish() {
-    const api::SchemaRegistryRow before = cluster_.row.schema_registry;
+    const api::SchemaRegistryRow before = cluster_.row.features.get<api::SchemaRegistryRow>();
     update_row();
-    const api::SchemaRegistryRow& row = cluster_.row.schema_registry;
+    const api::SchemaRegistryRow& row = cluster_.row.features.get<api::SchemaRegistryRow>();
     if (!row.problem.empty() && before.problem.empty()) base::log::warn("cluster", "{}", row.problem);
     if (row != before) cluster_.publish_row();
 }

@@ -1,7 +1,11 @@
 #include "features/schema_registry/schema_section.h"
 
-#include "api/analysis/resource_diff.h"
 #include "features/schema_registry/client/schema_graph.h"
+#include "kafka/storage/disk/posix_disk.h"
+#include "session/local/topology/document.h"
+
+#include <algorithm>
+#include <fmt/format.h>
 
 namespace schema_registry {
 namespace {
@@ -36,15 +40,6 @@ api::SchemaSpec read_schema(const local::DocumentField& item) {
                 {it["name"].text(), it["subject"].text(), read_schema_version(it, serde::latest_version)});
         }
     return spec;
-}
-
-} // namespace
-
-std::optional<serde::SchemaType> schema_type_of_file(std::string_view path) {
-    if (path.ends_with(".avsc")) return serde::SchemaType::avro;
-    if (path.ends_with(".proto")) return serde::SchemaType::protobuf;
-    if (path.ends_with(".json")) return serde::SchemaType::json;
-    return std::nullopt;
 }
 
 void read_schemas(const local::DocumentField& section, api::ClusterResources& resources) {
@@ -122,6 +117,81 @@ base::Result<> validate_schemas(const api::ClusterResources& resources) {
                                 "the schema is invalid: " + serde::describe(parsed.error()));
     }
     return {};
+}
+
+bool has_json_schema_keyword(std::string_view text) {
+    const auto keywords = {"$schema", "$ref", "properties", "items", "enum", "oneOf", "anyOf", "allOf"};
+    return std::ranges::any_of(
+        keywords, [&](const char* it) { return text.find(fmt::format("\"{}\"", it)) != text.npos; });
+}
+
+base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterResources& resources) {
+    if (!resources.schemas) return {};
+    constexpr std::size_t max_total_bytes = 16 << 20;
+    storage::PosixDisk disk;
+    std::error_code error;
+    for (std::size_t i = 0, bytes = 0; i < resources.schemas->size(); ++i) {
+        api::SchemaSpec& spec = (*resources.schemas)[i];
+        if (spec.file.empty()) continue;
+        const auto file = local::resolve_named_file(document, spec.file, "a schema file");
+        if (!file) return schema_error(resources, i, file.error().detail);
+        spec.file = file->string();
+        if (!schema_type_of_file(spec.file) || !std::filesystem::is_regular_file(*file, error))
+            return schema_error(resources, i,
+                                "a schema file must be a regular file that ends in .avsc, .proto or .json.");
+        const auto content = storage::read_file(disk, *file, local::max_document_bytes);
+        if (!content) return schema_error(resources, i, content.error().detail);
+        spec.definition.text = base::as_text(*content);
+        bytes += spec.definition.text.size();
+        if (bytes > max_total_bytes)
+            return schema_error(resources, i, "the schema files add up to more than 16 MiB.");
+        // Almost any JSON object is a valid JSON Schema, including a file of credentials.
+        if (spec.definition.type == serde::SchemaType::json && !has_json_schema_keyword(spec.definition.text))
+            return schema_error(resources, i,
+                                "the file does not look like a JSON Schema. It must be a JSON object with a "
+                                "keyword such as $schema or properties.");
+    }
+    return validate_schemas(resources);
+}
+
+void enable_registry(const local::DocumentField& root, const api::ClusterResources& resources,
+                     api::ClusterLayout& layout) {
+    if (resources.schemas && !resources.schemas->empty()) {
+        if (const auto field = root["schema_registry"]; field && !layout.schema_registry)
+            field.fail("the declared schemas need the registry. Remove this key or the schemas.");
+        layout.schema_registry = true;
+    }
+}
+
+} // namespace
+
+std::optional<serde::SchemaType> schema_type_of_file(std::string_view path) {
+    if (path.ends_with(".avsc")) return serde::SchemaType::avro;
+    if (path.ends_with(".proto")) return serde::SchemaType::protobuf;
+    if (path.ends_with(".json")) return serde::SchemaType::json;
+    return std::nullopt;
+}
+
+local::ResourceSection document_section() {
+    return {"schemas", api::ResourceType::schema, read_schemas, write_schemas, load_schemas, enable_registry};
+}
+
+/// Describes the latest version of each subject, because a document need not declare the earlier ones.
+api::ResourceTable compared_fields(const std::vector<api::SchemaSpec>& schemas) {
+    const SchemaGraph graph(schemas);
+    api::ResourceTable table;
+    for (const api::SchemaSpec& spec : schemas) {
+        api::ResourceFields& fields = table[spec.subject];
+        if (spec.compatibility || fields.empty())
+            fields["compatibility"] =
+                serde::name_of(spec.compatibility.value_or(serde::CompatibilityLevel::backward));
+        if (&spec != &schemas[*graph.find({{}, spec.subject, serde::latest_version})]) continue;
+        fields["type"] = serde::name_of(spec.definition.type);
+        std::string& text = fields["schema"] = graph.normalized_text(spec.definition);
+        std::ranges::replace(text, '\n', ' ');
+        for (const auto& it : spec.definition.references) fields["references." + it.name] = it.subject;
+    }
+    return table;
 }
 
 } // namespace schema_registry

@@ -4,6 +4,11 @@
 
 namespace sql {
 
+void DeclaredSqlService::take_declared(api::ClusterResources& resources) {
+    declare(resources);
+    resources.sql.reset();
+}
+
 void DeclaredSqlService::declare(const api::ClusterResources& resources) {
     pending_ = {};
     pending_.sql = resources.sql;

@@ -3,6 +3,7 @@
 // does not stop the cluster. It is retried, because a statement may need a topic or a schema that a connector
 // creates later. Thread: control. Source: decision 0100.
 
+#include "features/sql/api/sql_row.h"
 #include "features/sql/client/sql_resource_service.h"
 #include "session/local/cluster_context.h"
 
@@ -14,14 +15,15 @@ public:
 
     /// REQUIRES: the services of all other resources have registered their commands.
     void register_commands(router::CommandRouter& router) override { resources_.register_commands(router); }
+    void take_declared(api::ClusterResources& resources) override;
     void tick() override;
     void on_stopped() override { declare({}); }
 
-    void declare(const api::ClusterResources& resources);
     /// Shows running servers as starting until the first attempt has ended, and then adds its failure.
     void amend(api::SqlRow& row);
 
 private:
+    void declare(const api::ClusterResources& resources);
     void on_applied(const api::ResponseBody& body);
 
     local::ClusterContext& cluster_;

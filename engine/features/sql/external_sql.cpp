@@ -1,18 +1,21 @@
 #include "features/sql/external_sql.h"
 
 #include "base/topics/service_topics.h"
+#include "features/sql/api/sql_row.h"
 
 #include <fmt/format.h>
 
 namespace sql {
 
-ExternalSql::ExternalSql(net::Loop& loop, const base::Clock& clock, router::Responder& responder,
-                         external::ClusterModel& model, const external::SessionOptions& options)
-    : model_(model), options_(options), client_(loop, clock, responder, [this] { publish(); }),
-      servers_(loop, responder, [this] { publish(); }) {}
+ExternalSql::ExternalSql(const external::FeatureHost& host)
+    : model_(host.model), options_(host.options),
+      resources_(host.responder, [this] { return unstarted_command_topic(); }),
+      client_(host.loop, host.clock, host.responder, [this] { publish(); }),
+      servers_(host.loop, host.responder, [this] { publish(); }) {}
 
 void ExternalSql::register_commands(router::CommandRouter& session_router,
                                     router::CommandRouter& cluster_router) {
+    resources_.register_commands(cluster_router);
     servers_.register_commands(session_router);
     session_router.add_immediate<api::EnableSql>(
         {}, [this](api::EnableSql command) { return enable(command.servers); });
@@ -28,8 +31,8 @@ void ExternalSql::register_commands(router::CommandRouter& session_router,
     cluster_router.decorate<api::InferSqlStream>({}, start_first);
 }
 
-void ExternalSql::configure(base::Result<SqlSettings> settings) {
-    settings_ = std::move(settings);
+void ExternalSql::configure(const api::Context&, const std::any& settings) {
+    settings_ = std::any_cast<base::Result<SqlSettings>>(settings);
     if (settings_ && settings_->ksqldb) client_.connect(*settings_->ksqldb);
     refresh();
 }
@@ -39,7 +42,7 @@ void ExternalSql::refresh() {
     publish();
 }
 
-void ExternalSql::tick() {
+void ExternalSql::tick(bool) {
     refresh();
     if (is_needed_ || options_.polls) client_.tick();
 }
@@ -103,7 +106,7 @@ void ExternalSql::publish() {
         if (row.state == api::SqlRow::State::off && options_.context.read_only)
             row.problem = why_off().detail;
     }
-    if (std::exchange(model_.cluster.sql, row) != row) model_.publish_cluster_row();
+    if (std::exchange(model_.cluster.features.edit<api::SqlRow>(), row) != row) model_.publish_cluster_row();
 }
 
 } // namespace sql

@@ -1,30 +1,28 @@
 #pragma once
 // ExternalSql serves streaming SQL for a context, through the ksqlDB server that it names or through servers
-// on this machine, and keeps ClusterRow::sql current. Thread: the session's loop. Source: decision 0099.
+// on this machine, and keeps SqlRow current. Thread: the session's loop. Source: decision 0099.
 
 #include "features/sql/client/managed_servers.h"
+#include "features/sql/client/sql_resource_service.h"
 #include "features/sql/sql_settings.h"
-#include "session/external/external_session.h"
-#include "session/external/model/cluster_model.h"
+#include "session/external/feature_service.h"
 
 namespace sql {
 
-class ExternalSql {
+class ExternalSql final : public external::FeatureService {
 public:
-    ExternalSql(net::Loop& loop, const base::Clock& clock, router::Responder& responder,
-                external::ClusterModel& model, const external::SessionOptions& options);
+    explicit ExternalSql(const external::FeatureHost& host);
 
-    /// `cluster_router` has the commands that need a reachable cluster.
-    void register_commands(router::CommandRouter& session_router, router::CommandRouter& cluster_router);
-    void configure(base::Result<SqlSettings> settings);
-    /// Call it when the session's state or its read-only mode has changed.
-    void refresh();
-    void tick();
-    void cancel_changes() { client_.cancel_changes(); }
-    /// See SqlResourceService::UnstartedServer.
-    std::string unstarted_command_topic() const;
+    void register_commands(router::CommandRouter& session_router,
+                           router::CommandRouter& cluster_router) override;
+    void configure(const api::Context& context, const std::any& settings) override;
+    void refresh() override;
+    void tick(bool has_rows) override;
+    void cancel_changes() override { client_.cancel_changes(); }
 
 private:
+    /// See SqlResourceService::UnstartedServer.
+    std::string unstarted_command_topic() const;
     base::Result<> enable(std::int32_t servers);
     base::Result<PoolPlan> make_plan() const;
     base::Error why_off() const;
@@ -34,7 +32,8 @@ private:
     const external::SessionOptions& options_;
     base::Result<SqlSettings> settings_;
     std::optional<std::int32_t> chosen_servers_; ///< EnableSql overrides the context for this session.
-    bool is_needed_ = options_.starts_sql;
+    bool is_needed_ = options_.is_long_lived;
+    SqlResourceService resources_;
     SqlService client_;
     ManagedServers servers_;
 };

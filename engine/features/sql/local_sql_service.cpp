@@ -1,7 +1,9 @@
 #include "features/sql/local_sql_service.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "base/log.h"
 #include "features/kafka_connect/workers/worker_placement.h"
+#include "features/sql/api/sql_row.h"
 
 namespace sql {
 
@@ -18,7 +20,7 @@ LocalSqlService::LocalSqlService(local::ClusterContext& cluster,
                }),
       relay_(cluster, {"streaming SQL", rest_port, fallback_rest_port},
              [this] { return servers_.status().running(); }) {
-    cluster.row.sql = servers_.connect_client(client_, router::not_running());
+    cluster.row.features.edit<api::SqlRow>() = servers_.connect_client(client_, router::not_running());
 }
 
 void LocalSqlService::register_commands(router::CommandRouter& router) {
@@ -85,7 +87,7 @@ ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& acce
     const std::string certificates = access.identity_pem.substr(key.size());
     config.add_tls("", access.trusted_pem, certificates, key);
     // The credentials are only for the cluster's own registry.
-    const api::SchemaRegistryRow& registry = cluster_.row.schema_registry;
+    const api::SchemaRegistryRow& registry = cluster_.row.features.get<api::SchemaRegistryRow>();
     if (!registry.url.empty() && config.properties.emplace("ksql.schema.registry.url", registry.url).second) {
         config.add_tls("ksql.schema.registry.", access.trusted_pem, certificates, key);
         if (registry.basic_auth)
@@ -122,10 +124,10 @@ void LocalSqlService::publish() {
     else
         relay_.close();
     declared_.amend(row);
-    if (row == cluster_.row.sql) return;
-    if (!row.problem.empty() && row.problem != cluster_.row.sql.problem)
+    if (row == cluster_.row.features.get<api::SqlRow>()) return;
+    if (!row.problem.empty() && row.problem != cluster_.row.features.get<api::SqlRow>().problem)
         base::log::warn("cluster", "{}", row.problem);
-    cluster_.row.sql = std::move(row);
+    cluster_.row.features.edit<api::SqlRow>() = std::move(row);
     cluster_.publish_row();
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// LocalSqlService plans the cluster's SQL servers, relays their REST API, and keeps ClusterRow::sql current.
+// LocalSqlService plans the cluster's SQL servers, relays their REST API, and keeps SqlRow current.
 // Thread: control. Source: decision 0099.
 
 #include "features/kafka_connect/rest_relay.h"

@@ -1,5 +1,7 @@
 #include "features/sql/sql_settings.h"
 
+#include "api/rows/layout.h"
+#include "api/rows/schema_registry_row.h"
 #include "base/properties.h"
 #include "base/text.h"
 #include "features/schema_registry/registry_settings.h"
@@ -131,7 +133,8 @@ base::Result<SqlSettings> sql_settings(const api::Context& context) {
     const char* const end = count.data() + count.size();
     if (count.size() > 2 || std::from_chars(count.data(), end, settings.servers).ptr != end ||
         !validate_server_count(settings.servers))
-        return contexts::config_error(fmt::format("sql.servers must be a number from 0 to {}.", max_servers));
+        return contexts::config_error(
+            fmt::format("sql.servers must be a number from 0 to {}.", api::max_service_processes));
     settings.url = contexts::url_without_credentials(aws_sdk::setting(context.properties, "ksql.url"));
     if (settings.url.empty()) {
         const Settings user = components::current_environment();

@@ -1,5 +1,5 @@
 #pragma once
-// Reads the files that a context names. Any thread that may block. Private to engine/session/contexts.
+// Reads the files that a context names. Any thread that may block.
 
 #include "base/result.h"
 

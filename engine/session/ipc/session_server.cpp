@@ -60,8 +60,7 @@ void SessionServer::respond(api::RequestId request_id, api::ResponseBody body) {
     if (found == sessions_.end()) return;
     RemoteSession& remote = *found->second;
     if (api::is_last(body)) remote.streaming_requests.erase(request_id);
-    body.visit(api::AllResponses(),
-               [&](const auto& one) { remote.unread += std::int64_t{sizeof(api::Response) + sizeof one}; });
+    remote.unread += static_cast<std::int64_t>(sizeof(api::Response) + body.value_size());
     if (const auto* page = body.get_if<api::RecordsResponse>())
         for (const api::Record& record : page->records)
             remote.unread += record.size + std::int64_t{sizeof record};

@@ -1,12 +1,13 @@
 #include "session/local/cluster_deletion.h"
 
-#include "features/kafka_connect/workers/worker_config.h"
+#include "base/extensions.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/monitoring/monitor.h"
 #include "session/local/control/control_socket.h"
 #include "session/local/data_dir.h"
 #include "session/local/event_history_file.h"
+#include "session/local/extension.h"
 #include "session/local/faults/loss_list.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/at_rest.h"
@@ -57,7 +58,8 @@ bool belongs_to_cluster(const fs::path& entry) {
     // "kafka" is also a common name for an installation of Apache Kafka, which has a "bin" folder.
     if (exact == kafka_export_folder)
         return !fs::exists(entry / "bin", error) && fs::exists(entry / "controller-101.properties", error);
-    if (exact == "security" || exact == remote_storage_folder || exact == kafka_connect::workers_folder ||
+    if (exact == "security" || exact == remote_storage_folder ||
+        std::ranges::count(base::extensions<Extension>(), exact, &Extension::data_folder) > 0 ||
         is_numbered_name(exact, "broker-") || is_numbered_name(exact, "controller-"))
         return !is_regular_file(fs::symlink_status(entry, error));
     if (is_real_folder(entry)) return false;

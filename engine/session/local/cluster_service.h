@@ -5,6 +5,10 @@
 
 #include "session/router/service.h"
 
+namespace api {
+struct ClusterResources;
+}
+
 namespace local {
 
 class ClusterService : public router::Service {
@@ -15,6 +19,9 @@ public:
     virtual void on_opened() {}
     /// All brokers are online.
     virtual void start() {}
+    /// The document's resources are about to be applied. A service removes those that it applies later by
+    /// itself, so that they neither delay nor fail the start.
+    virtual void take_declared(api::ClusterResources&) {}
     /// Called once a second while the cluster runs.
     virtual void tick() {}
 

@@ -1,12 +1,8 @@
 #include "session/local/embedded_cluster.h"
 
-#include "features/kafka_connect/connect_worker_service.h"
-#include "features/kafka_connect/local_connector_service.h"
-#include "features/kafka_connect/plugin_service.h"
-#include "features/pipelines/pipeline_resource_service.h"
-#include "features/schema_registry/local_schema_service.h"
-#include "features/schema_registry/schema_registry_service.h"
-#include "features/sql/local_sql_service.h"
+#include "base/extensions.h"
+#include "session/local/extension.h"
+#include "session/local/feature_host.h"
 #include "session/local/lifecycle.h"
 #include "session/local/services/default_port_service.h"
 #include "session/local/services/ipc_service.h"
@@ -31,15 +27,13 @@ struct EmbeddedCluster::Services {
                       ipc.deliver(request_id, std::move(body));
                   }) {
         // The hooks run in this order. The admin commands come before the services that decorate them.
-        cluster.services = {&encryption,    &account,          &security,       &local_admin,
-                            &local_schemas, &local_connectors, &document,       &declared_connectors,
-                            &declared_sql,  &monitoring,       &faults,         &topology,
-                            &restarts,      &static_config,    &tiered_storage, &remote_segments,
-                            &workload,      &default_port,     &registry,       &plugins,
-                            &workers,       &local_sql,        &history,        &ipc};
+        cluster.services = {&encryption,     &account,         &security, &local_admin, &document,
+                            &monitoring,     &faults,          &topology, &restarts,    &static_config,
+                            &tiered_storage, &remote_segments, &workload, &default_port};
+        for (const Extension& extension : base::extensions<Extension>()) extension.add_services(features);
+        cluster.services.insert(cluster.services.end(), {&history, &ipc});
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
-        pipeline_resources.register_commands(cluster.commands);
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
         lifecycle.publish_initial_state();
     }
@@ -56,13 +50,7 @@ struct EmbeddedCluster::Services {
     AccountService account{cluster};
     SecurityService security{cluster, approvals, account, admin};
     LocalAdminService local_admin{cluster, admin};
-    schema_registry::SchemaService schema_client{cluster.control, cluster.responder};
-    LocalSchemaService local_schemas{cluster, schema_client};
-    LocalConnectorService local_connectors{cluster};
-    DeclaredConnectorService declared_connectors{cluster};
-    DeclaredSqlService declared_sql{cluster};
-    DocumentService document{cluster, declared_connectors, declared_sql};
-    PipelineResourceService pipeline_resources{cluster, account};
+    DocumentService document{cluster};
     HistoryService history{cluster};
     IpcService ipc{cluster, history};
     MonitoringService monitoring{cluster, approvals, [this] { history.save_new_events(); }};
@@ -73,11 +61,8 @@ struct EmbeddedCluster::Services {
     TieredStorageService tiered_storage{cluster, approvals, restarts};
     RemoteSegmentsService remote_segments{cluster};
     WorkloadService workload{cluster, security};
-    PluginService plugins{cluster};
     DefaultPortService default_port{cluster};
-    SchemaRegistryService registry{cluster, security, local_admin, schema_client};
-    ConnectWorkerService workers{cluster, approvals, account, registry, declared_connectors};
-    LocalSqlService local_sql{cluster, registry, declared_sql};
+    FeatureHost features{{cluster, approvals, account, security, local_admin}};
     Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
 
     bool shutting_down = false;

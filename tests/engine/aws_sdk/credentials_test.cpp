@@ -1,7 +1,7 @@
 #include "services/aws_sdk/credentials.h"
 
+#include "engine/aws_sdk/aws_environment.h"
 #include "engine/http/test_server.h"
-#include "engine/sdk/aws_environment.h"
 #include "kafka/iam/sigv4.h"
 #include "services/aws_sdk/credential_process.h"
 #include "support/test_program.h"

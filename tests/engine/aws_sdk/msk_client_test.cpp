@@ -2,8 +2,8 @@
 #include "services/aws_sdk/msk_client.h"
 
 #include "base/json/members.h"
+#include "engine/aws_sdk/aws_environment.h"
 #include "engine/http/test_server.h"
-#include "engine/sdk/aws_environment.h"
 #include "services/aws_sdk/service_call.h"
 #include "support/test_program.h"
 

@@ -1,3 +1,5 @@
+#include "base/topics/service_topics.h"
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/workers/worker_pool.h"
 #include "features/kafka_connect/workers/worker_process.h"
 #include "support/test_program.h"
@@ -29,7 +31,7 @@ private slots:
             QCOMPARE(properties[prefix + "ssl.truststore.location"], "/w/truststore.pem");
             QVERIFY(!properties.contains(prefix + "ssl.keystore.location"));
         }
-        QCOMPARE(properties["config.storage.topic"], default_config_topic);
+        QCOMPARE(properties["config.storage.topic"], base::connect_config_topic);
     }
 
     void settings_override_the_defaults_but_open_no_port() {

@@ -1,6 +1,8 @@
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/topic_commands.h"
+#include "base/topics/service_topics.h"
 #include "engine/local/watcher.h"
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/worker_access.h"
 #include "session/local/security/approval_store.h"
 #include "support/test_program.h"
@@ -37,7 +39,7 @@ private slots:
         QVERIFY(watch.ask(api::EnableConnect{1}).is<api::Done>());
         QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
         QVERIFY(problem_of(watch, "").contains(u"not installed"));
-        QCOMPARE(watch.cluster.connect.state, api::ConnectRow::State::not_installed);
+        QCOMPARE(watch.cluster.features.get<api::ConnectRow>().state, api::ConnectRow::State::not_installed);
 
         api::PutWorkerGroup put;
         put.spec.name = "orders";
@@ -49,7 +51,7 @@ private slots:
         QVERIFY(watch.ask(put).is<api::Done>());
 
         api::CreateTopic topic;
-        topic.name = kafka_connect::default_config_topic;
+        topic.name = base::connect_config_topic;
         QVERIFY(watch.ask(topic).is<api::Done>());
         QVERIFY(watch.ask(api::StopCluster{}).is<api::Done>());
         local::ApprovalStore().revoke_all(options.data_dir);
@@ -67,7 +69,7 @@ private slots:
         layout.connect_workers = 1;
         local::EmbeddedCluster session(layout, options);
         Watcher watch(session);
-        const char* topic = kafka_connect::default_config_topic;
+        const char* topic = base::connect_config_topic;
         QVERIFY(watch.ask(api::StartCluster{}).is<api::Done>());
         QVERIFY(watch.ask(cluster_test::topic(topic, 1)).is<api::Done>());
         QVERIFY(!watch.ask(cluster_test::record(topic, "connector-a", "{}")).is<api::Failed>());

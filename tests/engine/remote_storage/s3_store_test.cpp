@@ -1,8 +1,8 @@
 // The S3 store against a scripted server that fails or sends invalid responses.
 #ifndef Q_MOC_RUN
+#include "engine/aws_sdk/aws_environment.h"
 #include "engine/http/test_server.h"
 #include "engine/remote_storage/store_calls.h"
-#include "engine/sdk/aws_environment.h"
 #include "services/s3/bucket_client.h"
 #include "services/s3/s3_store.h"
 #include "support/test_program.h"

@@ -1,1 +1,1 @@
-riparium_tests(CLUSTERS LABEL unit LINKS riparium_local riparium_workload PkgConfig::RDKAFKA)
+riparium_tests(CLUSTERS LABEL unit LINKS riparium_features riparium_workload PkgConfig::RDKAFKA)

@@ -1,6 +1,7 @@
 // The Connectors page, its editor, and Kafka Connect in other parts of the window.
 
 #include "api/commands/context_commands.h"
+#include "features/kafka_connect/api/connect_row.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "ui/context.h"
@@ -238,8 +239,10 @@ private slots:
     }
     void the_problem_names_failing_connectors_exactly() {
         api::RowStore rows;
-        rows.cluster.connect.failing_connectors = {"cdc", "lake"};
-        QCOMPARE(ui::textOf({.kind = api::ProblemKind::connectors_failing}, rows, 0).detail, u"cdc, lake"_s);
+        rows.cluster.features.edit<api::ConnectRow>().failing_connectors = {"cdc", "lake"};
+        QCOMPARE(ui::textOf({.kind = api::ProblemKind::service_jobs_failing, .service = "connect"}, rows, 0)
+                     .detail,
+                 u"cdc, lake"_s);
     }
     void a_new_cluster_keeps_connect_when_the_preset_changes() {
         ui::NewClusterDialog dialog(14);

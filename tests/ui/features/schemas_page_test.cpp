@@ -2,6 +2,7 @@
 
 #include "api/analysis/destructive_configs.h"
 #include "api/client_config.h"
+#include "api/rows/schema_registry_row.h"
 #include "support/scenes.h"
 #include "support/test_program.h"
 #include "ui/context.h"
@@ -222,7 +223,7 @@ private slots:
         api::ClusterRow row;
         row.security.authority_file = "/ca.pem";
         for (const bool basic : {true, false}) {
-            row.schema_registry = {
+            row.features.edit<api::SchemaRegistryRow>() = {
                 .kind = api::SchemaRegistryRow::Kind::confluent, .url = "https://r", .basic_auth = basic};
             api::ClientAccess access{.certificate = "/app.pem", .user = "ann", .password = "pw"};
             access.registry = api::registry_access(row, access);

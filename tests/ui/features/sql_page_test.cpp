@@ -1,5 +1,6 @@
 // The SQL page, and SQL in other parts of the window.
 
+#include "features/sql/api/sql_row.h"
 #include "support/test_program.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/features/page_fixture.h"

@@ -297,25 +297,20 @@ QString firstFailingNames(const std::vector<std::string>& all) {
     return names.join(u", "_s);
 }
 
-ProblemText connectProblemText(const api::Problem& problem, const api::ConnectRow& connect) {
-    const ProblemLink link{Problems::tr("Show connectors"), Remedy::connectors, {}};
-    if (problem.kind == ProblemKind::connect_failed)
-        return {Problems::tr("Kafka Connect is unavailable"), qt(connect.problem), {link}};
-    return {Problems::tr("%n failing connector(s)", nullptr, static_cast<int>(problem.total)),
-            firstFailingNames(connect.failing_connectors),
-            {link}};
-}
-
-ProblemText sqlProblemText(const api::Problem& problem, const api::SqlRow& sql) {
-    const ProblemLink link{Problems::tr("Open the SQL page"), Remedy::sql, {}};
-    if (problem.kind == ProblemKind::sql_failed)
-        return {Problems::tr("Streaming SQL is unavailable"), qt(sql.problem), {link}};
-    return {Problems::tr("Failing SQL queries: %1").arg(problem.total),
-            firstFailingNames(sql.failing_queries),
-            {link}};
+ProblemText serviceProblemText(const api::Problem& problem, const api::ServiceStatus& service) {
+    const ServiceText& text = serviceText(problem.service);
+    const ProblemLink link{text.linkText, Remedy::service, {}};
+    if (problem.kind == ProblemKind::service_unavailable)
+        return {text.unavailable, qt(service.problem), {link}};
+    return {text.failingJobs(problem.total), firstFailingNames(service.failing_jobs), {link}};
 }
 
 } // namespace
+
+ServiceText& serviceText(const std::string& id) {
+    static std::map<std::string, ServiceText> all;
+    return all[id];
+}
 
 QString outdatedText(const api::ClusterRow& cluster) {
     QStringList names;
@@ -396,12 +391,9 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
         out.detail = Problems::tr("restart pending: %1").arg(outdatedText(rows.cluster));
         out.links.push_back({Problems::tr("Restart"), Remedy::restart, {}});
         break;
-    case ProblemKind::connect_failed:
-    case ProblemKind::connectors_failing:
-        return connectProblemText(problem, rows.cluster.connect);
-    case ProblemKind::sql_failed:
-    case ProblemKind::sql_queries_failing:
-        return sqlProblemText(problem, rows.cluster.sql);
+    case ProblemKind::service_unavailable:
+    case ProblemKind::service_jobs_failing:
+        return serviceProblemText(problem, rows.cluster.features.status(problem.service));
     case ProblemKind::machine_overloaded:
         describeOverload(problem, out);
         break;

@@ -22,8 +22,7 @@ enum class Remedy {
     keys,    ///< Opens the Encryption at rest tab.
     certificates,
     transactions,
-    connectors,
-    sql,
+    service,      ///< Opens the page of Problem::service.
     grow_storage, ///< Opens the dialog that grows the storage of Problem::node.
     storage,      ///< Opens the Storage tab of the only affected topic, or else the Storage page.
 };
@@ -37,6 +36,18 @@ struct ProblemText {
     QString detail;
     std::vector<ProblemLink> links;
 };
+
+/// How the window presents a feature's api::ServiceStatus.
+struct ServiceText {
+    QString shortName;   ///< For the status bar.
+    QString unavailable; ///< The title of ProblemKind::service_unavailable.
+    QString (*failingJobs)(int count) = [](int count) { return QString::number(count); };
+    QString linkText;
+    QString page; ///< The link's destination.
+    QStringList path;
+};
+/// A feature assigns to it when it adds its panes.
+ServiceText& serviceText(const std::string& id);
 
 /// `nowMs` is the reference for relative times ("12 s ago"). `rows` supplies the active faults.
 ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint64 nowMs);

@@ -1,5 +1,6 @@
 #include "ui/features/connectors/connector_requests.h"
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -50,7 +51,7 @@ QJsonObject updateConnectorRequest(const QJsonObject& described, const api::Conn
 } // namespace
 
 bool hasConnect(const ClusterContext& cluster) {
-    const api::ConnectRow& row = cluster.bridge().cluster().connect;
+    const api::ConnectRow& row = cluster.bridge().cluster().features.get<api::ConnectRow>();
     return cluster.isRunning() &&
            (row.state != api::ConnectRow::State::off || row.workers > 0 || row.connectors > 0);
 }
@@ -62,7 +63,7 @@ QString connectorChangeDisabledReason(const ClusterContext& cluster) {
 QString connectorCreateDisabledReason(const ClusterContext& cluster) {
     using State = api::ConnectRow::State;
     if (const QString reason = connectorChangeDisabledReason(cluster); !reason.isEmpty()) return reason;
-    const api::ConnectRow& row = cluster.bridge().cluster().connect;
+    const api::ConnectRow& row = cluster.bridge().cluster().features.get<api::ConnectRow>();
     if (row.state == State::off)
         return cluster.isExternal()
                    ? ConnectorRequests::tr("Add Kafka Connect to this cluster's connection first.")

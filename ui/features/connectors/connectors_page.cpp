@@ -1,5 +1,7 @@
 #include "ui/features/connectors/connectors_page.h"
 
+#include "features/kafka_connect/api/connect_row.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
@@ -27,7 +29,7 @@ namespace {
 const QStringList connectTabNames{u"connectors"_s, u"plugins"_s, u"workers"_s};
 
 QString connectorCount(const ClusterContext& cluster) {
-    const api::ConnectRow& row = cluster.bridge().cluster().connect;
+    const api::ConnectRow& row = cluster.bridge().cluster().features.get<api::ConnectRow>();
     if (!cluster.isRunning()) return {};
     if (!row.failing_connectors.empty()) return u"⚠ %1"_s.arg(row.failing_connectors.size());
     if (row.state == api::ConnectRow::State::failed || row.state == api::ConnectRow::State::not_installed)
@@ -38,6 +40,14 @@ QString connectorCount(const ClusterContext& cluster) {
 } // namespace
 
 void addConnectorPanes(PaneRegistry& registry) {
+    serviceText(api::ConnectRow::id) = {
+        .shortName = u"Connect"_s,
+        .unavailable = ConnectorsPage::tr("Kafka Connect is unavailable"),
+        .failingJobs =
+            [](int count) { return ConnectorsPage::tr("%n failing connector(s)", nullptr, count); },
+        .linkText = ConnectorsPage::tr("Show connectors"),
+        .page = u"connectors"_s,
+        .path = {u"connectors"_s}};
     registry.add(PaneInfo{.id = u"connectors"_s,
                           .title = ConnectorsPage::tr("Connectors"),
                           .order = 34,
@@ -149,7 +159,7 @@ void ConnectorsPage::saveLocation() {
 }
 
 void ConnectorsPage::refresh() {
-    const QString url = qt(cluster_.bridge().cluster().connect.url);
+    const QString url = qt(cluster_.bridge().cluster().features.get<api::ConnectRow>().url);
     if (url != url_->text()) url_->setText(url);
     url_->setVisible(!url.isEmpty());
     filter_->setVisible(tabs_->currentWidget() == connectors_);

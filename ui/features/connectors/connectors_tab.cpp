@@ -39,7 +39,7 @@ Line connectorRow(const api::ConnectorStatus& it) {
 } // namespace
 
 ConnectorsTab::ConnectorsTab(ClusterContext& cluster, QLineEdit& filter, QWidget* parent)
-    : QWidget(parent), cluster_(cluster), row_(cluster.bridge().cluster().connect) {
+    : QWidget(parent), cluster_(cluster), row_(cluster.bridge().cluster().features.get<api::ConnectRow>()) {
     QVBoxLayout* column = beginTab(this);
     column->addWidget(problem_ = new Banner(this));
     auto* card = new Card(this);
@@ -90,7 +90,8 @@ void ConnectorsTab::select(const api::ConnectorRef& connector) {
 }
 
 void ConnectorsTab::onClusterChanged() {
-    const api::ConnectRow before = std::exchange(row_, cluster_.bridge().cluster().connect);
+    const api::ConnectRow before =
+        std::exchange(row_, cluster_.bridge().cluster().features.get<api::ConnectRow>());
     if (!hasConnect(cluster_)) connectors_.clear();
     if (before.state != row_.state)
         poller_->restart();

@@ -2,6 +2,7 @@
 // The table of connectors above the selected one's detail. Without connectors, it shows the state of Kafka
 // Connect and the next step. UI thread.
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/api/connector_status.h"
 #include "ui/core/panes/poller.h"
 #include "ui/core/widgets/banner.h"

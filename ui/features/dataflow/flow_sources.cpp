@@ -1,5 +1,8 @@
 #include "ui/features/dataflow/flow_sources.h"
 
+#include "api/rows/schema_registry_row.h"
+#include "features/kafka_connect/api/connect_row.h"
+#include "features/sql/api/sql_row.h"
 #include "ui/core/bridge/group_lags.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
@@ -62,18 +65,19 @@ FlowSources::FlowSources(ClusterContext& cluster, QWidget& page) : QObject(&page
     groupPoller_ =
         addPoller(page, groups_, [this] { return queryIf(!cluster_.isExternal(), api::DescribeGroups{}); });
     connectorPoller_ = addPoller(page, connectors_, [this] {
-        const api::ConnectRow& row = cluster_.bridge().cluster().connect;
+        const api::ConnectRow& row = cluster_.bridge().cluster().features.get<api::ConnectRow>();
         return queryIf(row.state != api::ConnectRow::State::off || row.workers + row.connectors > 0,
                        api::ListConnectors{});
     });
     subjectPoller_ = addPoller(page, subjects_, [this] {
-        return queryIf(!cluster_.bridge().cluster().schema_registry.url.empty(), api::ListSubjects{});
+        return queryIf(!cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>().url.empty(),
+                       api::ListSubjects{});
     });
     subjectPoller_->setInterval(std::chrono::seconds(30));
     // While a server restarts, its queries stay in the graph, and their lag shows the outage.
     sqlPoller_ = addPoller(page, sqlCatalog_, [this] {
         using enum api::SqlRow::State;
-        const api::SqlRow::State state = cluster_.bridge().cluster().sql.state;
+        const api::SqlRow::State state = cluster_.bridge().cluster().features.get<api::SqlRow>().state;
         return queryIf(state == starting || state == running || state == failed, api::DescribeSqlCatalog{});
     });
     connect(trafficPoller_, &Poller::responseReceived, this, &FlowSources::pollReplicators);
@@ -148,7 +152,7 @@ std::vector<FlowStage> FlowSources::stages(const std::map<std::string, FlowGroup
             if (*system && cluster_.isExternal()) (*system)->page.clear();
     }
     for (api::SqlQuery query : sqlCatalog_.queries) {
-        if (cluster_.bridge().cluster().sql.state != api::SqlRow::State::running)
+        if (cluster_.bridge().cluster().features.get<api::SqlRow>().state != api::SqlRow::State::running)
             query.state = "UNRESPONSIVE";
         const auto group = groupsById.find(query.group);
         all.push_back(sqlQueryStage(query, group == groupsById.end() ? FlowGroup() : group->second));

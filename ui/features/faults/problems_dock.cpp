@@ -2,6 +2,7 @@
 
 #include "api/commands/fault_commands.h"
 #include "api/commands/security_commands.h"
+#include "api/rows/schema_registry_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/style/format.h"
@@ -71,7 +72,10 @@ void showStorageOf(ClusterContext& cluster, const api::PartitionSet& set) {
 }
 
 std::size_t registryProblemCount(const ClusterContext& cluster) {
-    return cluster.isRunning() && !cluster.bridge().cluster().schema_registry.problem.empty() ? 1 : 0;
+    return cluster.isRunning() &&
+                   !cluster.bridge().cluster().features.get<api::SchemaRegistryRow>().problem.empty()
+               ? 1
+               : 0;
 }
 
 } // namespace
@@ -114,12 +118,10 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
         return;
     case Remedy::storage:
         return showStorageOf(cluster, problem.partitions);
-    case Remedy::sql:
-        cluster.navigator().open({cluster.key(), u"sql"_s, {}});
-        return;
-    case Remedy::connectors:
-        cluster.navigator().open({cluster.key(), u"connectors"_s, {u"connectors"_s}});
-        return;
+    case Remedy::service: {
+        const ServiceText& service = serviceText(problem.service);
+        return cluster.navigator().open({cluster.key(), service.page, service.path});
+    }
     case Remedy::transactions:
         cluster.go(u"transactions"_s, {});
         return;
@@ -355,9 +357,10 @@ void ProblemsDock::refresh() {
     for (std::size_t i = 0; i < pipelines.size(); ++i)
         cards_[problems.size() + i]->set(api::Severity::warning, pipelineProblemText(*pipelines[i]));
     if (registryProblemCount(cluster_) > 0)
-        cards_.back()->set(api::Severity::warning, {u"Schema Registry"_s,
-                                                    qt(cluster_.bridge().cluster().schema_registry.problem),
-                                                    {{.text = tr("Show schemas"), .remedy = {}}}});
+        cards_.back()->set(api::Severity::warning,
+                           {u"Schema Registry"_s,
+                            qt(cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>().problem),
+                            {{.text = tr("Show schemas"), .remedy = {}}}});
     const bool running = cluster_.isRunning();
     title_->setText(tr("%n found, root causes first", nullptr, static_cast<int>(count)));
     title_->setVisible(count > 0);

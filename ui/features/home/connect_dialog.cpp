@@ -2,6 +2,8 @@
 
 #include "api/client_config.h"
 #include "api/commands/topic_commands.h"
+#include "api/rows/schema_registry_row.h"
+#include "features/sql/api/sql_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/models/security_text.h"
 #include "ui/core/models/topic_rules.h"
@@ -73,7 +75,8 @@ std::string urlBeside(const QString& bootstrap, std::string url, const std::vect
 api::RegistryAccess registryBeside(const QString& bootstrap, const api::ClusterRow& cluster,
                                    const api::ClientAccess& access = {}) {
     api::RegistryAccess registry = api::registry_access(cluster, access);
-    registry.url = urlBeside(bootstrap, registry.url, cluster.schema_registry.other_urls);
+    registry.url =
+        urlBeside(bootstrap, registry.url, cluster.features.get<api::SchemaRegistryRow>().other_urls);
     return registry;
 }
 
@@ -349,7 +352,8 @@ void ConnectDialog::refresh() {
                                             "under Security, Listeners."));
     servers_->setText(bootstrap());
     registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));
-    sqlUrl_->setText(qt(urlBeside(bootstrap(), bridge.cluster().sql.url, bridge.cluster().sql.other_urls)));
+    sqlUrl_->setText(qt(urlBeside(bootstrap(), bridge.cluster().features.get<api::SqlRow>().url,
+                                  bridge.cluster().features.get<api::SqlRow>().other_urls)));
     for (CopyField* url : {registryUrl_, sqlUrl_}) url->parentWidget()->setVisible(!url->text().isEmpty());
     saveButton_->setVisible(!examples);
     testButton_->setVisible(listener() != api::ListenerKind::iam); // Only the client has the AWS credentials.

@@ -1,5 +1,6 @@
 #include "ui/features/load_generators/producer_dialog.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "ui/core/panes/dialogs.h"
 #include "ui/core/panes/reasons.h"
 #include "ui/core/style/format.h"
@@ -57,8 +58,8 @@ ProducerDialog::ProducerDialog(ClusterContext& cluster, QWidget* parent)
     form->addRow(tr("Rate"), rate_);
     form->addRow(tr("Value subject"), subject_);
     setTabOrder(rate_, subject_);
-    const bool hasRegistry =
-        cluster_.bridge().cluster().schema_registry.kind != api::SchemaRegistryRow::Kind::none;
+    const bool hasRegistry = cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>().kind !=
+                             api::SchemaRegistryRow::Kind::none;
     form->setRowVisible(subject_, hasRegistry);
     if (hasRegistry) fillSubjects(cluster_.bridge(), subject_);
     form->addRow(tr("Record size"), recordSize_);

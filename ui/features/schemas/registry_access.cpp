@@ -1,6 +1,7 @@
 #include "ui/features/schemas/registry_access.h"
 
 #include "api/commands/schema_commands.h"
+#include "api/rows/schema_registry_row.h"
 #include "ui/core/panes/reasons.h"
 
 #include <QCoreApplication>
@@ -14,12 +15,15 @@ struct RegistryAccess {
 } // namespace
 
 bool usesGlue(const ClusterContext& cluster) {
-    return cluster.bridge().cluster().schema_registry.kind == api::SchemaRegistryRow::Kind::glue;
+    return cluster.bridge().cluster().features.get<api::SchemaRegistryRow>().kind ==
+           api::SchemaRegistryRow::Kind::glue;
 }
 
 QString schemaReadDisabledReason(const ClusterContext& cluster) {
     if (!cluster.isRunning()) return notRunningReason(cluster);
-    if (cluster.bridge().cluster().schema_registry.kind != api::SchemaRegistryRow::Kind::none) return {};
+    if (cluster.bridge().cluster().features.get<api::SchemaRegistryRow>().kind !=
+        api::SchemaRegistryRow::Kind::none)
+        return {};
     return cluster.isExternal()
                ? RegistryAccess::tr("Add a schema registry to this cluster's connection first.")
                : RegistryAccess::tr("Enable Schema Registry on the Schemas page first.");

@@ -35,7 +35,8 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
-    : Page(parent), cluster_(cluster), registry_(cluster.bridge().cluster().schema_registry) {
+    : Page(parent), cluster_(cluster),
+      registry_(cluster.bridge().cluster().features.get<api::SchemaRegistryRow>()) {
     buildBody(buildHeader());
     poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
         if (!schemaReadDisabledReason(cluster_).isEmpty()) return std::nullopt;
@@ -146,7 +147,7 @@ void SchemasPage::choose(const QString& subject, int version) {
 
 void SchemasPage::onClusterChanged() {
     const api::SchemaRegistryRow before =
-        std::exchange(registry_, cluster_.bridge().cluster().schema_registry);
+        std::exchange(registry_, cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>());
     if (before.kind != registry_.kind || before.url != registry_.url)
         poller_->restart();
     else if (before != registry_ && !reloadTimer_.isActive())

@@ -3,6 +3,7 @@
 // optional. UI thread.
 
 #include "api/commands/schema_commands.h"
+#include "api/rows/schema_registry_row.h"
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
 

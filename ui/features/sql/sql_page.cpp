@@ -1,6 +1,7 @@
 #include "ui/features/sql/sql_page.h"
 
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/problem_text.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/reasons.h"
@@ -22,7 +23,7 @@ namespace {
 using SqlState = api::SqlRow::State;
 
 QString sqlSidebarCount(const ClusterContext& cluster) {
-    const api::SqlRow& row = cluster.bridge().cluster().sql;
+    const api::SqlRow& row = cluster.bridge().cluster().features.get<api::SqlRow>();
     if (!cluster.isRunning()) return {};
     if (!row.failing_queries.empty()) return u"⚠ %1"_s.arg(row.failing_queries.size());
     return row.state == SqlState::failed || row.state == SqlState::not_installed ? u"⚠"_s : QString();
@@ -31,6 +32,12 @@ QString sqlSidebarCount(const ClusterContext& cluster) {
 } // namespace
 
 void addSqlPanes(PaneRegistry& registry) {
+    serviceText(api::SqlRow::id) = {
+        .shortName = u"SQL"_s,
+        .unavailable = SqlPage::tr("Streaming SQL is unavailable"),
+        .failingJobs = [](int count) { return SqlPage::tr("Failing SQL queries: %1").arg(count); },
+        .linkText = SqlPage::tr("Open the SQL page"),
+        .page = u"sql"_s};
     registry.add(PaneInfo{.id = u"sql"_s,
                           .title = u"SQL"_s,
                           .order = 34,
@@ -48,9 +55,7 @@ void addSqlPanes(PaneRegistry& registry) {
     };
     query.run = [](ClusterContext* cluster, QWidget* window) {
         withSelectedResource(*cluster, window, ResourceType::topic, SqlPage::tr("Query with SQL"),
-                             [cluster](const QString& name) {
-                                 cluster->go(u"sql"_s, {u"topic"_s, name});
-                             });
+                             [cluster](const QString& name) { cluster->go(u"sql"_s, {u"topic"_s, name}); });
     };
     registry.add(std::move(query));
     registry.add(pageAction(u"sql.enable"_s, SqlPage::tr("Enable or disable SQL"), {},

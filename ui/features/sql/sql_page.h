@@ -2,6 +2,7 @@
 // The SQL page. Its paths are {"source", name}, {"query", ID}, {"servers"}, and {"topic", name}, which writes
 // a query for that topic. UI thread.
 
+#include "features/sql/api/sql_row.h"
 #include "ui/core/panes/page.h"
 #include "ui/core/panes/pane_registry.h"
 
@@ -27,7 +28,7 @@ public:
     bool find() override;
 
 private:
-    const api::SqlRow& row() const { return cluster_.bridge().cluster().sql; }
+    const api::SqlRow& row() const { return cluster_.bridge().cluster().features.get<api::SqlRow>(); }
     void refresh();
     /// Says why statements cannot run, and offers the next step.
     void explainState();

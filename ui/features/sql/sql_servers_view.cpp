@@ -1,5 +1,6 @@
 #include "ui/features/sql/sql_servers_view.h"
 
+#include "features/sql/api/sql_row.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/panes/poller.h"
 #include "ui/core/style/format.h"
@@ -18,10 +19,10 @@ SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget*
     count->setObjectName(u"sqlServerCount"_s);
     count->setAccessibleName(tr("Number of servers"));
     count->setRange(1, 10);
-    count->setValue(cluster.bridge().cluster().sql.servers);
+    count->setValue(cluster.bridge().cluster().features.get<api::SqlRow>().servers);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this,
             [&cluster, count, saved = count->value()]() mutable {
-                const int now = cluster.bridge().cluster().sql.servers;
+                const int now = cluster.bridge().cluster().features.get<api::SqlRow>().servers;
                 if (std::exchange(saved, now) != now) count->setValue(now);
             });
     QPushButton* apply = makeButton(tr("Apply"), "sqlScale", this, [&cluster, &banner, count] {

@@ -2,6 +2,7 @@
 
 #include "api/commands/schema_commands.h"
 #include "features/sql/api/sql_commands.h"
+#include "features/sql/api/sql_row.h"
 #include "ui/core/panes/page_actions.h"
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/empty_state.h"
@@ -136,7 +137,8 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
             showLoadedEntries();
         });
     if (hasConnect(cluster)) loadConnectors(cluster, window);
-    if (cluster.bridge().cluster().sql.state == api::SqlRow::State::running) loadSqlCatalog(cluster);
+    if (cluster.bridge().cluster().features.get<api::SqlRow>().state == api::SqlRow::State::running)
+        loadSqlCatalog(cluster);
     if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.

@@ -4,6 +4,7 @@
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/api/worker_commands.h"
 
 #include <algorithm>
@@ -36,7 +37,7 @@ int connect_enable(const Invocation& call) {
     if (!workers) return exit_usage;
     if (!session.send_request(api::EnableConnect{*workers}) || !await_default_workers(session))
         return exit_failed;
-    const api::ConnectRow& row = session.rows().cluster.connect;
+    const api::ConnectRow& row = session.rows().cluster.features.get<api::ConnectRow>();
     if (row.state != api::ConnectRow::State::running)
         return report_failure("Kafka Connect is enabled, but no worker runs. " + row.problem);
     return report_done(fmt::format("Kafka Connect has {} at {}{}", pluralize(*workers, "worker"), row.url,

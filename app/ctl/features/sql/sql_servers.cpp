@@ -5,6 +5,7 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "features/sql/api/sql_commands.h"
+#include "features/sql/api/sql_row.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -25,7 +26,8 @@ bool scale_sql_servers(BlockingSession& session, std::int32_t servers) {
         if (!listed) return false;
         // The row also stays `starting` while the statements of the cluster file are applied.
         if (std::ranges::none_of(listed->servers, is_pending) &&
-            (servers == 0 || session.rows().cluster.sql.state != api::SqlRow::State::starting))
+            (servers == 0 ||
+             session.rows().cluster.features.get<api::SqlRow>().state != api::SqlRow::State::starting))
             return true;
     }
 }
@@ -38,7 +40,7 @@ int sql_enable(const Invocation& call) {
         positive_int_option(call, "--servers", std::max(1, session.rows().cluster.layout.sql_servers));
     if (!servers) return exit_usage;
     if (!scale_sql_servers(session, *servers)) return exit_failed;
-    const api::SqlRow& row = session.rows().cluster.sql;
+    const api::SqlRow& row = session.rows().cluster.features.get<api::SqlRow>();
     if (row.state != api::SqlRow::State::running)
         return report_failure("Streaming SQL is enabled, but no server runs. " + row.problem);
     return report_done(fmt::format("Streaming SQL has {} at {}{}", pluralize(*servers, "server"), row.url,
@@ -72,7 +74,7 @@ int sql_list_servers(const Invocation& call) {
     }
     if (call.wants_json()) return print_json(servers);
     if (!servers.empty()) return print(table.text() + problems);
-    const std::string& problem = session.rows().cluster.sql.problem;
+    const std::string& problem = session.rows().cluster.features.get<api::SqlRow>().problem;
     return print(problem.empty() ? no_sql_servers_text : problem + '\n');
 }
 

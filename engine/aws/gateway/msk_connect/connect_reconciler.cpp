@@ -7,6 +7,7 @@
 #include "aws/gateway/msk_connect/connector_metrics.h"
 #include "aws/gateway/msk_connect/execution_role.h"
 #include "aws/gateway/msk_connect/worker_settings.h"
+#include "features/kafka_connect/api/connect_row.h"
 
 #include <fmt/format.h>
 
@@ -51,7 +52,7 @@ void ConnectReconciler::reconcile() {
     // A cluster can have the workers of a connector that was deleted while the cluster was out of reach.
     for (const auto& [arn, entry] : gateway_.store().msk.clusters)
         if (const ClusterReconciler* cluster = gateway_.reconciler(arn);
-            cluster && cluster->rows().cluster.connect.billed_mcus > 0)
+            cluster && cluster->rows().cluster.features.get<api::ConnectRow>().billed_mcus > 0)
             clusters.insert(arn);
     std::erase_if(polls_,
                   [&](const auto& it) { return !it.second.is_pending && !clusters.contains(it.first); });

@@ -2,15 +2,14 @@
 // The summary of a cluster's Kafka Connect workers. The details are in
 // features/kafka_connect/api/connector_commands.h and worker_commands.h. Values only; any thread.
 
-#include <cstdint>
-#include <string>
-#include <vector>
+#include "api/rows/feature_rows.h"
 
 namespace api {
 
 struct ConnectRow {
+    static constexpr const char* id = "connect";
     /// The state of a local cluster's default workers, or of the Connect cluster that a context names.
-    enum class State { off, not_installed, starting, running, failed };
+    using State = ServiceState;
     State state = State::off;
     std::string url;     ///< Connect's REST API, such as "http://127.10.0.1:8083". Empty for MSK Connect.
     std::string problem; ///< Why Connect is unavailable or at risk, and the next step.
@@ -20,6 +19,20 @@ struct ConnectRow {
     std::int32_t billed_mcus = 0;  ///< The MSK Connect units of all workers, for the cost estimate.
     std::int64_t memory_bytes = 0; ///< Resident memory of local workers.
     std::vector<std::string> failing_connectors;
+
+    ServiceStatus status() const {
+        return {.id = id,
+                .title = "Kafka Connect",
+                .state = state,
+                .url = url,
+                .other_urls = other_urls,
+                .problem = problem,
+                .memory_bytes = memory_bytes,
+                .counts = {{"connect_workers", workers}, {"connectors", connectors}},
+                .jobs = "connectors",
+                .failing_jobs = failing_connectors,
+                .list_command = "ripariumctl connector list"};
+    }
     bool operator==(const ConnectRow&) const = default;
 };
 

@@ -4,6 +4,7 @@
 // has its own threads. The changes of one connector run in order. Thread: the session's loop, or any while it
 // is stopped.
 
+#include "features/kafka_connect/api/connect_row.h"
 #include "features/kafka_connect/client/group_poller.h"
 #include "session/router/service.h"
 

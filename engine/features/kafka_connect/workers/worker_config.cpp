@@ -1,5 +1,6 @@
 #include "features/kafka_connect/workers/worker_config.h"
 
+#include "api/rows/layout.h"
 #include "base/process/helper_mark.h"
 #include "base/secrets/secrets.h"
 #include "base/topics/service_topics.h"
@@ -58,7 +59,7 @@ api::ConnectProperties kafka_client_properties(const KafkaAccess& access,
     return client;
 }
 
-static_assert(std::string_view(default_config_topic).starts_with(base::connect_prefix));
+static_assert(std::string_view(base::connect_config_topic).starts_with(base::connect_prefix));
 
 api::ConnectProperties default_worker_properties(const std::string& group) {
     const std::string id = std::string(base::connect_prefix) + (group.empty() ? "" : "-" + group);
@@ -100,8 +101,8 @@ base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vecto
     };
     if (!components::is_plain_name(spec.name))
         return invalid("The name of a worker group must be 1 to 200 letters, digits, '.', '_' or '-'.");
-    if (spec.workers < 0 || spec.workers > max_group_workers)
-        return invalid(fmt::format("A worker group has at most {} workers.", max_group_workers));
+    if (spec.workers < 0 || spec.workers > api::max_service_processes)
+        return invalid(fmt::format("A worker group has at most {} workers.", api::max_service_processes));
     if (spec.mcus < 1 || spec.mcus > 8) return invalid("A worker has 1 to 8 MCUs.");
     for (const std::string& az : spec.azs)
         if (std::ranges::count(azs, az) == 0) return invalid(fmt::format("The cluster has no AZ {}.", az));

@@ -9,8 +9,6 @@
 namespace kafka_connect {
 
 inline constexpr std::uint16_t rest_port = 8083, fallback_rest_port = 8183;
-inline constexpr const char* default_config_topic = "__riparium_connect_configs";
-inline constexpr std::int32_t max_group_workers = 10; ///< As on MSK Connect.
 /// The folder of the workers' files, in a cluster's data folder.
 inline constexpr const char* workers_folder = "connect-workers";
 

@@ -2,14 +2,13 @@
 // The summary of a cluster's streaming SQL servers. The details are in features/sql/api/sql_commands.h.
 // Values only; any thread.
 
-#include <cstdint>
-#include <string>
-#include <vector>
+#include "api/rows/feature_rows.h"
 
 namespace api {
 
 struct SqlRow {
-    enum class State { off, not_installed, installing, starting, running, failed };
+    static constexpr const char* id = "sql";
+    using State = ServiceState;
     State state = State::off;
     bool managed = true;                 ///< False for a ksqlDB server that a context names.
     std::string url;                     ///< The REST API, such as "http://127.10.0.1:8088".
@@ -21,6 +20,20 @@ struct SqlRow {
     std::string install_step;            ///< While installing.
     double install_fraction = 0;         ///< While installing: from 0 to 1.
     std::vector<std::string> failing_queries;
+
+    ServiceStatus status() const {
+        return {.id = id,
+                .title = "streaming SQL",
+                .state = state,
+                .url = url,
+                .other_urls = other_urls,
+                .problem = problem,
+                .memory_bytes = memory_bytes,
+                .counts = {{"sql_servers", servers}},
+                .jobs = "queries",
+                .failing_jobs = failing_queries,
+                .list_command = "ripariumctl sql -e 'SHOW QUERIES'"};
+    }
     bool operator==(const SqlRow&) const = default;
 };
 

@@ -3,6 +3,7 @@
 // CancelSqlInstall and ListSqlServers. Thread: the session's loop, which must have stopped before this is
 // destroyed. Source: decision 0099.
 
+#include "features/sql/api/sql_row.h"
 #include "features/sql/client/sql_service.h"
 #include "features/sql/servers/server_pool.h"
 #include "services/components/progress.h"

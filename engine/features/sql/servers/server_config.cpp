@@ -1,5 +1,6 @@
 #include "features/sql/servers/server_config.h"
 
+#include "api/rows/layout.h"
 #include "base/process/helper_mark.h"
 #include "services/components/jars/java_installation.h"
 
@@ -26,9 +27,10 @@ void ServerConfig::add_secret(const std::string& key, const std::string& value) 
 }
 
 base::Result<> validate_server_count(std::int32_t servers) {
-    if (servers >= 0 && servers <= max_servers) return {};
-    return base::Error(kafka::ErrorCode::invalid_request,
-                       fmt::format("Streaming SQL runs with at most {} servers.", max_servers));
+    if (servers >= 0 && servers <= api::max_service_processes) return {};
+    return base::Error(
+        kafka::ErrorCode::invalid_request,
+        fmt::format("Streaming SQL runs with at most {} servers.", api::max_service_processes));
 }
 
 ServerConfig user_config(const Settings& user_environment) {

@@ -1,6 +1,7 @@
 #pragma once
 // Derives the settings and the command line of a SQL server. Pure; any thread. Source: decision 0099.
 
+#include "api/rows/layout.h"
 #include "io/net/address.h"
 #include "services/components/jars/java_server.h"
 
@@ -13,7 +14,6 @@ namespace sql {
 using components::Settings;
 
 inline constexpr std::uint16_t rest_port = 8088, fallback_rest_port = 8188;
-inline constexpr std::int32_t max_servers = 10;
 /// The subfolder of a server's folder into which RocksDB and the codecs unpack their native libraries.
 inline constexpr const char* temporary_subfolder = "tmp";
 
@@ -46,7 +46,7 @@ struct PoolPlan {
     bool operator==(const PoolPlan&) const = default;
 };
 
-/// Fails with INVALID_REQUEST unless it is from 0 to max_servers.
+/// Fails with INVALID_REQUEST unless it is from 0 to api::max_service_processes.
 base::Result<> validate_server_count(std::int32_t servers);
 
 /// Returns the settings RIPARIUM_SQL_* and the JVM options of the user's environment.

@@ -21,36 +21,18 @@ namespace json = boost::json;
 
 namespace {
 
-void add_registry_json(json::object& object, const api::SchemaRegistryRow& registry) {
-    if (!registry.url.empty()) object["schema_registry"] = registry.url;
-    if (!registry.other_urls.empty())
-        object["schema_registry_other_urls"] =
-            json::array(registry.other_urls.begin(), registry.other_urls.end());
-    if (!registry.problem.empty()) object["schema_registry_problem"] = registry.problem;
-}
-
-void add_connect_json(json::object& object, const api::ConnectRow& row) {
-    constexpr const char* state_names[] = {"off", "not-installed", "starting", "running", "failed"};
-    if (row.state == api::ConnectRow::State::off && row.workers == 0) return;
-    if (!row.url.empty()) object["connect"] = row.url;
-    object["connect_state"] = state_names[static_cast<std::size_t>(row.state)];
-    object["connect_other_urls"] = json::array(row.other_urls.begin(), row.other_urls.end());
-    if (!row.problem.empty()) object["connect_problem"] = row.problem;
-    object["connect_workers"] = row.workers;
-    object["connectors"] = row.connectors;
-    object["failing_connectors"] = json::array(row.failing_connectors.begin(), row.failing_connectors.end());
-}
-
-void add_sql_json(json::object& object, const api::SqlRow& row) {
+void add_service_json(json::object& object, const api::ServiceStatus& service) {
     static constexpr const char* state_names[] = {"off",      "not-installed", "installing",
                                                   "starting", "running",       "failed"};
-    if (row.state == api::SqlRow::State::off) return;
-    if (!row.url.empty()) object["sql"] = row.url;
-    object["sql_state"] = base::name_of_enum(state_names, row.state);
-    object["sql_other_urls"] = json::array(row.other_urls.begin(), row.other_urls.end());
-    if (!row.problem.empty()) object["sql_problem"] = row.problem;
-    object["sql_servers"] = row.servers;
-    object["failing_queries"] = json::array(row.failing_queries.begin(), row.failing_queries.end());
+    const auto is_zero = [](const auto& count) { return count.second == 0; };
+    if (service.state == api::ServiceState::off && std::ranges::all_of(service.counts, is_zero)) return;
+    if (!service.url.empty()) object[service.id] = service.url;
+    if (service.state || !service.other_urls.empty())
+        object[service.id + "_other_urls"] = json::value_from(service.other_urls);
+    if (!service.problem.empty()) object[service.id + "_problem"] = service.problem;
+    for (const auto& [key, count] : service.counts) object[key] = count;
+    if (service.state) object[service.id + "_state"] = base::name_of_enum(state_names, *service.state);
+    if (!service.jobs.empty()) object["failing_" + service.jobs] = json::value_from(service.failing_jobs);
 }
 
 void add_storage_json(json::object& object, const api::ClusterRow& row) {
@@ -196,10 +178,8 @@ const char* json_name(api::ProblemKind kind) {
                                             "certificate_expired",
                                             "certificate_misplaced",
                                             "certificate_expires",
-                                            "connect_failed",
-                                            "connectors_failing",
-                                            "sql_failed",
-                                            "sql_queries_failing",
+                                            "service_unavailable",
+                                            "service_jobs_failing",
                                             "machine_overloaded"};
     return base::name_of_enum(words, kind);
 }
@@ -225,9 +205,7 @@ json::object row_json(const api::ClusterRow& row) {
     if (!row.address_note.empty()) object["address_note"] = row.address_note;
     if (row.default_port.listening) object["default_port"] = default_kafka_address;
     if (!row.default_port.problem.empty()) object["default_port_problem"] = row.default_port.problem;
-    add_registry_json(object, row.schema_registry);
-    add_connect_json(object, row.connect);
-    add_sql_json(object, row.sql);
+    for (const api::ServiceStatus& service : row.features.statuses()) add_service_json(object, service);
     add_storage_json(object, row);
     add_listeners_json(object, row.security);
     if (const auto& names = row.watch.alarms; !names.empty())
@@ -375,8 +353,8 @@ json::object problem_json(const api::Problem& problem) {
     if (!problem.az.empty()) object["az"] = problem.az;
     if (!problem.to_az.empty()) object["to_az"] = problem.to_az;
     if (problem.kind == api::ProblemKind::key_disabled) object["key"] = problem.total;
-    if (problem.kind == api::ProblemKind::connectors_failing) object["connectors"] = problem.total;
-    if (problem.kind == api::ProblemKind::sql_queries_failing) object["queries"] = problem.total;
+    if (!problem.service.empty()) object["service"] = problem.service;
+    if (problem.kind == api::ProblemKind::service_jobs_failing) object["jobs"] = problem.total;
     if (problem.kind == api::ProblemKind::machine_overloaded) object["delayed_percent"] = problem.total;
     if (problem.kind == api::ProblemKind::remote_store_slow) object["delay_ms"] = problem.total;
     if (!problem.detail.empty()) object["detail"] = problem.detail;

@@ -1,8 +1,7 @@
 #include "session/local/document/layout_section.h"
 
+#include "api/rows/layout.h"
 #include "api/rows/remote_store.h"
-#include "features/kafka_connect/workers/worker_config.h"
-#include "features/sql/servers/server_config.h"
 #include "io/net/address.h"
 #include "io/net/network_rules.h"
 #include "kafka/metadata/configs/configs.h"
@@ -171,10 +170,9 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
     if (const auto field = root["broker_config"]) read_broker_config(field, layout);
     if (const auto field = root["schema_registry"]) layout.schema_registry = field.boolean();
     if (const auto field = root["connect_workers"])
-        layout.connect_workers =
-            static_cast<std::int32_t>(field.integer(0, kafka_connect::max_group_workers));
+        layout.connect_workers = static_cast<std::int32_t>(field.integer(0, api::max_service_processes));
     if (const auto field = root["sql_servers"])
-        layout.sql_servers = static_cast<std::int32_t>(field.integer(0, sql::max_servers));
+        layout.sql_servers = static_cast<std::int32_t>(field.integer(0, api::max_service_processes));
     read_storage(root, layout);
     if (const auto field = root["addresses"]) read_range(field, layout);
     if (const auto problems = api::problems_of(layout); !problems.empty())

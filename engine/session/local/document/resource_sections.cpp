@@ -2,10 +2,9 @@
 
 #include "api/acl_text.h"
 #include "api/analysis/resource_diff.h"
-#include "api/documents/pipeline_specs.h"
+#include "base/extensions.h"
 #include "base/secrets/secrets.h"
 #include "base/text.h"
-#include "features/schema_registry/schema_section.h"
 #include "kafka/metadata/client_quotas.h"
 #include "kafka/metadata/topic_names.h"
 
@@ -19,15 +18,6 @@ namespace {
 using ValueKind = DocumentNode::Kind;
 using api::ClusterResources;
 using api::ResourceType;
-
-/// Records where a resource and its fields are declared. Returns false if it was declared before.
-bool record_locations(ClusterResources& resources, ResourceType type, const std::string& name,
-                      const DocumentField& item, const DocumentField::Words& fields) {
-    for (const std::string_view key : fields)
-        if (const DocumentField field = item[key])
-            resources.locations[api::location_key(type, name, key)] = field.location();
-    return resources.locations.emplace(api::location_key(type, name), item.location()).second;
-}
 
 // ---- topics
 
@@ -110,18 +100,6 @@ bool is_credential_variable(std::string_view variable) {
     if (name.starts_with("kafka_password") || name.starts_with("connector_")) return false;
     return std::ranges::any_of(prefixes, [&](std::string_view it) { return name.starts_with(it); }) ||
            std::ranges::any_of(suffixes, [&](std::string_view it) { return name.ends_with(it); });
-}
-
-std::string read_secret_variable(const DocumentField& field) {
-    const std::string name = field.text();
-    if (!is_variable_name(name))
-        field.fail(
-            "the name of an environment variable is expected here, such as APP_PASSWORD, without a $.");
-    else if (is_credential_variable(name))
-        field.fail(fmt::format("{} usually holds a credential of another service, so a cluster file may not "
-                               "read it. Use a variable such as APP_PASSWORD.",
-                               name));
-    return name;
 }
 
 void read_users(const DocumentField& section, ClusterResources& resources) {
@@ -306,163 +284,55 @@ void write_quotas(const ClusterResources& resources, DocumentNode& root) {
     }
 }
 
-// ---- connectors
-
-api::ConnectorSpec read_connector(const DocumentField& item) {
-    item.expect_keys({"name", "config", "config_env"});
-    api::ConnectorSpec spec{item["name"].text(), item["config"].settings(), {}, {}};
-    if (base::trimmed(spec.name) != spec.name ||
-        std::ranges::any_of(spec.name, [](unsigned char c) { return c < ' '; }))
-        item["name"].fail("a connector name cannot have control characters, or start or end with a space.");
-    if (!spec.config.contains("connector.class")) item["config"].fail("the key connector.class is missing.");
-    if (const auto name = spec.config.extract("name"); name && name.mapped() != spec.name)
-        item["config"]["name"].fail("this differs from the connector's name. Remove it.");
-    for (const auto& [key, value] : spec.config)
-        if (base::is_secret(key, value))
-            item["config"][key].fail("a secret must not be written into the file. Name an environment "
-                                     "variable for this key in config_env instead.");
-    if (const auto variables = item["config_env"])
-        for (const DocumentField& field : variables.members()) {
-            if (spec.config.contains(field.key()))
-                field.fail("this key is also in config. Remove one of them.");
-            spec.config_env[field.key()] = read_secret_variable(field);
-        }
-    return spec;
-}
-
-void read_connectors(const DocumentField& section, ClusterResources& resources) {
-    auto& specs = resources.connectors.emplace();
-    for (const DocumentField& item : section.items())
-        if (!record_locations(resources, ResourceType::connector,
-                              specs.emplace_back(read_connector(item)).name, item, {}))
-            item["name"].fail("this connector is declared twice. Remove one of them.");
-}
-
-void write_connectors(const ClusterResources& resources, DocumentNode& root) {
-    if (!resources.connectors) return;
-    DocumentNode& list = root.add("connectors", ValueKind::list);
-    for (const api::ConnectorSpec& spec : *resources.connectors) {
-        DocumentNode& item = list.add({}, ValueKind::map);
-        item.add("name", ValueKind::string, spec.name);
-        DocumentNode& config = item.add("config", ValueKind::map);
-        for (const auto& [key, value] : spec.config) config.add(key, ValueKind::string, value);
-        if (spec.config_env.empty()) continue;
-        DocumentNode& variables = item.add("config_env", ValueKind::map);
-        for (const auto& [key, variable] : spec.config_env) variables.add(key, ValueKind::string, variable);
-    }
-}
-
-// ---- SQL
-
-void read_sql(const DocumentField& section, ClusterResources& resources) {
-    auto& scripts = resources.sql.emplace();
-    for (const DocumentField& item : section.items()) {
-        record_locations(resources, ResourceType::sql, std::to_string(scripts.size()), item, {});
-        api::SqlScriptSpec& script = scripts.emplace_back();
-        if (item.is(ValueKind::map)) {
-            item.expect_keys({"text"});
-            script.text = item["text"].text();
-        } else if (script.file = item.text(); !script.file.ends_with(".sql")) {
-            item.fail("a file that ends in .sql is expected here, or statements in the key text.");
-        }
-    }
-}
-
-void write_sql(const ClusterResources& resources, DocumentNode& root) {
-    if (!resources.sql) return;
-    DocumentNode& list = root.add("sql", ValueKind::list);
-    for (const api::SqlScriptSpec& script : *resources.sql)
-        if (!script.text.empty()) list.add({}, ValueKind::map).add("text", ValueKind::string, script.text);
-}
-
-// ---- functions, mappings and Firehose streams. The account checks their members when it plans.
-
-base::Json read_json_field(const DocumentField& field) {
-    if (field.is(ValueKind::boolean)) return field.boolean();
-    if (field.is(ValueKind::number)) return field.integer(-1, INT64_MAX);
-    if (field.is(ValueKind::list)) {
-        base::JsonArray items;
-        for (const DocumentField& item : field.items()) items.push_back(read_json_field(item));
-        return items;
-    }
-    if (!field.is(ValueKind::map)) return base::Json(field.text(true));
-    base::JsonObject object;
-    for (const DocumentField& member : field.members()) object[member.key()] = read_json_field(member);
-    return object;
-}
-
-void write_json_field(DocumentNode& parent, std::string key, const base::Json& value) {
-    if (value.is_object()) {
-        DocumentNode& map = parent.add(std::move(key), ValueKind::map);
-        for (const auto& member : value.get_object()) write_json_field(map, member.key(), member.value());
-    } else if (value.is_array()) {
-        DocumentNode& list = parent.add(std::move(key), ValueKind::list);
-        for (const base::Json& item : value.get_array()) write_json_field(list, {}, item);
-    } else if (value.is_string()) {
-        parent.add(std::move(key), ValueKind::string, std::string(value.get_string()));
-    } else if (!value.is_null()) {
-        parent.add(std::move(key), value.is_bool() ? ValueKind::boolean : ValueKind::number,
-                   base::json_text(value));
-    }
-}
-
-void read_pipelines(const DocumentField& field, const api::PipelineSection& section,
-                    ClusterResources& resources) {
-    auto& specs = (resources.*section.list).emplace();
-    for (const DocumentField& item : field.items()) {
-        if (!item.is(ValueKind::map)) return item.expect_keys({});
-        if (item[section.name_member].text().starts_with("arn:"))
-            item[section.name_member].fail("a name is expected here, not an ARN.");
-        specs.push_back(api::pipeline_spec(section.type, read_json_field(item).as_object()));
-        if (!record_locations(resources, section.type, specs.back().name, item, {}))
-            item.fail("this is declared twice. Remove one of them.");
-    }
-}
-
-struct ResourceSection {
-    std::string_view key;
-    ResourceType type;
-    void (*read)(const DocumentField& section, ClusterResources& resources);
-    void (*write)(const ClusterResources& resources, DocumentNode& root);
-};
-constexpr ResourceSection resource_sections[] = {
-    {"topics", ResourceType::topic, read_topics, write_topics},
-    {"users", ResourceType::user, read_users, write_users},
-    {"acls", ResourceType::acl, read_acls, write_acls},
-    {"quotas", ResourceType::quota, read_quotas, write_quotas},
-    {"schemas", ResourceType::schema, read_schemas, write_schemas},
-    {"connectors", ResourceType::connector, read_connectors, write_connectors},
-    {"sql", ResourceType::sql, read_sql, write_sql}};
-
 } // namespace
+
+bool record_locations(ClusterResources& resources, ResourceType type, const std::string& name,
+                      const DocumentField& item, const DocumentField::Words& fields) {
+    for (const std::string_view key : fields)
+        if (const DocumentField field = item[key])
+            resources.locations[api::location_key(type, name, key)] = field.location();
+    return resources.locations.emplace(api::location_key(type, name), item.location()).second;
+}
+
+std::string read_secret_variable(const DocumentField& field) {
+    const std::string name = field.text();
+    if (!is_variable_name(name))
+        field.fail(
+            "the name of an environment variable is expected here, such as APP_PASSWORD, without a $.");
+    else if (is_credential_variable(name))
+        field.fail(fmt::format("{} usually holds a credential of another service, so a cluster file may not "
+                               "read it. Use a variable such as APP_PASSWORD.",
+                               name));
+    return name;
+}
+
+std::vector<ResourceSection> resource_sections() {
+    std::vector<ResourceSection> all{{"topics", ResourceType::topic, read_topics, write_topics},
+                                     {"users", ResourceType::user, read_users, write_users},
+                                     {"acls", ResourceType::acl, read_acls, write_acls},
+                                     {"quotas", ResourceType::quota, read_quotas, write_quotas}};
+    std::ranges::copy(base::extensions<ResourceSection>(), std::back_inserter(all));
+    return all;
+}
 
 DocumentField::Words resource_section_keys() {
     DocumentField::Words keys;
-    for (const ResourceSection& section : resource_sections) keys.push_back(section.key);
-    for (const api::PipelineSection& section : api::pipeline_sections) keys.push_back(section.key);
+    for (const ResourceSection& section : resource_sections()) keys.push_back(section.key);
     return keys;
 }
 
 ClusterResources read_resource_sections(const DocumentField& root) {
     ClusterResources resources;
-    for (const ResourceSection& section : resource_sections)
+    for (const ResourceSection& section : resource_sections())
         if (const DocumentField field = root[section.key]) {
             section.read(field, resources);
             resources.locations[api::location_key(section.type, {})] = field.location();
         }
-    for (const api::PipelineSection& section : api::pipeline_sections)
-        if (const DocumentField field = root[section.key]) read_pipelines(field, section, resources);
     return resources;
 }
 
 void write_resource_sections(const ClusterResources& resources, DocumentNode& root) {
-    for (const ResourceSection& section : resource_sections) section.write(resources, root);
-    for (const api::PipelineSection& section : api::pipeline_sections) {
-        if (!(resources.*section.list)) continue;
-        DocumentNode& list = root.add(section.key, ValueKind::list);
-        for (const api::PipelineSpec& spec : *(resources.*section.list))
-            write_json_field(list, {}, api::pipeline_request(spec));
-    }
+    for (const ResourceSection& section : resource_sections()) section.write(resources, root);
 }
 
 } // namespace local

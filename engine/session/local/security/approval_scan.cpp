@@ -1,7 +1,7 @@
 #include "session/local/security/approval_scan.h"
 
 #include "api/rows/remote_store.h"
-#include "features/kafka_connect/workers/worker_config.h"
+#include "base/topics/service_topics.h"
 #include "kafka/storage/disk/posix_disk.h"
 #include "kafka/storage/disk/private_files.h"
 #include "metrics/documents.h"
@@ -61,7 +61,7 @@ api::Approval reach_approval(const fs::path& data_dir, api::ListenerReach reach)
 }
 
 api::Approval connectors_approval(const fs::path& data_dir) {
-    return {ApprovalKind::connectors, data_dir, kafka_connect::default_config_topic};
+    return {ApprovalKind::connectors, data_dir, base::connect_config_topic};
 }
 
 api::Approval remote_store_approval(const fs::path& data_dir, const api::RemoteStoreConfig& config) {

@@ -68,9 +68,7 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     if (resources_.locations.empty()) return done({});
     api::ApplyResources command;
     command.resources = std::exchange(resources_, {});
-    if (const auto declared = std::exchange(command.resources.connectors, {})) connectors_.declare(*declared);
-    sql_.declare(command.resources);
-    command.resources.sql.reset();
+    for (ClusterService* service : cluster_.services) service->take_declared(command.resources);
     // The user may have added partitions or replicas since the last start, which must not prevent this one.
     command.tolerate_drift = true;
     const auto finish = [this, done = std::move(done)](const api::ResponseBody& body) {

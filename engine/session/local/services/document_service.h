@@ -4,15 +4,13 @@
 // Source: decision 0071.
 
 #include "api/commands/resource_commands.h"
-#include "features/kafka_connect/declared_connector_service.h"
-#include "features/sql/declared_sql_service.h"
+#include "session/local/cluster_context.h"
 
 namespace local {
 
 class DocumentService final : public ClusterService {
 public:
-    DocumentService(ClusterContext& cluster, DeclaredConnectorService& connectors, DeclaredSqlService& sql)
-        : cluster_(cluster), connectors_(connectors), sql_(sql) {}
+    explicit DocumentService(ClusterContext& cluster) : cluster_(cluster) {}
 
     void register_commands(router::CommandRouter& router) override;
     /// Reads and checks the document, so that an invalid one fails before any node starts.
@@ -22,8 +20,6 @@ public:
 
 private:
     ClusterContext& cluster_;
-    DeclaredConnectorService& connectors_;
-    DeclaredSqlService& sql_;
     api::ClusterResources resources_; ///< Held from prepare() to apply().
 };
 

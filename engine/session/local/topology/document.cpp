@@ -2,8 +2,6 @@
 
 #include "api/analysis/resource_diff.h"
 #include "api/rows/remote_store.h"
-#include "features/schema_registry/schema_section.h"
-#include "features/sql/api/sql_declarations.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/kafka_release.h"
 #include "kafka/storage/disk/posix_disk.h"
@@ -28,14 +26,8 @@ namespace {
 
 void enable_needed_features(const DocumentField& root, const api::ClusterResources& resources,
                             api::ClusterLayout& layout) {
-    if (resources.schemas && !resources.schemas->empty()) {
-        if (const auto field = root["schema_registry"]; field && !layout.schema_registry)
-            field.fail("the declared schemas need the registry. Remove this key or the schemas.");
-        layout.schema_registry = true;
-    }
-    if (resources.connectors && !resources.connectors->empty())
-        layout.connect_workers = std::max(layout.connect_workers, 1);
-    if (resources.sql && !resources.sql->empty()) layout.sql_servers = std::max(layout.sql_servers, 1);
+    for (const ResourceSection& section : resource_sections())
+        if (section.adapt_layout) section.adapt_layout(root, resources, layout);
     if (layout.tiered_storage) return;
     api::follow_tiered_topics(layout, resources);
     if (const auto field = root["tiered_storage"]; field && layout.tiered_storage)
@@ -76,93 +68,6 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
     return document;
 }
 
-Result<std::string> read_document_text(const fs::path& path) {
-    std::error_code error;
-    if (fs::exists(path, error) && !fs::is_regular_file(path, error)) // Opening a FIFO would block.
-        return Error(ErrorCode::kafka_storage_error,
-                     fmt::format("{} is not a regular file. Name a cluster file.", path.string()));
-    storage::PosixDisk disk;
-    const auto content = storage::read_file(disk, path, max_document_bytes);
-    if (!content) return content.error();
-    return std::string(base::as_text(*content));
-}
-
-/// Returns the real path of a named file. A stranger's document must not publish the user's other files.
-Result<fs::path> resolve_named_file(const fs::path& document, const std::string& name,
-                                    const std::string& what) {
-    const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
-    std::error_code error;
-    const fs::path folder = fs::canonical(fs::absolute(document, error).parent_path(), error);
-    // weakly_canonical() would not resolve the link in "missing/../link.jsonl".
-    const fs::path file = fs::canonical(folder / name, error);
-    if (error) return invalid(fmt::format("{} is missing or cannot be read: {}.", name, error.message()));
-    const fs::path relative = file.lexically_relative(folder);
-    const auto is_hidden_or_above = [](const fs::path& part) { return part.native().starts_with('.'); };
-    if (relative.empty() || std::ranges::any_of(relative, is_hidden_or_above))
-        return invalid(what +
-                       " must be in the cluster file's folder or below it, also after following symbolic "
-                       "links, and not be hidden. Copy it there.");
-    return file;
-}
-
-bool has_json_schema_keyword(std::string_view text) {
-    const auto keywords = {"$schema", "$ref", "properties", "items", "enum", "oneOf", "anyOf", "allOf"};
-    return std::ranges::any_of(
-        keywords, [&](const char* it) { return text.find(fmt::format("\"{}\"", it)) != text.npos; });
-}
-
-Result<> load_schemas(const fs::path& document, api::ClusterResources& resources) {
-    constexpr std::size_t max_total_bytes = 16 << 20;
-    storage::PosixDisk disk;
-    std::error_code error;
-    for (std::size_t i = 0, bytes = 0; i < resources.schemas->size(); ++i) {
-        api::SchemaSpec& spec = (*resources.schemas)[i];
-        if (spec.file.empty()) continue;
-        const auto file = resolve_named_file(document, spec.file, "a schema file");
-        if (!file) return schema_error(resources, i, file.error().detail);
-        spec.file = file->string();
-        if (!schema_type_of_file(spec.file) || !fs::is_regular_file(*file, error))
-            return schema_error(resources, i,
-                                "a schema file must be a regular file that ends in .avsc, .proto or .json.");
-        const auto content = storage::read_file(disk, *file, max_document_bytes);
-        if (!content) return schema_error(resources, i, content.error().detail);
-        spec.definition.text = base::as_text(*content);
-        bytes += spec.definition.text.size();
-        if (bytes > max_total_bytes)
-            return schema_error(resources, i, "the schema files add up to more than 16 MiB.");
-        // Almost any JSON object is a valid JSON Schema, including a file of credentials.
-        if (spec.definition.type == serde::SchemaType::json && !has_json_schema_keyword(spec.definition.text))
-            return schema_error(resources, i,
-                                "the file does not look like a JSON Schema. It must be a JSON object with a "
-                                "keyword such as $schema or properties.");
-    }
-    return validate_schemas(resources);
-}
-
-Result<> load_sql_scripts(const fs::path& document, api::ClusterResources& resources) {
-    constexpr std::size_t max_total_bytes = 4 << 20;
-    std::error_code error;
-    for (std::size_t i = 0, bytes = 0; i < resources.sql->size(); ++i) {
-        api::SqlScriptSpec& script = (*resources.sql)[i];
-        if (script.file.empty()) continue;
-        const auto invalid = [&](const std::string& why) {
-            return Error(ErrorCode::invalid_request,
-                         api::located_message(resources, api::ResourceType::sql, std::to_string(i), {}, why));
-        };
-        const auto file = resolve_named_file(document, script.file, "a SQL file");
-        if (!file) return invalid(file.error().detail);
-        if (file->extension() != ".sql" || !fs::is_regular_file(*file, error))
-            return invalid("a SQL file must be a regular file that ends in .sql.");
-        const auto text = read_document_text(*file);
-        if (!text) return invalid(text.error().detail);
-        script = {*text, file->string()};
-        bytes += text->size();
-        if (bytes > max_total_bytes) return invalid("the SQL files add up to more than 4 MiB.");
-    }
-    const auto declared = api::sql_declarations(resources);
-    return declared ? Result<>() : declared.error();
-}
-
 Result<std::string> resolve_seed(const fs::path& document, const std::string& seed) {
     const auto resolved = resolve_named_file(document, seed, "a seed");
     if (!resolved) return resolved.error();
@@ -185,15 +90,42 @@ Result<> write_document_text(const fs::path& path, const std::string& text, bool
 
 } // namespace
 
+Result<std::string> read_document_text(const fs::path& path) {
+    std::error_code error;
+    if (fs::exists(path, error) && !fs::is_regular_file(path, error)) // Opening a FIFO would block.
+        return Error(ErrorCode::kafka_storage_error,
+                     fmt::format("{} is not a regular file. Name a cluster file.", path.string()));
+    storage::PosixDisk disk;
+    const auto content = storage::read_file(disk, path, max_document_bytes);
+    if (!content) return content.error();
+    return std::string(base::as_text(*content));
+}
+
+Result<fs::path> resolve_named_file(const fs::path& document, const std::string& name,
+                                    const std::string& what) {
+    const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
+    std::error_code error;
+    const fs::path folder = fs::canonical(fs::absolute(document, error).parent_path(), error);
+    // weakly_canonical() would not resolve the link in "missing/../link.jsonl".
+    const fs::path file = fs::canonical(folder / name, error);
+    if (error) return invalid(fmt::format("{} is missing or cannot be read: {}.", name, error.message()));
+    const fs::path relative = file.lexically_relative(folder);
+    const auto is_hidden_or_above = [](const fs::path& part) { return part.native().starts_with('.'); };
+    if (relative.empty() || std::ranges::any_of(relative, is_hidden_or_above))
+        return invalid(what +
+                       " must be in the cluster file's folder or below it, also after following symbolic "
+                       "links, and not be hidden. Copy it there.");
+    return file;
+}
+
 Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     const auto text = read_document_text(path);
     auto document = text ? parse_cluster_document(*text, path.string(), false) : text.error();
     if (!document) return document;
     api::ClusterResources& resources = document->resources;
-    if (resources.schemas)
-        if (const auto loaded = load_schemas(path, resources); !loaded) return loaded.error();
-    if (resources.sql)
-        if (const auto loaded = load_sql_scripts(path, resources); !loaded) return loaded.error();
+    for (const ResourceSection& section : resource_sections())
+        if (section.load)
+            if (const auto loaded = section.load(path, resources); !loaded) return loaded.error();
     std::map<std::string, std::string> seeds; // Many topics may share one file.
     if (resources.topics)
         for (api::TopicSpec& topic : *resources.topics) {
@@ -211,10 +143,6 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     if (resources.users)
         for (api::UserSpec& user : *resources.users)
             if (const char* password = std::getenv(user.password_env.c_str())) user.password = password;
-    if (resources.connectors)
-        for (api::ConnectorSpec& spec : *resources.connectors)
-            for (const auto& [key, variable] : spec.config_env)
-                if (const char* secret = std::getenv(variable.c_str())) spec.secrets[key] = secret;
     return document;
 }
 

@@ -29,6 +29,13 @@ std::string print_cluster_document(const api::ClusterDocument& document, Documen
 base::Result<> check_local_resources(const api::ClusterResources& resources,
                                      const api::ClusterLayout& layout);
 
+/// Reads a regular file of at most max_document_bytes.
+base::Result<std::string> read_document_text(const std::filesystem::path& path);
+/// Returns the real path of a file that `document` names. It fails for hidden files and outside the
+/// document's folder, so that a stranger's document cannot publish them. `what` starts that error.
+base::Result<std::filesystem::path> resolve_named_file(const std::filesystem::path& document,
+                                                       const std::string& name, const std::string& what);
+
 // ---- The layout alone
 
 /// Fails for invalid syntax, an unknown or missing key, a wrong type, a newer version, or an invalid or

@@ -1,5 +1,6 @@
 #include "ui/features/connectors/editor/connector_draft.h"
 
+#include "api/rows/schema_registry_row.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/style/format.h"
 #include "ui/features/connectors/connector_config.h"
@@ -40,7 +41,8 @@ void ConnectorDraft::setConfig(api::ConnectProperties config) {
 }
 
 void ConnectorDraft::setValue(const std::string& key, const QString& value) {
-    const api::SchemaRegistryRow& registry = cluster_.bridge().cluster().schema_registry;
+    const api::SchemaRegistryRow& registry =
+        cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>();
     changeSetting(config_, key, value.toStdString(),
                   registry.kind == api::SchemaRegistryRow::Kind::confluent ? registry.url : std::string());
 }

@@ -1,6 +1,7 @@
 #include "ui/features/records/editor/schema_picker.h"
 
 #include "api/commands/schema_conversions.h"
+#include "api/rows/schema_registry_row.h"
 #include "ui/core/bridge/run_in_pool.h"
 #include "ui/core/bridge/session_bridge.h"
 #include "ui/core/panes/dialogs.h"
@@ -65,8 +66,8 @@ SchemaPicker::SchemaPicker(SessionBridge& bridge, const QString& title, QWidget*
                        });
     });
     connect(&bridge_, &SessionBridge::clusterChanged, this,
-            [this, last = bridge_.cluster().schema_registry]() mutable {
-                const api::SchemaRegistryRow& now = bridge_.cluster().schema_registry;
+            [this, last = bridge_.cluster().features.get<api::SchemaRegistryRow>()]() mutable {
+                const api::SchemaRegistryRow& now = bridge_.cluster().features.get<api::SchemaRegistryRow>();
                 if (std::exchange(last, now) != now) loadTimer_->start();
             });
     choose({});
@@ -129,9 +130,8 @@ void SchemaPicker::showVersionMenu(const api::SubjectResponse& subject) {
     auto* menu = new QMenu(this);
     const auto add = [this, menu](const QString& text, int version, const std::string& message,
                                   bool checked) {
-        QAction* action = menu->addAction(text, this, [=, this] {
-            choose({choice_.subject, version, message});
-        });
+        QAction* action =
+            menu->addAction(text, this, [=, this] { choose({choice_.subject, version, message}); });
         action->setCheckable(true);
         action->setChecked(checked);
     };

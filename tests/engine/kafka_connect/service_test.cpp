@@ -1,7 +1,8 @@
 #ifndef Q_MOC_RUN
-#include "engine/connectors/scripted_worker.h"
+#include "engine/kafka_connect/scripted_worker.h"
 #include "features/kafka_connect/client/connector_service.h"
 #endif
+#include "features/kafka_connect/api/connect_row.h"
 #include "support/test_program.h"
 
 namespace {

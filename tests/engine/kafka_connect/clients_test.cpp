@@ -1,5 +1,5 @@
 #ifndef Q_MOC_RUN
-#include "engine/connectors/scripted_worker.h"
+#include "engine/kafka_connect/scripted_worker.h"
 #include "features/kafka_connect/client/transport/msk_connect_client.h"
 #include "features/kafka_connect/client/transport/rest_client.h"
 #endif

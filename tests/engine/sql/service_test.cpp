@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #endif
+#include "features/sql/api/sql_row.h"
 #include "support/test_program.h"
 
 namespace {

@@ -1,0 +1,31 @@
+#pragma once
+// The row of features/schema_registry. It is here because client configurations and documents name the
+// registry. Values only; any thread.
+
+#include "api/rows/feature_rows.h"
+
+namespace api {
+
+/// The schema registry that a local cluster serves, or that the context of an external cluster names.
+struct SchemaRegistryRow {
+    static constexpr const char* id = "schema_registry";
+    enum class Kind { none, confluent, glue };
+    Kind kind = Kind::none;
+    /// "http://127.10.1.1:8081", or the name of a Glue registry. Empty while a local registry is not
+    /// listening.
+    std::string url;
+    /// The URLs on localhost and for containers or the network, where a local registry has them.
+    std::vector<std::string> other_urls;
+    bool basic_auth = false; ///< Clients must send a user name and a password.
+    std::string problem;     ///< Why the registry is unavailable or at risk, and the next step.
+    /// Changes with every write to a local registry, so that cached schemas can be dropped.
+    std::int64_t revision = 0;
+
+    ServiceStatus status() const {
+        return {
+            .id = id, .title = "schema registry", .url = url, .other_urls = other_urls, .problem = problem};
+    }
+    bool operator==(const SchemaRegistryRow&) const = default;
+};
+
+} // namespace api

@@ -1,0 +1,10 @@
+add_library(riparium_features STATIC features.cpp feature.h)
+riparium_batches(riparium_features 1 standard)
+riparium_cold(riparium_features -Og)
+# Nothing calls into features.cpp, so the linker must be told to keep it.
+target_link_options(riparium_features INTERFACE "LINKER:--undefined=riparium_features_registered")
+
+foreach(feature schema_registry kafka_connect sql pipelines)
+    add_subdirectory(${feature})
+    target_link_libraries(riparium_features PUBLIC riparium_${feature})
+endforeach()

@@ -1,0 +1,87 @@
+#include "features/kafka_connect/connector_section.h"
+
+#include "base/secrets/secrets.h"
+#include "base/text.h"
+
+#include <algorithm>
+
+namespace kafka_connect {
+namespace {
+
+api::ConnectorSpec read_connector(const local::DocumentField& item) {
+    item.expect_keys({"name", "config", "config_env"});
+    api::ConnectorSpec spec{item["name"].text(), item["config"].settings(), {}, {}};
+    if (base::trimmed(spec.name) != spec.name ||
+        std::ranges::any_of(spec.name, [](unsigned char c) { return c < ' '; }))
+        item["name"].fail("a connector name cannot have control characters, or start or end with a space.");
+    if (!spec.config.contains("connector.class")) item["config"].fail("the key connector.class is missing.");
+    if (const auto name = spec.config.extract("name"); name && name.mapped() != spec.name)
+        item["config"]["name"].fail("this differs from the connector's name. Remove it.");
+    for (const auto& [key, value] : spec.config)
+        if (base::is_secret(key, value))
+            item["config"][key].fail("a secret must not be written into the file. Name an environment "
+                                     "variable for this key in config_env instead.");
+    if (const auto variables = item["config_env"])
+        for (const local::DocumentField& field : variables.members()) {
+            if (spec.config.contains(field.key()))
+                field.fail("this key is also in config. Remove one of them.");
+            spec.config_env[field.key()] = local::read_secret_variable(field);
+        }
+    return spec;
+}
+
+void read_connectors(const local::DocumentField& section, api::ClusterResources& resources) {
+    auto& specs = resources.connectors.emplace();
+    for (const local::DocumentField& item : section.items())
+        if (!local::record_locations(resources, api::ResourceType::connector,
+                                     specs.emplace_back(read_connector(item)).name, item, {}))
+            item["name"].fail("this connector is declared twice. Remove one of them.");
+}
+
+void write_connectors(const api::ClusterResources& resources, local::DocumentNode& root) {
+    if (!resources.connectors) return;
+    local::DocumentNode& list = root.add("connectors", local::DocumentNode::Kind::list);
+    for (const api::ConnectorSpec& spec : *resources.connectors) {
+        local::DocumentNode& item = list.add({}, local::DocumentNode::Kind::map);
+        item.add("name", local::DocumentNode::Kind::string, spec.name);
+        local::DocumentNode& config = item.add("config", local::DocumentNode::Kind::map);
+        for (const auto& [key, value] : spec.config)
+            config.add(key, local::DocumentNode::Kind::string, value);
+        if (spec.config_env.empty()) continue;
+        local::DocumentNode& variables = item.add("config_env", local::DocumentNode::Kind::map);
+        for (const auto& [key, variable] : spec.config_env)
+            variables.add(key, local::DocumentNode::Kind::string, variable);
+    }
+}
+
+base::Result<> load_connector_secrets(const std::filesystem::path&, api::ClusterResources& resources) {
+    if (resources.connectors)
+        for (api::ConnectorSpec& spec : *resources.connectors)
+            for (const auto& [key, variable] : spec.config_env)
+                if (const char* secret = std::getenv(variable.c_str())) spec.secrets[key] = secret;
+    return {};
+}
+
+void enable_workers(const local::DocumentField&, const api::ClusterResources& resources,
+                    api::ClusterLayout& layout) {
+    if (resources.connectors && !resources.connectors->empty())
+        layout.connect_workers = std::max(layout.connect_workers, 1);
+}
+
+} // namespace
+
+local::ResourceSection document_section() {
+    return {"connectors",     api::ResourceType::connector, read_connectors,
+            write_connectors, load_connector_secrets,       enable_workers};
+}
+
+api::ResourceTable compared_fields(const std::vector<api::ConnectorSpec>& connectors) {
+    api::ResourceTable table;
+    for (const api::ConnectorSpec& spec : connectors) {
+        api::ResourceFields& fields = table[spec.name] = spec.config;
+        for (const auto& [key, variable] : spec.config_env) fields[key] = "(secret)";
+    }
+    return table;
+}
+
+} // namespace kafka_connect

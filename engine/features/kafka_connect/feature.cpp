@@ -1,0 +1,69 @@
+#include "features/feature.h"
+
+#include "features/kafka_connect/api/connect_row.h"
+#include "features/kafka_connect/connect_settings.h"
+#include "features/kafka_connect/connect_worker_service.h"
+#include "features/kafka_connect/connector_section.h"
+#include "features/kafka_connect/external_connectors.h"
+#include "features/kafka_connect/local_connector_service.h"
+#include "features/kafka_connect/plugin_service.h"
+#include "session/ipc/archive.h"
+#include "session/local/feature_host.h"
+
+namespace kafka_connect {
+namespace {
+
+using Commands = decltype(api::WorkerCommands() + api::ConnectorCommands());
+using Responses = decltype(api::WorkerResponses() + api::ConnectorResponses());
+
+void add_local_services(local::FeatureHost& host) {
+    host.add<LocalConnectorService>();
+    auto& declared = host.add<DeclaredConnectorService>();
+    host.add<PluginService>();
+    host.add<ConnectWorkerService>(host.core.approvals, host.core.account,
+                                   host.find<schema_registry::SchemaRegistryService>(), declared);
+}
+
+bool only_reads(const api::Command& command) {
+    return command.is_one_of(
+        base::TypeList<api::ListConnectors, api::ListConnectPlugins, api::ValidateConnector,
+                       api::DescribeConnectorOffsets, api::PreviewConnector>());
+}
+
+std::any load_settings(const api::Context& context) {
+    return connect_client(context);
+}
+
+base::Result<> validate_settings(const api::Context& context) {
+    const auto loaded = connect_client(context);
+    return loaded ? base::Result<>() : loaded.error();
+}
+
+base::Result<> test_kafka_connect(const api::Context& context) {
+    const auto client = connect_client(context);
+    if (!client) return client.error();
+    if (!*client) return {};
+    const auto listed = (*client)->list({});
+    return listed ? base::Result<>() : listed.error();
+}
+
+} // namespace
+} // namespace kafka_connect
+
+namespace features {
+
+Feature kafka_connect_feature() {
+    using namespace kafka_connect;
+    return {
+        .messages = ipc::message_types(Commands(), Responses(), base::TypeList<api::ConnectRow>()),
+        .local = local::Extension{add_local_services, workers_folder},
+        .external = external::Extension{external::make_feature_service<ExternalConnectors>, load_settings,
+                                        only_reads},
+        .context_check = contexts::ServiceCheck{"Kafka Connect", validate_settings, test_kafka_connect},
+        .document_sections = {document_section()},
+        .compared_resources = {{api::ResourceType::connector, &api::ClusterResources::connectors,
+                                compared_fields}},
+    };
+}
+
+} // namespace features

@@ -1,0 +1,13 @@
+#pragma once
+// The sections "functions", "mappings" and "firehose" of a cluster document. Any thread.
+
+#include "api/analysis/resource_diff.h"
+#include "api/documents/pipeline_specs.h"
+#include "session/local/document/resource_sections.h"
+
+namespace pipelines {
+
+local::ResourceSection document_section(const api::PipelineSection& section);
+api::ResourceTable compared_fields(const std::vector<api::PipelineSpec>& pipelines);
+
+} // namespace pipelines

@@ -1,0 +1,17 @@
+#pragma once
+// The extension point of a local cluster. Source: decision 0121.
+
+#include <string_view>
+
+namespace local {
+
+class FeatureHost;
+
+struct Extension {
+    /// Called for each cluster, on the thread that constructs it. See feature_host.h.
+    void (*add_services)(FeatureHost& host);
+    /// The feature's folder in the data folder, if it has one. It is deleted with the cluster.
+    std::string_view data_folder{};
+};
+
+} // namespace local
