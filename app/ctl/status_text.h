@@ -1,15 +1,15 @@
 #pragma once
-// Formats the human-readable output of `ripariumctl status`. Pure function.
+// Formats the human-readable output of `ripariumctl status`. Pure.
 
-#include <boost/json/object.hpp>
-#include <string>
+#include "api/analysis/problems.h"
 
 namespace ctl {
 
-/// `status` is the result of local::status_json(). For an external cluster, it also has the member
-/// "external" from external_status_json().
-std::string status_text(const boost::json::object& status);
+/// The ages of an external cluster's data are as of `now_ms`.
+std::string status_text(const api::RowStore& rows, bool lists_partitions, std::int64_t now_ms);
 /// Describes a problem of the remote store. Returns an empty string for any other problem.
-std::string remote_problem_text(const boost::json::object& problem);
+std::string remote_problem_text(const api::Problem& problem);
+/// The verdict, the failed brokers and the alarms in one line.
+std::string health_line(const api::RowStore& rows);
 
 } // namespace ctl

@@ -56,9 +56,9 @@ def disruptions(folder):
     code, out, error = ctl(folder, 'events')
     assert code == 0, error
     return [event for event in map(json.loads, out.splitlines())
-            if event['fact'] == 'controller_elected'
-            or event['fact'] == 'broker_state_changed' and event['state'] == 'fenced'
-            or event['fact'] == 'isr_changed' and len(event['after']) < len(event['before'])]
+            if event['event'] == 'controller_elected'
+            or event['event'] == 'broker_state_changed' and event['state'] == 'fenced'
+            or event['event'] == 'isr_changed' and len(event['after']) < len(event['before'])]
 
 
 def active_controller(folder):

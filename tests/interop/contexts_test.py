@@ -210,7 +210,7 @@ class WithCluster(ContextTest):
         self.add('--read-write')
         self.ctl('topic create moved:1:1')
         self.ctl('reassign moved 0 2,3 --context remote')
-        self.assertEqual(sorted(self.json('topic describe moved')[0]['each_partition'][0]['isr']), [2, 3])
+        self.assertEqual(sorted(self.json('topic describe moved')[0]['partition_details'][0]['isr']), [2, 3])
 
     def test_workload_uses_the_settings_of_a_java_file(self):
         self.ctl('topic create loaded')

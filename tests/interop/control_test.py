@@ -102,7 +102,7 @@ class Control(unittest.TestCase):
             self.assertEqual(rows['faults'], [])
         self.assertEqual(follower.wait(20), 0)
         reader.join(20)
-        faults = [event['fact'] for event in events if event['fact'].startswith('fault')]
+        faults = [event['event'] for event in events if event['event'].startswith('fault')]
         self.assertEqual(faults, ['fault_started', 'fault_lifted'])
 
     def test_replicas_have_moved_when_reassign_and_remove_return(self):
@@ -111,7 +111,7 @@ class Control(unittest.TestCase):
             client.create_topics([NewTopic('orders', 6, replication_factor=3)])['orders'].result(30)
 
             def partition():
-                rows = json.loads(ctl(self.folder, 'status', '--json', '--partitions')[1])['each_partition']
+                rows = json.loads(ctl(self.folder, 'status', '--json', '--partitions')[1])['partition_details']
                 return next(row for row in rows if row['partition'] == 0)
 
             def replica_counts():

@@ -181,7 +181,7 @@ class Selection(CtlTest):
         with self.server('again'):
             for line, starts in (('events', 1), ('events --all', 2)):
                 events = [json.loads(text) for text in self.ctl(line).stdout.splitlines()]
-                states = [event['state'] for event in events if event['fact'] == 'cluster_state_changed']
+                states = [event['state'] for event in events if event['event'] == 'cluster_state_changed']
                 self.assertEqual(states.count('running'), starts, line)
 
     def test_the_entry_of_a_deleted_folder_is_removed_by_listing_and_not_by_a_start(self):

@@ -50,7 +50,7 @@ class Ctl(unittest.TestCase):
             self.assertEqual(self.text('topic', 'list', '--names').split(), sorted(response))
             self.ctl('topic', 'alter', 'two', '--partitions', '4', '--unset', 'retention.ms', '--config', 'cleanup.policy=compact', where=where)
             two = json.loads(self.text('topic', 'describe', 'two', '--json', where=where))[0]
-            self.assertEqual((len(two['each_partition']), two['config']), (4, {'cleanup.policy': 'compact'}))
+            self.assertEqual((len(two['partition_details']), two['config']), (4, {'cleanup.policy': 'compact'}))
             self.ctl('topic', 'delete', 'one', 'two', where=where)
             self.assertNotIn('one', self.text('topic', 'list', '--names').split())
 

@@ -108,7 +108,7 @@ class Damage(unittest.TestCase):
     def test_follow_survives_an_offline_partition_and_exits_when_the_topic_is_recreated(self):
         with self.serve(preset='ha'):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
-            led_by = {row['leader']: row['partition'] for row in json.loads(ctl_output(self.data, 'status', '--json', '--partitions'))['each_partition']}
+            led_by = {row['leader']: row['partition'] for row in json.loads(ctl_output(self.data, 'status', '--json', '--partitions'))['partition_details']}
             ctl_output(self.data, 'broker', 'kill', '2')
             seen = self.folder / 'seen'
             follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'lone', '--follow'], stdout=seen.open('w'), stderr=subprocess.PIPE)

@@ -173,7 +173,7 @@ class ExportKafka(unittest.TestCase):
     def replicas_of(self, topic, partition):
         code, out, error = ctl(self.folder, 'status', '--json', '--partitions')
         self.assertEqual(code, 0, error)
-        return next(row['replicas'] for row in json.loads(out)['each_partition']
+        return next(row['replicas'] for row in json.loads(out)['partition_details']
                     if (row['topic'], row['partition']) == (topic, partition) and not row['adding'] and not row['removing'])
 
     def topic_ids(self, bootstrap):

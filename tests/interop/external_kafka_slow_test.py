@@ -79,7 +79,7 @@ class AgreesWithKafka:
         status = self.described('status --partitions')
         self.assertEqual({broker['id']: broker['az'] for broker in status['brokers']}, self.cluster.racks)
         self.assertIn(status['cluster']['cluster_id'], apache_kafka.run('org.apache.kafka.tools.ClusterTool', 'cluster-id', '-b', self.cluster.bootstrap())[1])
-        partitions = {row['partition']: row for row in status['each_partition'] if row['topic'] == 'orders'}
+        partitions = {row['partition']: row for row in status['partition_details'] if row['topic'] == 'orders'}
         self.assertEqual({index: (row['leader'], row['replicas'], sorted(row['isr'])) for index, row in partitions.items()},
                          self.kafka_partitions('orders'))
         self.assertEqual({f'orders:{index}:{row["high_watermark"]}' for index, row in partitions.items()},
@@ -167,7 +167,7 @@ class AgreesWithKafka:
                 break
         killed_ms = time.time() * 1000
         self.cluster.kill(2)
-        while (event := events.get(timeout=60))['fact'] != 'broker_state_changed':
+        while (event := events.get(timeout=60))['event'] != 'broker_state_changed':
             pass
         self.assertEqual((event['broker'], event['state']), (2, 'offline'))
         self.assertLess(event['time_ms'] - killed_ms, 5000)

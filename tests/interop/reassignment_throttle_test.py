@@ -18,7 +18,7 @@ class InterruptedReassignments(unittest.TestCase):
         self.server.ctl('produce', 'moved', stdin=('x' * 100_000 + '\n') * 100)
 
     def replicas(self):
-        return json.loads(self.server.ctl('topic', 'describe', 'moved', '-o', 'json'))[0]['each_partition'][0]['replicas']
+        return json.loads(self.server.ctl('topic', 'describe', 'moved', '-o', 'json'))[0]['partition_details'][0]['replicas']
 
     def is_throttled(self):
         configs = self.server.ctl('config', 'describe', 'broker', '1') + self.server.ctl('config', 'describe', 'topic', 'moved')

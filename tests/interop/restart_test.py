@@ -214,7 +214,7 @@ class Restart(unittest.TestCase):
             await_partitions(data, 3)
             self.assertEqual(clients.Confluent.consume(running, 'orders', len(RECORDS)), RECORDS)
             events = ctl(data, 'events')[1]
-            self.assertIn('"found_at_start"', events)
+            self.assertIn('"startup_finding_reported"', events)
         self.assertEqual({broker['id'] for az in json.loads(document.read_text())['azs'] for broker in az['brokers']},
                          {1, 2, 3, 8})
 

@@ -53,7 +53,7 @@ class SchemaRegistry(unittest.TestCase):
         return done.stdout.strip()
 
     def leader(self):
-        return json.loads(self.ctl('topic describe _schemas -o json'))[0]['each_partition'][0]['leader']
+        return json.loads(self.ctl('topic describe _schemas -o json'))[0]['partition_details'][0]['leader']
 
     def test_no_id_is_lost_or_reused_with_16_writers_killed_leaders_and_kill_9(self):
         returned, numbers, progress = [], itertools.count(), threading.Condition()

@@ -83,8 +83,8 @@ class StatusAccuracy(unittest.TestCase):
             responding = pool.map(responds, [broker['address'] for broker in rows['brokers']])
             observed = {'answer': [broker['id'] for broker, responded in zip(rows['brokers'], responding) if responded],
                         'written': sorted(written.result())}
-        each = rows['each_partition']
-        reported = {'answer': [broker['id'] for broker in rows['brokers'] if broker.get('trouble') not in UNRESPONSIVE_STATES],
+        each = rows['partition_details']
+        reported = {'answer': [broker['id'] for broker in rows['brokers'] if broker.get('condition') not in UNRESPONSIVE_STATES],
                     'written': sorted((row['topic'], row['partition']) for row in each if row['state'] in WRITABLE_STATES)}
         if led.result() is not None and rows['health'] != 'no_controller':
             observed['leaders'] = led.result()
@@ -114,7 +114,7 @@ class StatusAccuracy(unittest.TestCase):
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:
             for topic, replicas in TOPICS.items():
                 fault_harness.create(running, topic, PARTITIONS, replicas)
-            leads = [row['leader'] for row in self.rows()['each_partition'] if row['topic'] == 'single']
+            leads = [row['leader'] for row in self.rows()['partition_details'] if row['topic'] == 'single']
             self.assertEqual(sorted(leads), [1, 2, 3])
             # `pair` has the cluster's default min.insync.replicas=2, so it rejects writes when either replica is down.
             for faults, written in (
@@ -147,7 +147,7 @@ class StatusAccuracy(unittest.TestCase):
                 pool.submit(ctl, self.folder, 'broker', 'start', '2')
                 try:
                     self.await_status(lambda rows: all(fault['kind'] == 'link' for fault in rows['faults']))
-                    led = sum(row['leader'] == 2 for row in self.rows()['each_partition'])
+                    led = sum(row['leader'] == 2 for row in self.rows()['partition_details'])
                     _, text, _ = ctl(self.folder, 'status')
                 finally:
                     fault_harness.run_ctl(self, self.folder, 'link', 'heal')
@@ -178,7 +178,7 @@ class StatusAccuracy(unittest.TestCase):
             fault_harness.await_healthy(self, self.folder)
             missing = {partition: len(set(offsets) - set(fault_harness.numbers(running, 'orders', partition)))
                        for partition, offsets in load.acknowledged.items()}
-            reported = {row['partition']: row.get('lost_records', 0) for row in self.rows()['each_partition']
+            reported = {row['partition']: row.get('lost_records', 0) for row in self.rows()['partition_details']
                         if row['topic'] == 'orders'}
             print(f'missing {missing}, reported {reported}', flush=True)
             if not any(missing.values()):

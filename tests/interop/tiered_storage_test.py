@@ -42,13 +42,13 @@ class TieredStorage(unittest.TestCase):
             server.ctl('tiered-storage', 'enable')
             records = offload(server)
             until(lambda: run('segments', 'events', '--segment', 0, '-d', self.data).returncode == 0, 'remote batches are listed')
-            described = json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['each_partition'][0]
+            described = json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['partition_details'][0]
             self.assertEqual(described['first_offset'], 0)
             self.assertGreaterEqual(described['first_local_offset'], 250)
 
             server.ctl('remote-store', 'unavailable')
             records += fill(server, 'events', first=350)
-            until(lambda: any(it.get('named') == ['events-0'] for it in tiers(server)['problems']), 'the failing copy is shown')
+            until(lambda: any(it.get('partition_names') == ['events-0'] for it in tiers(server)['problems']), 'the failing copy is shown')
             self.assertIn('The remote store is failing', server.ctl('status'))
             self.assertEqual(read(server, 'events', 350, offset=350), records[350:])
             self.assertLessEqual(max(local_starts(server, 'events')), 350)
@@ -63,7 +63,7 @@ class TieredStorage(unittest.TestCase):
             self.assert_refused('outside the range', *delete_records, '701', '-d', self.data)
             for offset, first in ('150', 150), ('end', 700):
                 server.ctl(*delete_records, offset)
-                self.assertEqual(json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['each_partition'][0]['first_offset'], first)
+                self.assertEqual(json.loads(server.ctl('topic', 'describe', 'events', '--json'))[0]['partition_details'][0]['first_offset'], first)
             fill(server, 'events', first=700)
             await_offloaded(server, 'events', 900)
             server.ctl('topic', 'delete', 'events')

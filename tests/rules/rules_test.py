@@ -57,6 +57,9 @@ class Rules(unittest.TestCase):
         self.refused('ui/panes/a.cpp', '#include "features/sql/servers/b.h"\n', 'only the api folder')
         self.accepted('ui/panes/a.cpp', '#include "features/sql/api/b.h"\n')
 
+    def test_a_described_enum_lists_every_enumerator(self):
+        self.refused('engine/wire/a.h', 'enum class A { b, c };\nBOOST_DESCRIBE_ENUM(A, b)\n', 'A::c is not described')
+
     def test_java_has_the_same_size_limits(self):
         text = 'public class A {\nrecord B(int b) {\nvoid put(R record) throws E {\nf("""\n}""");\n%s}\n}\n}\n'
         self.accepted('engine/wire/A.java', text % ('f();\n' * 76))

@@ -96,8 +96,19 @@ def check_class_sizes(sources):
             yield f'{name}: {lines} lines in all its files: at most {limit}; divide the class'
 
 
+def check_described_enums(sources):
+    """An enumerator that BOOST_DESCRIBE_ENUM omits would be printed as "unknown"."""
+    for path, (_, code) in sources.items():
+        for name, listed in re.findall(r'BOOST_DESCRIBE_ENUM\((\w+),([^)]*)', code):
+            library = ''.join(it for other, (_, it) in sources.items() if library_folder(other) == library_folder(path))
+            declared = re.search(rf'^enum class {name}\b[^{{]*{{([^}}]*)', library, re.M)[1]
+            for missing in sorted(set(re.findall(r'\w+', declared)) - set(re.findall(r'\w+', listed))):
+                yield f'{path}: {name}::{missing} is not described'
+
+
 def violations(sources):
     """`sources`: {path relative to the root: (text, text without comments and literals)}."""
     yield from check_folder_sizes(sources)
     yield from check_ui_dependencies(sources)
     yield from check_class_sizes(sources)
+    yield from check_described_enums(sources)

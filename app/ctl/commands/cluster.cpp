@@ -2,7 +2,6 @@
 
 #include "api/commands/lifecycle_commands.h"
 #include "app/ctl/blocking_session.h"
-#include "app/ctl/external/external_status.h"
 #include "app/ctl/output.h"
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
@@ -44,10 +43,10 @@ int cluster_list(const Invocation& call) {
 int cluster_status(const Invocation& call) {
     const BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
-    boost::json::object status = local::status_json(cluster.rows(), call.has("--partitions"));
-    if (const auto& external = cluster.rows().cluster.external)
-        status["external"] = external_status_json(*external, base::SystemClock().wall_ms());
-    return call.wants_json() ? print_json(status) : print(status_text(status));
+    const std::int64_t now_ms = base::SystemClock().wall_ms();
+    if (call.wants_json())
+        return print_json(local::status_json(cluster.rows(), call.has("--partitions"), now_ms));
+    return print(status_text(cluster.rows(), call.has("--partitions"), now_ms));
 }
 
 int cluster_events(const Invocation& call) {

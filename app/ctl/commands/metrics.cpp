@@ -5,6 +5,7 @@
 #include "app/ctl/option_values.h"
 #include "app/ctl/output.h"
 #include "app/ctl/quantities.h"
+#include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "base/enum_names.h"
 #include "base/json/reader.h"
@@ -15,7 +16,6 @@
 #include "metrics/documents.h"
 #include "metrics/exposition.h"
 #include "metrics/external_metrics.h"
-#include "session/local/control/rows_json.h"
 #include "session/local/topology/node_list.h"
 
 #include <boost/json/serialize.hpp>
@@ -182,20 +182,6 @@ std::string clients_table(std::vector<api::Client> clients, std::size_t max_rows
                    format_metric_value(it.connections), it.name.software + ' ' + it.name.version,
                    it.name.listener, it.name.principal, it.rack});
     return table.text();
-}
-
-/// Summarises health problems, because metrics alone cannot distinguish an isolated broker from an idle one.
-std::string health_line(const api::RowStore& rows) {
-    const json::object status = local::status_json(rows, false);
-    std::string line = fmt::format("  {}", status.at("health").as_string().c_str());
-    std::ranges::replace(line, '_', ' ');
-    for (const json::value& broker : status.at("brokers").as_array())
-        if (const json::value* problem = broker.as_object().if_contains("trouble"))
-            line += fmt::format("  broker {}: {}", broker.at("id").as_int64(), problem->as_string().c_str());
-    if (const json::value* alarms = status.at("cluster").as_object().if_contains("alarms"))
-        for (const json::value& name : alarms->as_array())
-            line += fmt::format("  ALARM: {}", name.as_string().c_str());
-    return printable(line);
 }
 
 /// Builds a table with one row per broker, topic or group and one column per metric. Topics and groups are

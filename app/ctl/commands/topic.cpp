@@ -158,7 +158,7 @@ json::object json_of(const TopicDescription& description) {
     json::object& settings = out["config"].emplace_object();
     for (const api::ConfigEntry& setting : description.settings)
         settings[setting.name] = setting.value ? json::value(*setting.value) : json::value();
-    json::array& partitions = out["each_partition"].emplace_array();
+    json::array& partitions = out["partition_details"].emplace_array();
     for (const api::PartitionMetadata& partition : description.topic.partitions) {
         const OffsetRange& extent = description.extents.at(partition.index);
         partitions.push_back({{"partition", partition.index},

@@ -307,7 +307,7 @@ std::vector<Problem> problems_of(const RowStore& rows) {
     add_partitions(rows, problems);
     add_remote_store_problems(rows, problems);
     add_losses(rows, ProblemKind::records_lost, Severity::warning, &RecordLoss::committed, problems);
-    add_losses(rows, ProblemKind::records_cut, Severity::info, &RecordLoss::uncommitted, problems);
+    add_losses(rows, ProblemKind::records_truncated, Severity::info, &RecordLoss::uncommitted, problems);
     add_matching_partitions(rows, ProblemKind::coordinator_damaged, &PartitionRow::damaged, problems);
     add_matching_partitions(rows, ProblemKind::log_unreadable, &PartitionRow::unreadable, problems);
     const auto hangs = [&](const PartitionRow& row) {

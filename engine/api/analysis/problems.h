@@ -31,7 +31,7 @@ enum class ProblemKind {
     under_replicated,       ///< Writes are still accepted: `partitions`, `causes`
     at_min_isr,             ///< `partitions`; losing `node` would reject writes.
     records_lost,           ///< Committed records: `partitions`, `losses`, `records`
-    records_cut,            ///< Uncommitted records were truncated: `partitions`, `losses`, `records`
+    records_truncated,      ///< Uncommitted records were truncated: `partitions`, `losses`, `records`
     coordinator_damaged,    ///< The coordinator cannot load `partitions`, because their log is corrupt.
     log_unreadable,         ///< Consumers are blocked by unreadable data in `partitions`.
     hanging_transaction,    ///< read_committed consumers are blocked in `partitions`.

@@ -10,7 +10,7 @@ namespace {
 
 void append_log_fields(const boost::json::object& members, std::string& text) {
     for (const auto& [key, value] : members) {
-        if (key == "fact" || key.ends_with("time_ms") || key == "since_ms" || value == "") continue;
+        if (key == "event" || key.ends_with("time_ms") || key == "since_ms" || value == "") continue;
         if (value.is_object())
             append_log_fields(value.get_object(), text);
         else
@@ -26,7 +26,7 @@ void append_log_fields(const boost::json::object& members, std::string& text) {
 base::log::Line to_log_line(const api::Event& event) {
     using base::log::Level;
     const boost::json::object fields = event_json(event);
-    const std::string name(fields.at("fact").as_string());
+    const std::string name(fields.at("event").as_string());
     base::log::Line line{event.time_ms, Level::info, "state-change", {}, name + ':'};
     std::ranges::replace(line.text, '_', ' ');
     append_log_fields(fields, line.text);

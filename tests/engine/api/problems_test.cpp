@@ -161,7 +161,7 @@ private slots:
         QCOMPARE(lost.partitions.count, 2);
         QCOMPARE(lost.losses, (std::vector<PartitionLoss>{{{"orders", 1}, 86}, {{"orders", 0}, 3}}));
         QCOMPARE(lost.since_ms, std::optional<std::int64_t>(noon));
-        const Problem cut = find_problem(problems_of(rows), ProblemKind::records_cut);
+        const Problem cut = find_problem(problems_of(rows), ProblemKind::records_truncated);
         QCOMPARE(cut.severity, Severity::info); // These records were never committed.
         QCOMPARE(cut.records, 7);
     }

@@ -12,7 +12,7 @@ private slots:
                                api::IsrChanged{"orders", 3, {1, 2}, {1}, api::IsrChangeReason::fell_behind}};
         QCOMPARE(
             boost::json::serialize(local::event_json(event)),
-            R"({"time_ms":5,"fact":"isr_changed","topic":"orders","partition":3,"before":[1,2],"after":[1],)"
+            R"({"time_ms":5,"event":"isr_changed","topic":"orders","partition":3,"before":[1,2],"after":[1],)"
             R"("reason":"fell_behind"})");
     }
     void an_enum_out_of_range_is_printed_as_unknown() {

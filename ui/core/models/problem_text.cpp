@@ -371,7 +371,7 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
         describePartitionProblem(problem, nowMs, out);
         break;
     case ProblemKind::records_lost:
-    case ProblemKind::records_cut:
+    case ProblemKind::records_truncated:
         describeDataLoss(problem, nowMs, out);
         break;
     case ProblemKind::hanging_transaction:

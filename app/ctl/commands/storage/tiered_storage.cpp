@@ -76,17 +76,16 @@ int tiered_storage_status(const Invocation& call) {
     const std::string topic = call.arguments.empty() ? "" : call.arguments[0];
     if (!topic.empty() && !cluster.rows().topics.contains({topic}))
         return report_error(base::Error(kafka::ErrorCode::unknown_topic_or_partition), "topic " + topic);
-    const boost::json::object status = local::status_json(cluster.rows(), true);
-    const std::string store(base::text_at(status.at("cluster").as_object(), "remote_store"));
+    const std::string store = local::remote_store_location(cluster.rows().cluster);
+    const api::Reach reach(cluster.rows());
     boost::json::array partitions, problems;
-    for (const auto& row : status.at("each_partition").as_array())
-        if (row.as_object().contains("remote") &&
-            (topic.empty() || base::text_at(row.as_object(), "topic") == topic))
-            partitions.push_back(row);
+    for (const auto& [key, row] : cluster.rows().partitions)
+        if (row.remote && (topic.empty() || key.topic == topic))
+            partitions.push_back(local::partition_json(row, reach));
     std::string problem_lines;
-    for (const auto& problem : status.at("problems").as_array())
-        if (const std::string line = remote_problem_text(problem.as_object()); !line.empty()) {
-            problems.push_back(problem);
+    for (const api::Problem& problem : api::problems_of(cluster.rows()))
+        if (const std::string line = remote_problem_text(problem); !line.empty()) {
+            problems.push_back(local::problem_json(problem));
             problem_lines += line;
         }
     if (call.wants_json())

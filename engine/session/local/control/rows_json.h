@@ -2,20 +2,23 @@
 // Converts rows and events to the JSON of `ripariumctl status` and `events`. Enums become strings and unknown
 // values are omitted. Pure functions.
 
+#include "api/analysis/problems.h"
 #include "api/events/events.h"
-#include "api/rows/row_store.h"
 
 #include <boost/json/object.hpp>
 
 namespace local {
 
-/// {"cluster":{...},"health":"at_risk","problems":[...],"azs":[...],"brokers":[...],"controllers":[...],
-/// "links":[...],"faults":[...],"topics":[...],"partitions":{"total":..,"healthy":..,"under_replicated":..,
-/// "at_min_isr":..,"writes_wait":..,"under_min_isr":..,"offline":..}}; with `each_partition` also
-/// "each_partition":[...]. The verdicts are api::summary_of and api::problems_of.
-boost::json::object status_json(const api::RowStore& rows, bool each_partition);
-/// {"time_ms":...,"fact":"leader_changed","topic":"orders",...}
+/// tests/data/cli_json.txt lists the keys. The ages of an external cluster's data are as of `now_ms`.
+boost::json::object status_json(const api::RowStore& rows, bool lists_partitions, std::int64_t now_ms);
+boost::json::value problem_json(const api::Problem& problem);
+boost::json::object partition_json(const api::PartitionRow& row, const api::Reach& reach);
+/// {"time_ms":...,"event":"leader_changed","topic":"orders",...}
 boost::json::object event_json(const api::Event& event);
-boost::json::object fault_json(const api::FaultRow& fault);
+
+/// Returns a folder or a URL. Empty if tiered storage is off.
+std::string remote_store_location(const api::ClusterRow& row);
+/// Returns names such as "orders-0".
+std::vector<std::string> partition_names(const api::PartitionSet& partitions);
 
 } // namespace local

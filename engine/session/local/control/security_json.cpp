@@ -1,7 +1,7 @@
 #include "session/local/control/security_json.h"
 
 #include "api/acl_text.h"
-#include "base/enum_names.h"
+#include "api/json_names.h"
 
 #include <boost/json.hpp>
 
@@ -10,43 +10,6 @@ namespace local {
 namespace json = boost::json;
 
 namespace {
-
-const char* json_name(api::RefusalCause cause) {
-    static constexpr const char* words[] = {"address_blocked",
-                                            "too_many_connections",
-                                            "too_slow",
-                                            "nodes_only",
-                                            "foreign_protocol",
-                                            "plaintext_on_tls",
-                                            "tls_on_plaintext",
-                                            "no_common_tls",
-                                            "certificate_missing",
-                                            "certificate_unknown_ca",
-                                            "certificate_expired",
-                                            "certificate_not_yet_valid",
-                                            "certificate_revoked",
-                                            "certificate_invalid",
-                                            "broker_not_trusted",
-                                            "broker_name_wrong",
-                                            "broker_expired",
-                                            "broker_address_wrong",
-                                            "handshake_broken",
-                                            "login_missing",
-                                            "mechanism_off",
-                                            "user_unknown",
-                                            "mechanism_other",
-                                            "password_wrong",
-                                            "token_invalid",
-                                            "login_expired",
-                                            "login_broken",
-                                            "iam_refused",
-                                            "acl_missing",
-                                            "acl_denies",
-                                            "policy_missing",
-                                            "policy_denies"};
-    static_assert(std::size(words) == static_cast<std::size_t>(api::RefusalCause::policy_denies) + 1);
-    return base::name_of_enum(words, cause);
-}
 
 json::object json_of(const api::ResourcePattern& resource) {
     return {{"type", api::kafka_name(resource.kind)},
@@ -72,15 +35,10 @@ void add_decision(json::object& object, const Decision& decided) {
 
 } // namespace
 
-const char* json_name(api::ListenerKind kind) {
-    static constexpr const char* words[] = {"plaintext", "tls", "scram", "sasl_plaintext", "iam"};
-    return base::name_of_enum(words, kind);
-}
-
 json::object refusal_json(const api::AccessRefused& event) {
-    json::object object{{"fact", "access_refused"}, {"cause", json_name(event.cause)},
-                        {"broker", event.broker},   {"listener", json_name(event.listener)},
-                        {"host", event.host},       {"times", event.times}};
+    json::object object{{"event", "access_refused"}, {"cause", json_name(event.cause)},
+                        {"broker", event.broker},    {"listener", json_name(event.listener)},
+                        {"host", event.host},        {"times", event.times}};
     const auto add = [&](const char* name, const std::string& text) {
         if (!text.empty()) object[name] = text;
     };
@@ -92,7 +50,7 @@ json::object refusal_json(const api::AccessRefused& event) {
 }
 
 json::object grant_json(const api::AccessGranted& grant) {
-    json::object object{{"fact", "access_granted"},
+    json::object object{{"event", "access_granted"},
                         {"broker", grant.broker},
                         {"host", grant.host},
                         {"principal", grant.principal}};
@@ -101,20 +59,24 @@ json::object grant_json(const api::AccessGranted& grant) {
     return object;
 }
 
+std::vector<std::pair<std::string, std::string>> open_listeners(const api::SecurityRow& row, bool is_public) {
+    std::vector<std::pair<std::string, std::string>> open;
+    for (const api::ListenerRow& listener : row.listeners) {
+        const std::string& addresses = is_public ? listener.public_bootstrap : listener.bootstrap;
+        if (addresses.empty()) continue;
+        const bool tls = listener.kind == api::ListenerKind::tls;
+        if (!tls || row.plan.certificate != api::ClientCertificate::required)
+            open.emplace_back(json_name(listener.kind), addresses);
+        if (tls && row.plan.certificate != api::ClientCertificate::none) open.emplace_back("mtls", addresses);
+    }
+    return open;
+}
+
 void add_listeners_json(json::object& into, const api::SecurityRow& row) {
-    for (const auto& [key, addresses] :
-         {std::pair{"listeners", &api::ListenerRow::bootstrap},
-          std::pair{"public_listeners", &api::ListenerRow::public_bootstrap}}) {
+    for (const bool is_public : {false, true}) {
         json::object open;
-        for (const api::ListenerRow& listener : row.listeners) {
-            if ((listener.*addresses).empty()) continue;
-            const bool tls = listener.kind == api::ListenerKind::tls;
-            if (!tls || row.plan.certificate != api::ClientCertificate::required)
-                open[json_name(listener.kind)] = listener.*addresses;
-            if (tls && row.plan.certificate != api::ClientCertificate::none)
-                open["mtls"] = listener.*addresses;
-        }
-        if (!open.empty()) into[key] = std::move(open);
+        for (const auto& [name, addresses] : open_listeners(row, is_public)) open[name] = addresses;
+        if (!open.empty()) into[is_public ? "public_listeners" : "listeners"] = std::move(open);
     }
     if (!row.authority_file.empty()) into["ca"] = row.authority_file;
 }

@@ -8,16 +8,15 @@
 
 namespace local {
 
-/// "plaintext", "tls", "scram", "sasl_plaintext", "iam".
-const char* json_name(api::ListenerKind kind);
-/// Returns {"fact":"access_refused","cause":"acl_missing","host":"127.0.0.1",...} without unknown values.
+/// Returns {"event":"access_refused","cause":"acl_missing","host":"127.0.0.1",...} without unknown values.
 boost::json::object refusal_json(const api::AccessRefused& event);
-/// {"fact":"access_granted",...} likewise.
+/// {"event":"access_granted",...} likewise.
 boost::json::object grant_json(const api::AccessGranted& grant);
 
-/// Adds the enabled listeners, as "listeners":{"plaintext":"127.10.1.1:9092,...",...}. A TLS listener with
-/// optional client certificates appears as both `tls` and `mtls`. Also adds "public_listeners" and "ca" if
-/// there are any.
+/// Returns the name and the bootstrap servers of each enabled listener. A TLS listener with optional client
+/// certificates appears as both `tls` and `mtls`.
+std::vector<std::pair<std::string, std::string>> open_listeners(const api::SecurityRow& row, bool is_public);
+/// Adds them as "listeners":{"plaintext":"127.10.1.1:9092,...",...}, and "public_listeners" and "ca" if set.
 void add_listeners_json(boost::json::object& into, const api::SecurityRow& row);
 
 } // namespace local
