@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace ctl {
 
@@ -14,13 +15,19 @@ namespace {
 constexpr std::size_t page_width = 110;
 constexpr std::string_view conventions =
     "If exactly one of your clusters is running, commands use it. "
-    "Otherwise select a local cluster with -d DIR, "
+    "Otherwise select a local cluster with -d NAME or -d DIR, "
     "or any Kafka cluster with -b HOST:PORT or --context NAME. After 'context use NAME', commands use that "
     "context. Results go to standard "
-    "output. Most list and describe commands print JSON with -o json. Confirmations "
+    "output. List and describe commands print JSON with -o json. Confirmations "
     "and progress go to standard error. Destructive commands ask first "
     "on a terminal, unless you pass -y. You can "
     "write ls for list, and rm for delete or remove.";
+constexpr std::string_view exit_codes =
+    "The exit code is 0 on success, 1 on failure, and 2 on a usage error or if no cluster is selected. "
+    "'compare' and 'schema check' return 1 for a difference or an incompatibility, and 2 after any error. "
+    "'run' returns its command's exit code.";
+constexpr const char* help_footer =
+    "\nRun 'ripariumctl COMMAND --help' for its subcommands, options and examples.\n";
 
 /// Wraps `text` at `page_width` with `indent` spaces. The first line starts at `column`.
 std::string wrap_help_text(std::string_view text, std::size_t indent, std::size_t column) {
@@ -78,6 +85,42 @@ void for_each_line(std::string_view text, Paragraph paragraph, Example example) 
     }
 }
 
+/// Lists the commands whose first word is `first`, or all if it is empty.
+std::string command_lines(std::string_view first) {
+    std::string out;
+    std::string_view section;
+    for (const Command& command : commands()) {
+        if (command.section.empty() || (!first.empty() && split_words(command.name)[0] != first)) continue;
+        if (command.section != section) out += fmt::format("\n{}\n", section = command.section);
+        std::string left = "  " + std::string(command.name);
+        if (!command.arguments.empty()) left += ' ' + std::string(command.arguments);
+        out += two_column_line(left, 47, command.summary);
+    }
+    return out;
+}
+
+/// One line for each section, with the first words of its commands.
+std::string overview_text() {
+    std::vector<std::pair<std::string_view, std::vector<std::string_view>>> sections;
+    for (const Command& command : commands()) {
+        if (command.section.empty()) continue;
+        if (sections.empty() || sections.back().first != command.section)
+            sections.push_back({command.section, {}});
+        const std::string_view word = split_words(command.name)[0];
+        if (std::ranges::count(sections.back().second, word) == 0) sections.back().second.push_back(word);
+    }
+    std::string out = "ripariumctl: a real, multi-AZ, Kafka-compatible cluster in one process\n\n"
+                      "Usage: ripariumctl COMMAND [SUBCOMMAND] [OPTION...]\n\nCommands:\n";
+    for (const auto& [title, words] : sections)
+        out += two_column_line(fmt::format("  {}", title.substr(0, title.find_first_of("(:"))), 47,
+                               fmt::format("{}", fmt::join(words, ", ")));
+    return out +
+           "\nExamples:\n  ripariumctl serve --preset ha\n  ripariumctl topic create orders -p 6 -r 3\n"
+           "  ripariumctl topic ls -b localhost:9092 -o json\n" +
+           help_footer +
+           "Run 'ripariumctl help all' for every command and the exit codes, or 'ripariumctl --version'.\n";
+}
+
 // ---- troff
 
 /// Escapes troff's special characters.
@@ -131,32 +174,20 @@ int man_page(const Invocation&) {
             out += fmt::format(".SH {}\n", escape_troff(section = command.section));
         out += man_page_entry(command);
     }
-    out += ".SH EXIT STATUS\n0 on success, 1 on failure, 2 on a usage error. \\fBrun\\fR returns its "
-           "command\\(aqs exit code.\n";
+    out += fmt::format(".SH EXIT STATUS\n{}\n", escape_troff(exit_codes));
     return print(out);
 }
 
 } // namespace
 
 std::string help_text(std::string_view first) {
-    const auto in_family = [first](const Command& command) { return split_words(command.name)[0] == first; };
-    const bool some = std::ranges::any_of(commands(), in_family);
-    std::string out = some ? "" : "ripariumctl: a real, multi-AZ, Kafka-compatible cluster in one process\n";
-    std::string_view section;
-    for (const Command& command : commands()) {
-        if (command.section.empty() || (some && !in_family(command))) continue;
-        if (command.section != section) out += fmt::format("\n{}\n", section = command.section);
-        std::string left = "  " + std::string(command.name);
-        if (!command.arguments.empty()) left += ' ' + std::string(command.arguments);
-        out += two_column_line(left, 47, command.summary);
-    }
-    if (!some)
-        out += fmt::format(
-            "\nExamples:\n  ripariumctl serve --preset ha\n  ripariumctl topic create orders -p 6 -r 3\n"
-            "  ripariumctl topic ls -b localhost:9092 -o json\n\n{}\n",
-            wrap_help_text(conventions, 0, 0));
-    return out + "\nRun 'ripariumctl help COMMAND' for a command's options and examples, or 'ripariumctl "
-                 "--version' for the version.\n";
+    const std::string family = first.empty() ? "" : command_lines(first);
+    return family.empty() ? overview_text() : family + help_footer;
+}
+
+std::string all_commands_text() {
+    return fmt::format("{}\n\n{}\n{}{}", wrap_help_text(conventions, 0, 0), wrap_help_text(exit_codes, 0, 0),
+                       command_lines({}), help_footer);
 }
 
 std::string help_text(const Command& command) {
@@ -165,6 +196,12 @@ std::string help_text(const Command& command) {
     for_each_line(
         command.description, [&](std::string_view line) { out += '\n' + wrap_help_text(line, 0, 0) + '\n'; },
         [&](std::string_view line) { examples += fmt::format("  {}\n", line); });
+    const std::string prefix = std::string(command.name) + ' ';
+    std::string subcommands;
+    for (const Command& other : commands())
+        if (!other.section.empty() && other.name.starts_with(prefix))
+            subcommands += two_column_line("  " + std::string(other.name), 36, other.summary);
+    if (!subcommands.empty()) out += "\nSubcommands:\n" + subcommands;
     if (!examples.empty()) out += "\nExamples:\n" + examples;
     return out + "\nOptions:\n" + option_lines(command, command.options) +
            option_lines(command, common_options(command.target));

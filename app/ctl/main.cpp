@@ -1,6 +1,7 @@
 // Entry point of ripariumctl, which runs clusters, injects faults and manages topics. It links no Qt.
 
 #include "app/crash_handler.h"
+#include "app/ctl/output.h"
 #include "app/ctl/table.h"
 
 #include <csignal>
@@ -16,6 +17,7 @@ int main(std::vector<std::string> words) {
         return 0;
     }
     if (!words.empty() && words[0] == "help") words[0] = "--help";
+    if (words.size() == 2 && words[0] == "--help" && words[1] == "all") return print(all_commands_text());
     const ParseResult parsed = parse_command_line(words);
     if (parsed.help) {
         const Command* command = parsed.call.command;

@@ -90,8 +90,9 @@ const Command& global_options();
 /// Prints completion candidates for the last of `words`, one per line.
 int complete(const std::vector<std::string>& words);
 
-/// Help for the commands that start with `first` (all commands if none does), or for one command.
+/// Help for the commands that start with `first` (an overview if none does), or for one command.
 std::string help_text(std::string_view first);
 std::string help_text(const Command& command);
+std::string all_commands_text();
 
 } // namespace ctl

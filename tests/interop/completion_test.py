@@ -53,7 +53,7 @@ class Completion(unittest.TestCase):
 
     def test_the_man_page_lists_every_command_and_has_no_groff_warnings(self):
         page = subprocess.run([CTL, 'man-page'], capture_output=True, check=True).stdout
-        help_text = subprocess.run([CTL, '--help'], capture_output=True, text=True, check=True).stdout
+        help_text = subprocess.run([CTL, 'help', 'all'], capture_output=True, text=True, check=True).stdout
         commands = re.findall(r'(?m)^  (?!ripariumctl)([a-z][a-z|-]*(?: [a-z|]+)?)', help_text)
         self.assertGreater(len(commands), 25)
         for command in commands:

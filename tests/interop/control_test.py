@@ -179,7 +179,7 @@ class Control(unittest.TestCase):
             self.assertIn(False, offline)
 
     def test_help_names_the_commands(self):
-        code, out, _ = ctl(self.folder, '--help')
+        code, out, _ = ctl(self.folder, 'az', '--help')
         self.assertEqual(code, 0)
         self.assertIn('az cut|heal', out)
 

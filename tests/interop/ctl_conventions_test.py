@@ -59,6 +59,13 @@ class Spellings(CtlTest):
         for old, new in OLD_COMMANDS.items():
             self.assertTrue(self.ctl(old, '--help').stdout.startswith(f'Usage: ripariumctl {new}'), old)
 
+    def test_the_overview_fits_on_one_screen_and_leads_to_every_command(self):
+        overview = self.ctl('--help').stdout
+        self.assertLessEqual(overview.count('\n'), 32)
+        for command, first in re.findall(r'(?m)^  (([a-z-]+)(?: [a-z-]+)?)', self.ctl('help all').stdout):
+            self.assertRegex(overview, rf' {first}[,\n]')
+            self.assertIn(command, self.ctl(f'{first} --help').stdout)
+
     def test_old_options_are_accepted(self):
         for command, options in OLD_OPTIONS.items():
             # The parser stops at the first error, so reaching the last option shows that the others were accepted.
@@ -66,7 +73,7 @@ class Spellings(CtlTest):
 
     def test_old_spellings_are_not_in_the_help_the_completion_or_the_man_page(self):
         page = self.ctl('man-page').stdout.replace('\\-', '-')
-        overview = self.ctl('help').stdout
+        overview = self.ctl('help all').stdout
         for old in OLD_COMMANDS:
             self.assertNotRegex(page + overview, rf'(?m)(^\.SS|^ |ripariumctl) {old}(?![\w-])')
             *first, last = old.split()

@@ -219,7 +219,7 @@ class Ctl(unittest.TestCase):
         self.assertIn(b'No space left', done.stderr)
 
     def test_help_lists_every_command_and_option(self):
-        everything = self.text('--help', where=())
+        everything = self.text('help', 'all', where=())
         for command in ('run', 'topic create', 'consume', 'config set', 'az cut|heal'):
             self.assertIn(f'\n  {command} ', everything)
             output = self.text(*command.split('|')[0].split(), '--help', where=())
