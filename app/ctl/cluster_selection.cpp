@@ -5,12 +5,17 @@
 #include "app/ctl/output.h"
 #include "app/ctl/table.h"
 #include "session/contexts/context_store.h"
+#include "session/local/cluster_deletion.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/security/admin_connection.h"
 #include "session/local/topology/document.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <iostream>
+#include <set>
 
 namespace ctl {
 
@@ -164,8 +169,35 @@ base::Result<ClusterSelection> compute_selection(const Invocation& call) {
 
 } // namespace
 
+base::Result<std::string> find_data_dir(const std::string& named, NameMatch match) {
+    const std::filesystem::path folder = local::resolve_data_dir(named);
+    const bool is_path =
+        named.find('/') != named.npos || named.starts_with('.') || local::has_document_extension(named);
+    if (is_path || (match == NameMatch::best && local::holds_cluster(folder))) return folder.string();
+    // The list is read once, so that a confirmation and the change apply to the same cluster.
+    static const auto registered = local::ClusterRegistry().list();
+    const auto runs = [&](const auto& cluster) { return cluster.name == named && cluster.running; };
+    const bool only_running = match == NameMatch::best && std::ranges::any_of(registered, runs);
+    std::set<std::string> folders;
+    std::error_code ignored;
+    for (const local::RegisteredCluster& cluster : registered)
+        if (only_running ? runs(cluster) : cluster.name == named)
+            folders.insert(weakly_canonical(cluster.data_dir, ignored));
+    if (folders.empty()) return match == NameMatch::best ? folder.string() : named;
+    if (local::holds_cluster(folder)) folders.insert(weakly_canonical(folder, ignored));
+    if (folders.size() > 1)
+        return selection_error(
+            printable(fmt::format("{} clusters are named {}. Use one of their data folders: {}.",
+                                  folders.size(), named, fmt::join(folders, ", "))));
+    // The user may have meant a folder that does not exist yet.
+    if (static bool announced = false; !std::exchange(announced, true))
+        std::cerr << printable("Cluster: " + *folders.begin()) << '\n';
+    return *folders.begin();
+}
+
 base::Result<std::string> named_data_dir_of(const Invocation& call) {
     const std::string named = option_or_variable(call, "--data-dir", data_dir_variable);
+    if (!named.empty() && call.has("--data-dir")) return find_data_dir(named, NameMatch::best);
     if (!named.empty()) return local::resolve_data_dir(named).string();
     std::string cause;
     if (!call.has("--data-dir") && std::getenv(data_dir_variable))

@@ -26,6 +26,12 @@ struct ClusterSelection {
     std::optional<api::Context> context;
 };
 
+enum class NameMatch {
+    best,   ///< A cluster in a folder of that name comes first, and then a running one.
+    unique, ///< Any second candidate is an error.
+};
+/// Resolves a data folder, a cluster file, its folder, or the name of one of the user's clusters.
+base::Result<std::string> find_data_dir(const std::string& named, NameMatch match);
 /// Selects an external cluster only if the command's target allows one. Every call in a process gives the
 /// same result, so that a confirmation and the change apply to the same cluster.
 base::Result<ClusterSelection> select_cluster(const Invocation& call);

@@ -69,7 +69,7 @@ const std::vector<Command>& commands() {
 const std::vector<Option>& common_options(Target target) {
     constexpr Option help{"--help", "", "Show help for this command"};
     constexpr Option folder{"--data-dir", "DIR",
-                            "Select a local cluster by its data folder, its .riparium file, or that file's "
+                            "Select a local cluster by its name, its data folder, its file, or that file's "
                             "folder (default: $RIPARIUM_DATA_DIR, or the only running cluster)"};
     constexpr Option brokers{
         "--bootstrap-server", "HOST:PORT",

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The conventions of ripariumctl: spellings, cluster selection, confirmations, prompts, progress and dry runs."""
+import contextlib
 import json
 import os
 import pathlib
@@ -122,6 +123,26 @@ class Selection(CtlTest):
 
     def states(self):
         return {pathlib.Path(row['data_dir']).name: row['state'] for row in self.json('cluster ls')}
+
+    def test_a_name_selects_a_cluster_and_only_an_unambiguous_stopped_one_is_deleted(self):
+        with self.server('one') as one:
+            name = one.ready['cluster']
+            with self.server('two'):
+                self.assertIn('2 clusters are named', self.ctl('status -d', name, code=2).stderr)
+            self.assertEqual(self.json('status -d', name)['cluster']['bootstrap'], one.bootstrap)
+            self.ctl('cluster delete', name, code=2)
+            self.ctl('cluster delete', self.folder / 'one', code=1)
+        self.assertEqual(self.on_terminal(f'cluster delete {self.folder / "two"}', 'n\n')[0], 1)
+        self.assertIn('2 clusters are named', self.ctl('serve -d', name, code=2).stderr)
+        self.assertEqual(self.states(), {'one': 'stopped', 'two': 'stopped'})
+        (self.folder / 'two/notes.txt').touch()
+        self.assertIn('notes.txt', self.ctl('cluster delete', self.folder / 'two').stderr)
+        with Folder() as other, contextlib.chdir(other):
+            shutil.copytree(self.folder / 'one', f'{name}/staging.data')
+            self.assertIn('staging.data', self.ctl('cluster delete', name, code=2).stderr)
+        self.ctl('cluster rm', name)
+        self.assertEqual(sorted(path.name for path in self.folder.rglob('*')), ['notes.txt', 'two'])
+        self.assertIn('There is no cluster', self.ctl('cluster delete', name, code=1).stderr)
 
     def test_the_only_running_cluster_is_used_and_several_are_listed(self):
         self.assertEqual(self.json('cluster list'), [])

@@ -132,6 +132,7 @@ class FeaturePairs(unittest.TestCase):
     def restart(self):
         self.shop.produce()
         self.assertEqual(self.shop.account.stop(), 0)
+        self.assertRaisesRegex(AssertionError, 'belongs to an AWS account', ripariumctl, 'cluster', 'delete', self.shop.data_dir)
         self.shop.start()
         self.assertIn('sink', self.shop.ctl('connector', 'list'), 'the listing waits for the worker')
 

@@ -1,4 +1,4 @@
-// ripariumctl cluster list, status, events and stop.
+// ripariumctl cluster list, cluster delete, status, events and stop.
 
 #include "api/commands/lifecycle_commands.h"
 #include "app/ctl/blocking_session.h"
@@ -6,11 +6,14 @@
 #include "app/ctl/status_text.h"
 #include "app/ctl/table.h"
 #include "base/clock.h"
+#include "session/local/cluster_deletion.h"
 #include "session/local/control/cluster_registry.h"
 #include "session/local/control/default_port.h"
 #include "session/local/control/rows_json.h"
+#include "session/local/security/account_file.h"
 
 #include <boost/json.hpp>
+#include <fmt/ranges.h>
 
 namespace ctl {
 
@@ -38,6 +41,33 @@ int cluster_list(const Invocation& call) {
         all.empty()
             ? "There are no clusters. Start one with 'ripariumctl serve --preset ha' or in the window.\n"
             : table.text() + footer);
+}
+
+/// An account keeps the clusters that it created in its own folder, and would start a deleted one again.
+bool is_created_by_account(const std::filesystem::path& data_dir) {
+    std::error_code ignored;
+    const std::filesystem::path parent = weakly_canonical(data_dir, ignored).parent_path();
+    return parent.filename() == "clusters" &&
+           exists(parent.parent_path() / local::account_store_file, ignored);
+}
+
+int cluster_delete(const Invocation& call) {
+    const auto data_dir = find_data_dir(call.arguments[0], NameMatch::unique);
+    if (!data_dir) return usage_error(data_dir.error().detail);
+    const std::string shown = printable(*data_dir);
+    if (data_dir->empty() || !local::holds_cluster(*data_dir))
+        return report_failure(fmt::format(
+            "There is no cluster at \"{}\". 'ripariumctl cluster list' shows the names and folders.", shown));
+    if (is_created_by_account(*data_dir))
+        return report_failure("This cluster belongs to an AWS account. Delete it with 'aws kafka "
+                              "delete-cluster', or in the window.");
+    if (!confirm(call, fmt::format("Delete the cluster in {} with all its records?", shown)))
+        return exit_failed;
+    const auto kept = local::delete_cluster_files({}, *data_dir);
+    if (!kept) return report_failure(printable(kept.error().detail));
+    if (kept->empty()) return report_done(fmt::format("Deleted the cluster in {}.", shown));
+    return report_done(printable(
+        fmt::format("Deleted the cluster in {}. These files remain: {}.", shown, fmt::join(*kept, ", "))));
 }
 
 int cluster_status(const Invocation& call) {
@@ -84,6 +114,8 @@ Commands cluster_commands() {
     return {
         {section::clusters, "cluster list", "", "List your clusters on this machine", Target::no_cluster, cluster_list, {output_option},
          "Lists the clusters that the window, `serve`, `run` or `aws serve` has started and whose data folder still exists. If exactly one is running, other commands use it without --data-dir.\n  ripariumctl cluster ls -o json"},
+        {section::clusters, "cluster delete", "CLUSTER", "Delete a stopped cluster and its data", Target::no_cluster, cluster_delete, {yes_option},
+         "CLUSTER is a name, a data folder or a cluster file. Its remote segments are deleted too. The cluster file, and files that Riparium did not create, are kept.\n  ripariumctl cluster delete shop"},
         {section::clusters, "status", "", "Show the cluster's nodes, health and active faults", Target::any_cluster, cluster_status,
          {{"--partitions", "", "List every partition, least healthy first"}, output_option},
          "For an external cluster, it also shows the age of the data, and what cannot be read.\n  ripariumctl status --partitions\n  ripariumctl status --context prod -o json"},

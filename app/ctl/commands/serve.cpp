@@ -73,7 +73,11 @@ boost::system::result<Arguments, int> parse_serve(const Invocation& call) {
     data_dir = call.value("--data-dir").value_or("");
     if ((preset && !file.empty()) || (!preset && file.empty() && data_dir.empty()))
         return usage_error("serve requires --preset NAME, a cluster file, or the --data-dir of a cluster.");
-    if (!preset && file.empty()) data_dir = *named_data_dir_of(call); // Resolve it as the other commands do.
+    if (!preset && file.empty()) { // Resolve it as the other commands do.
+        const auto named = named_data_dir_of(call);
+        if (!named) return usage_error(named.error().detail);
+        data_dir = *named;
+    }
     auto layout = preset          ? api::preset(*preset)
                   : !file.empty() ? local::load_document(file)
                                   : local::load_stored_layout(data_dir);

@@ -92,18 +92,6 @@ bool is_issued_certificate(std::string_view name) {
     return digits > 0 && name.substr(digits) == ".pem";
 }
 
-/// A cluster that has never started has no node list, but it may have keys or certificates.
-bool holds_cluster(const fs::path& data_dir) {
-    storage::PosixDisk disk;
-    const auto has_file = [&](const char* name) {
-        std::error_code error;
-        return is_regular_file(fs::symlink_status(data_dir / name, error));
-    };
-    return (has_file(node_list_name) && load_node_list(disk, data_dir)) || has_file(keyring_file) ||
-           has_file("controller-101/meta.properties") ||
-           (has_file("security/ca.pem") && has_file("security/ca.key") && data_dir.extension() == ".data");
-}
-
 base::Error deletion_error(const fs::path& path, const std::error_code& error) {
     return {kafka::ErrorCode::kafka_storage_error,
             fmt::format("Cannot delete {}: {}. Check its permissions, then delete the cluster again.",
@@ -168,6 +156,18 @@ base::Result<std::vector<std::string>> delete_entries(const fs::path& data_dir, 
 }
 
 } // namespace
+
+/// A cluster that has never started has no node list, but it may have keys or certificates.
+bool holds_cluster(const fs::path& data_dir) {
+    storage::PosixDisk disk;
+    const auto has_file = [&](const char* name) {
+        std::error_code error;
+        return is_regular_file(fs::symlink_status(data_dir / name, error));
+    };
+    return (has_file(node_list_name) && load_node_list(disk, data_dir)) || has_file(keyring_file) ||
+           has_file("controller-101/meta.properties") ||
+           (has_file("security/ca.pem") && has_file("security/ca.key") && data_dir.extension() == ".data");
+}
 
 base::Result<std::vector<std::string>>
 delete_cluster_files(const fs::path& document, const fs::path& data_dir, const ApprovalStore& approvals) {

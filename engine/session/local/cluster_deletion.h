@@ -10,6 +10,9 @@
 
 namespace local {
 
+/// Whether the folder is a cluster's data folder.
+bool holds_cluster(const std::filesystem::path& data_dir);
+
 /// Deletes what Riparium has created in `data_dir`, the folder's approvals and then `document`, which may be
 /// empty. Symbolic links are removed and never followed. A folder is removed once it is empty.
 /// Remote segments are deleted too. If that fails, a file that names their location is left in `data_dir`.
