@@ -247,16 +247,22 @@ int metrics_now(const Invocation& call) {
     return cluster.exit_code();
 }
 
-int metrics_list(const Invocation&) {
+int metrics_list(const Invocation& call) {
     Table table{"METRIC", "LEVEL", "UNIT", "HERE"};
-    for (const metrics::Metric& it : metrics::catalogue())
-        table.row({std::string(it.name),
-                   it.level == api::MetricLevel::riparium
-                       ? "(not on MSK)"
-                       : std::string(base::name_of_enum(metrics::log_level_names, it.level)),
-                   std::string(base::name_of_enum(metrics::unit_words, it.unit)),
+    json::array all;
+    for (const metrics::Metric& it : metrics::catalogue()) {
+        const bool is_on_msk = it.level != api::MetricLevel::riparium;
+        const std::string level(base::name_of_enum(metrics::log_level_names, it.level));
+        const std::string unit(base::name_of_enum(metrics::unit_words, it.unit));
+        table.row({std::string(it.name), is_on_msk ? level : "(not on MSK)", unit,
                    (it.is_local ? "" : "Not applicable to a local cluster. ") + std::string(it.about)});
-    return print(table.text());
+        all.push_back({{"name", it.name},
+                       {"msk_level", is_on_msk ? json::value(level) : json::value()},
+                       {"unit", unit},
+                       {"local", it.is_local},
+                       {"description", it.about}});
+    }
+    return call.wants_json() ? print_json(all) : print(table.text());
 }
 
 int metrics_history(const Invocation& call) {
@@ -473,7 +479,7 @@ Commands metrics_commands() {
          {{"--level", "DEFAULT|PER_BROKER|PER_TOPIC_PER_BROKER|PER_TOPIC_PER_PARTITION|ALL", "MSK monitoring level; ALL adds Riparium's own metrics (default: DEFAULT)"},
           {"--follow", "", "Keep printing every second"}, line_output_option},
          "Request time metrics have a value only in seconds that had such a request. A broker that is down or frozen reports no metrics. On an external cluster, the command fails with the reason if a named metric cannot be known.\n  ripariumctl metrics BytesInPerSec UnderReplicatedPartitions -f"},
-        {section::monitoring, "metrics list", "", "List all metrics with their descriptions", Target::local_cluster, metrics_list, {},
+        {section::monitoring, "metrics list", "", "List all metrics with their descriptions", Target::local_cluster, metrics_list, {output_option},
          "  ripariumctl metrics ls"},
         {section::monitoring, "metrics history", "METRIC", "Show a metric's stored history", Target::any_cluster, metrics_history,
          {{"--last", "TIME", "Time range, e.g. 2h (default: 1min)"}, {"--period", "TIME", "Period of each data point (default: 1s)"}, statistic, by, broker_filter_option, topic, group, line_output_option},
