@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <pugixml.hpp>
 
 namespace aws_sdk {
 namespace {
@@ -147,23 +148,23 @@ std::string query_string(const iam::Pairs& pairs) {
 }
 
 std::string xml_text(std::string_view xml, std::string_view name) {
-    const std::string tag = fmt::format("<{}>", name);
-    const std::size_t begin = xml.find(tag);
-    if (begin == xml.npos) return {};
-    xml.remove_prefix(begin + tag.size());
-    xml = base::trimmed(xml.substr(0, xml.find('<')));
-    constexpr std::pair<std::string_view, char> entities[] = {
-        {"&amp;", '&'},   {"&lt;", '<'},  {"&gt;", '>'},  {"&quot;", '"'},
-        {"&apos;", '\''}, {"&#34;", '"'}, {"&#39;", '\''}};
-    std::string text;
-    while (!xml.empty()) {
-        const auto* entity =
-            std::ranges::find_if(entities, [&](const auto& one) { return xml.starts_with(one.first); });
-        const bool is_entity = entity != std::end(entities);
-        text += is_entity ? entity->second : xml.front();
-        xml.remove_prefix(is_entity ? entity->first.size() : 1);
+    pugi::xml_document document;
+    document.load_buffer(xml.data(), xml.size()); // After an error, it holds what came before.
+    const auto element = document.find_node([&](pugi::xml_node node) { return node.name() == name; });
+    return std::string(base::trimmed(element.child_value()));
+}
+
+std::optional<std::vector<XmlEntry>> xml_entries(std::string_view xml, const std::string& name) {
+    pugi::xml_document document;
+    if (!document.load_buffer(xml.data(), xml.size())) return std::nullopt;
+    std::vector<XmlEntry> entries;
+    const auto first = document.find_node([&](pugi::xml_node node) { return node.name() == name; });
+    for (const pugi::xml_node element : first.parent().children(name.c_str())) {
+        XmlEntry& entry = entries.emplace_back();
+        for (const pugi::xml_node member : element)
+            entry.emplace(member.name(), base::trimmed(member.child_value()));
     }
-    return text;
+    return entries;
 }
 
 std::string message_excerpt(std::string_view text) {

@@ -50,6 +50,10 @@ base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const Se
 std::string query_string(const iam::Pairs& pairs);
 /// Returns the text of the first element `name`, or an empty string. Pure.
 std::string xml_text(std::string_view xml, std::string_view name);
+/// The texts of an element's children, by their names.
+using XmlEntry = std::map<std::string, std::string>;
+/// Returns the list of elements `name`, or nullopt if the document is malformed. Pure.
+std::optional<std::vector<XmlEntry>> xml_entries(std::string_view xml, const std::string& name);
 /// Shortens another program's message to one printable line without a final full stop. Pure.
 std::string message_excerpt(std::string_view text);
 

@@ -23,19 +23,6 @@ constexpr std::size_t part_bytes = 8 << 20;
 constexpr std::size_t max_list_pages = 10'000, max_list_bytes = 256 << 20;
 constexpr std::size_t max_aborts_per_key = 100, max_etag_bytes = 256;
 
-/// Returns the content of each element `name`.
-std::vector<std::string_view> xml_elements(std::string_view xml, const std::string& name) {
-    const std::string open = '<' + name + '>', close = "</" + name + '>';
-    std::vector<std::string_view> elements;
-    for (std::size_t begin = xml.find(open); begin != xml.npos;) {
-        const std::size_t end = xml.find(close, begin);
-        if (end == xml.npos) break;
-        elements.push_back(xml.substr(begin, end - begin).substr(open.size()));
-        begin = xml.find(open, end);
-    }
-    return elements;
-}
-
 std::optional<std::uint64_t> parse_size(std::string_view text) {
     std::uint64_t size = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), size);
@@ -160,9 +147,11 @@ Result<> S3Store::abort_uploads(const std::string& name, const std::stop_token& 
     const auto response = client_.send(request, stop);
     if (!response) return response.error();
     std::size_t count = 0;
-    for (const std::string_view upload : xml_elements(response->body, "Upload")) {
-        const std::string id = xml_text(upload, "UploadId");
-        if (xml_text(upload, "Key") != name || id.empty() || ++count > max_aborts_per_key) continue;
+    auto uploads = aws_sdk::xml_entries(response->body, "Upload");
+    if (!uploads) return {}; // A 404 need not be XML.
+    for (aws_sdk::XmlEntry& upload : *uploads) {
+        const std::string id = upload["UploadId"];
+        if (upload["Key"] != name || id.empty() || ++count > max_aborts_per_key) continue;
         if (const auto aborted = client_.send(abort_request(name, id), stop); !aborted)
             return aborted.error();
     }
@@ -196,9 +185,11 @@ Result<std::vector<ObjectInfo>> S3Store::list(const std::string& prefix, std::st
         if (!page) return page.error();
         if (page->body.find("</ListBucketResult>") == std::string::npos)
             return invalid_response(start, "ListObjectsV2");
-        for (const std::string_view entry : xml_elements(page->body, "Contents")) {
-            const std::string name = xml_text(entry, "Key");
-            const auto size = parse_size(xml_text(entry, "Size"));
+        auto entries = aws_sdk::xml_entries(page->body, "Contents");
+        if (!entries) return invalid_response(start, "ListObjectsV2");
+        for (aws_sdk::XmlEntry& entry : *entries) {
+            const std::string name = entry["Key"];
+            const auto size = parse_size(entry["Size"]);
             if (!size || !name.starts_with(start)) return invalid_response(start, "ListObjectsV2");
             std::string key = name.substr(prefix_.size());
             bytes += sizeof(ObjectInfo) + key.size();

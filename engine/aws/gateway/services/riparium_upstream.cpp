@@ -68,13 +68,12 @@ JsonObject in_upstream(Call& call) {
     return query_upstream(call, handler);
 }
 
-/// Returns the contents of the elements with this name.
-std::vector<std::string_view> xml_elements(std::string_view xml, std::string_view name) {
-    const std::string open = fmt::format("<{}>", name), close = fmt::format("</{}>", name);
-    std::vector<std::string_view> elements;
-    for (std::size_t at = xml.find(open); at != xml.npos; at = xml.find(open, at + 1))
-        elements.push_back(xml.substr(at + open.size(), xml.find(close, at) - at - open.size()));
-    return elements;
+std::vector<aws_sdk::XmlEntry> listed_entries(std::string_view xml, const std::string& name) {
+    auto entries = aws_sdk::xml_entries(xml, name);
+    if (!entries)
+        throw ApiError{
+            502, "BadGatewayException", "The upstream's listing is not valid XML. Check its log.", {}};
+    return std::move(*entries);
 }
 
 std::int64_t leading_number(std::string_view text) {
@@ -86,8 +85,8 @@ std::int64_t leading_number(std::string_view text) {
 JsonObject list_upstream_buckets(const UpstreamQuery& query) {
     const std::string xml = query.send("s3", {.url = "/"}).body;
     JsonArray buckets;
-    for (const std::string_view bucket : xml_elements(xml, "Bucket"))
-        buckets.push_back(JsonObject{{"name", base::as_utf8(aws_sdk::xml_text(bucket, "Name"))}});
+    for (aws_sdk::XmlEntry& bucket : listed_entries(xml, "Bucket"))
+        buckets.push_back(JsonObject{{"name", base::as_utf8(bucket["Name"])}});
     return {{"buckets", buckets}};
 }
 
@@ -111,18 +110,17 @@ JsonObject list_upstream_objects(const UpstreamQuery& query) {
     const std::string xml =
         query.send("s3", {.url = query.bucket_path() + '?' + aws_sdk::query_string(parameters)}).body;
     const auto name_in = [is_encoded = aws_sdk::xml_text(xml, "EncodingType") ==
-                                       "url"](std::string_view element, const char* tag) {
-        const std::string text = aws_sdk::xml_text(element, tag);
+                                       "url"](aws_sdk::XmlEntry& element, const char* tag) {
+        const std::string text = element[tag];
         return base::as_utf8(is_encoded ? iam::parse_query_string("name=" + text)[0].second : text);
     };
     JsonArray prefixes, objects;
-    for (const std::string_view prefix : xml_elements(xml, "CommonPrefixes"))
+    for (aws_sdk::XmlEntry& prefix : listed_entries(xml, "CommonPrefixes"))
         prefixes.emplace_back(name_in(prefix, "Prefix"));
-    for (const std::string_view object : xml_elements(xml, "Contents"))
-        objects.push_back(JsonObject{
-            {"key", name_in(object, "Key")},
-            {"size", leading_number(aws_sdk::xml_text(object, "Size"))},
-            {"time", iam::parse_timestamp(aws_sdk::xml_text(object, "LastModified")).value_or(0)}});
+    for (aws_sdk::XmlEntry& object : listed_entries(xml, "Contents"))
+        objects.push_back(JsonObject{{"key", name_in(object, "Key")},
+                                     {"size", leading_number(object["Size"])},
+                                     {"time", iam::parse_timestamp(object["LastModified"]).value_or(0)}});
     JsonObject out{{"prefixes", prefixes}, {"objects", objects}};
     if (const std::string token = aws_sdk::xml_text(xml, "NextContinuationToken"); !token.empty())
         out["nextToken"] = base::as_utf8(token);

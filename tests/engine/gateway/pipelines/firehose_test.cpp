@@ -105,7 +105,7 @@ private slots:
             QCOMPARE(sydney.offset_at(spring), 11 * 3600);
             QCOMPARE(sydney.offset_at(spring + 30 * 86'400'000LL), 10 * 3600);
         }
-        QVERIFY(!pipelines::TimeZone::parse("TZif" + std::string(60, '\xFF')));
+        QVERIFY(!pipelines::TimeZone::load("leapseconds"));
     }
     void invalid_settings_are_rejected_with_their_cause() {
         const std::pair<std::string, const char*> cases[] = {
