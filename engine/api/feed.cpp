@@ -35,7 +35,7 @@ void Feed::change(Change&& apply) {
 }
 
 template <class Key, class Row>
-void Feed::store(std::map<Key, std::optional<Row>> Feed::*rows, Key key, std::optional<Row> row) {
+void Feed::store(std::map<Key, std::optional<Row>> Feed::* rows, Key key, std::optional<Row> row) {
     change([&] {
         for (Feed* mirror : mirrors_) mirror->store(rows, key, row);
         if constexpr (std::is_same_v<Row, LoadGeneratorRow>) {
@@ -174,11 +174,6 @@ void Feed::reset() {
         load_generators_.clear();
         groups_.clear();
     });
-}
-
-std::size_t Feed::pending_responses() const {
-    const std::lock_guard lock(mutex_);
-    return responses_.size();
 }
 
 namespace {

@@ -44,9 +44,6 @@ public:
     /// Discards the queued rows and marks the next batch as `full`.
     void reset();
 
-    /// The number of queued responses. A scan uses it to pause while the GUI is behind.
-    std::size_t pending_responses() const;
-
     Batch drain();
     void set_wake(std::function<void()> fn);
 
@@ -54,7 +51,7 @@ private:
     template <class Change>
     void change(Change&& apply);
     template <class Key, class Row>
-    void store(std::map<Key, std::optional<Row>> Feed::*rows, Key key, std::optional<Row> row);
+    void store(std::map<Key, std::optional<Row>> Feed::* rows, Key key, std::optional<Row> row);
 
     mutable std::mutex mutex_;
     std::condition_variable wake_idle_;

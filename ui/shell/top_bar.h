@@ -20,9 +20,6 @@ public:
     /// Sets the breadcrumb, such as "orders-lab" and {"Topics", "orders"}. Without a cluster, `name` is the
     /// page's title.
     void setBreadcrumb(ClusterContext* cluster, const QString& name, const QStringList& crumbs);
-    QPushButton* connectButton() { return connectButton_; }
-    QPushButton* startStopButton() { return startStopButton_; }
-    QPushButton* paletteButton() { return paletteButton_; }
 
 signals:
     void connectClicked();

@@ -24,11 +24,6 @@ std::int32_t effective_min_isr(const PartitionRow& row);
 
 PartitionState state_of(const PartitionRow& row, const Reach& reach);
 
-/// Whether writes with acks=all are acknowledged.
-constexpr bool accepts_writes(PartitionState state) {
-    return state < PartitionState::writes_wait;
-}
-
 /// Whether a partition in `state` is counted under `category`. Every unhealthy state counts as
 /// under-replicated; the other categories match only themselves.
 constexpr bool counts_as(PartitionState state, PartitionState category) {

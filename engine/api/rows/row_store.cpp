@@ -28,10 +28,4 @@ void apply(RowStore& rows, const Batch& batch) {
     for (const auto& row : batch.groups) rows.groups[{row.id}] = row;
 }
 
-RowStore store_of(const Batch& batch) {
-    RowStore rows;
-    api::apply(rows, batch);
-    return rows;
-}
-
 } // namespace api

@@ -25,8 +25,6 @@ struct RowStore {
 };
 
 struct Batch;
-/// REQUIRES: `batch.full`.
-RowStore store_of(const Batch& batch);
 /// Applies a session's next batch to `rows`.
 void apply(RowStore& rows, const Batch& batch);
 

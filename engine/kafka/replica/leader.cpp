@@ -70,14 +70,6 @@ bool Leader::in_maximal_isr(BrokerId id) const {
     return proposal_ && std::ranges::find(proposal_->isr, id, &Proposal::Member::id) != proposal_->isr.end();
 }
 
-std::vector<BrokerId> Leader::maximal_isr() const {
-    std::vector<BrokerId> list = assignment_.isr;
-    if (proposal_)
-        for (const Proposal::Member& member : proposal_->isr)
-            if (!contains_broker(list, member.id)) list.push_back(member.id);
-    return list;
-}
-
 void Leader::set_peers(Instant now, bool new_epoch) {
     std::vector<Peer> peers;
     for (const BrokerId id : assignment_.replicas) {

@@ -78,8 +78,6 @@ public:
     /// The committed state, from the metadata log or an AlterPartition response. It excludes proposals.
     const Assignment& assignment() const { return assignment_; }
     const std::vector<base::BrokerId>& isr() const { return assignment_.isr; }
-    /// The union of the ISR and the proposed ISR. A record is committed once all of them have it.
-    std::vector<base::BrokerId> maximal_isr() const;
     base::Offset epoch_start() const { return epoch_start_; }
     base::Offset high_watermark() const { return high_watermark_; }
     /// The end of the completed local writes.

@@ -165,7 +165,6 @@ public:
     Offset recovery_point() const { return recovery_point_; }
     /// Whether files were created, renamed or removed since the last flush.
     bool names_unsynced() const { return names_unsynced_; }
-    std::uint64_t unflushed_bytes() const { return unflushed_bytes_; }
     /// Does a blocking sync if at least flush.messages records are unflushed.
     Result<> flush_if_due();
     FlushJob flush_job();

@@ -57,11 +57,6 @@ public:
     };
 
     std::size_t bytes() const { return bytes_; }
-    /// Takes effect with the next batch.
-    void set_capacity(std::size_t capacity, std::size_t lane_capacity) {
-        capacity_ = capacity;
-        lane_capacity_ = lane_capacity;
-    }
 
 private:
     void pop_front(LaneData& lane);

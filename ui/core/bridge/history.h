@@ -35,7 +35,6 @@ public:
     std::pair<qint64, qint64> range() const { return {baseMs_, lastFrameMs_}; }
     /// The rows at `timeMs`: brokers, controllers, AZs, links, faults, and partition leaders and ISRs.
     api::RowStore at(qint64 timeMs) const;
-    std::size_t recordedRows() const { return recordedRows_; }
 
 signals:
     /// `count` events were appended. The oldest events may have been removed.

@@ -22,7 +22,6 @@ public:
     /// Always hides the icon. Otherwise it is hidden only when the widget is too short.
     void setCompact();
     QPushButton* button() { return button_; }
-    QPushButton* secondButton() { return secondButton_; }
 
 signals:
     void triggered();

@@ -17,7 +17,6 @@ public:
     int size() const { return static_cast<int>(rows_.size()); }
     const Row& at(int row) const { return rows_[static_cast<std::size_t>(row)].second; }
     Row& at(int row) { return rows_[static_cast<std::size_t>(row)].second; }
-    const Key& keyAt(int row) const { return rows_[static_cast<std::size_t>(row)].first; }
 
     /// Returns the position of the key, or its insertion point if it is missing.
     Place find(const Key& key) const {

@@ -111,11 +111,6 @@ void Links::cut_az(Az az, bool cut) {
     notify_watchers(std::move(lock));
 }
 
-bool Links::az_is_cut(Az az) const {
-    const std::lock_guard lock(mutex_);
-    return cut_azs_.contains(az);
-}
-
 void Links::heal() {
     std::unique_lock lock(mutex_);
     directions_.clear();

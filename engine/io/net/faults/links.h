@@ -77,7 +77,6 @@ public:
     void set_both(Az one, Az other, LinkState state);
     /// Isolates an AZ from the other AZs and from `outside`, or ends the isolation. Independent of set().
     void cut_az(Az az, bool cut);
-    bool az_is_cut(Az az) const;
     /// Marks the listener's node as frozen. This is informational and does not affect connections.
     void set_frozen(const Endpoint& listening, bool frozen);
     bool is_frozen(const Endpoint& listening) const;

@@ -31,7 +31,6 @@ public:
     void stop();
     /// Call this when the partition and its log are removed.
     void forget(Partition& partition);
-    const Partition* current_partition() const { return partition_; }
 
 private:
     using Step = base::Result<std::optional<storage::CleanedSegment>>;
