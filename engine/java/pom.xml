@@ -17,7 +17,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <kafka.version>4.3.1</kafka.version>
-    <repository.root>${project.basedir}/../../..</repository.root>
+    <repository.root>${project.basedir}/../../..</repository.root> <!-- As seen from a module. -->
   </properties>
 
   <dependencies>
@@ -44,5 +44,25 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <groupId>net.revelc.code.formatter</groupId>
+        <artifactId>formatter-maven-plugin</artifactId>
+        <version>2.24.1</version>
+        <inherited>false</inherited>
+        <configuration>
+          <configFile>${project.basedir}/formatter.xml</configFile>
+          <compilerSource>17</compilerSource>
+          <compilerCompliance>17</compilerCompliance>
+          <compilerTargetPlatform>17</compilerTargetPlatform>
+          <cachedir>${project.basedir}/../../build/java/formatter</cachedir>
+          <directories>
+            <directory>${project.basedir}</directory>
+            <directory>${project.basedir}/../../tests</directory>
+          </directories>
+          <includes><include>**/*.java</include></includes>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>
