@@ -65,13 +65,13 @@ void install_crash_handlers(const char* program) {
     other.ss_sp = stack.data();
     other.ss_size = stack.size();
     ::sigaltstack(&other, nullptr);
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = on_fatal_signal;
     action.sa_flags = static_cast<int>(SA_RESETHAND | SA_ONSTACK | SA_NODEFER);
     sigemptyset(&action.sa_mask);
     for (const auto& [signal, words] : fatal_signals) {
         // Keep a sanitizer's handler, which reports more detail.
-        struct sigaction before {};
+        struct sigaction before{};
         if (::sigaction(signal, nullptr, &before) == 0 && before.sa_handler == SIG_DFL)
             ::sigaction(signal, &action, nullptr);
     }
@@ -80,7 +80,7 @@ void install_crash_handlers(const char* program) {
 }
 
 bool ignores_sighup() {
-    struct sigaction now {};
+    struct sigaction now{};
     return ::sigaction(SIGHUP, nullptr, &now) == 0 && now.sa_handler == SIG_IGN;
 }
 

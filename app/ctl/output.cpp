@@ -120,8 +120,7 @@ std::string printable_lines(std::string_view text) {
 }
 
 std::string printable(std::string text) {
-    std::ranges::replace_if(
-        text, [](char c) { return c == '\n' || c == '\t'; }, '?');
+    std::ranges::replace_if(text, [](char c) { return c == '\n' || c == '\t'; }, '?');
     return printable_lines(text);
 }
 

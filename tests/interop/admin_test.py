@@ -7,7 +7,6 @@ import clients
 import confluent_kafka
 import kafka
 import kafka.admin
-import kafka.errors
 import server
 from confluent_kafka.admin import ConfigResource, NewPartitions, NewTopic
 from kafka.admin import ConfigResource as PythonResource, ConfigResourceType

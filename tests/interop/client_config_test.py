@@ -116,6 +116,7 @@ class ClientConfig(unittest.TestCase):
         self.skip_if_unavailable(apache_kafka.missing())
         own, by_token = self.files / 'own.properties', self.files / 'token.properties'
         own.write_text(self.ctl('client-config', *self.auth_methods['user'], stdin=self.password))
+
         def tool(*args):
             return apache_kafka.tool(self.server.ready['listeners']['scram'], 'DelegationTokenCommand', '--command-config', str(own), *args)
         token, secret = tool('--create', '--max-life-time-period', '-1').strip().splitlines()[-1].split()[:2]

@@ -9,7 +9,6 @@ import subprocess
 import confluent_kafka
 import confluent_kafka.admin
 import kafka
-import kafka.admin
 from waiting import attempts
 
 CODECS = ('none', 'gzip', 'snappy', 'lz4', 'zstd')

@@ -43,12 +43,14 @@ class CloudWatch(unittest.TestCase):
     def test_metric_math_adds_the_series_of_a_broker(self):
         now = datetime.datetime.now(datetime.timezone.utc)
         times = {'StartTime': now - datetime.timedelta(minutes=5), 'EndTime': now + datetime.timedelta(minutes=5)}
-        response = until(lambda: (data := self.watch.get_metric_data(MetricDataQueries=cpu_queries(60), **times))['MetricDataResults'][0]['Values'] and data, 'data')
+        response = until(lambda: (data := self.watch.get_metric_data(MetricDataQueries=cpu_queries(60), **times))['MetricDataResults'][0]['Values']
+                         and data, 'data')
         self.assertEqual(response['ResponseMetadata']['HTTPHeaders']['content-type'], 'application/cbor')
         [result] = response['MetricDataResults']
         self.assertAlmostEqual(result['Values'][0], 100, delta=0.1)
         self.assertLess(abs(result['Timestamps'][0] - now), datetime.timedelta(minutes=3))
-        self.assertEqual(expect_error(self.watch.get_metric_data, MetricDataQueries=[{'Id': 'a', 'Expression': 'b + 1'}], **times)[:2], (400, 'ValidationError'))
+        self.assertEqual(expect_error(self.watch.get_metric_data, MetricDataQueries=[{'Id': 'a', 'Expression': 'b + 1'}], **times)[:2],
+                         (400, 'ValidationError'))
 
     def test_an_alarm_on_metric_math_follows_its_threshold(self):
         rule = {**ABOVE, 'AlarmName': 'cpu', 'Metrics': cpu_queries(1), 'EvaluationPeriods': 3, 'DatapointsToAlarm': 1}

@@ -104,7 +104,8 @@ class CopyUnderFaults(unittest.TestCase):
         target_counts, target_checksums, target_offsets = self.digest(target.bootstrap, 'read_uncommitted', wanted)
         self.assertEqual((target_counts, target_checksums), (counts, checksums))
         for group, next_records in positions.items():
-            self.assertEqual(copying.committed(target.bootstrap, group, TOPIC, PARTITIONS), {position[0]: target_offsets[position] for position in next_records})
+            self.assertEqual(copying.committed(target.bootstrap, group, TOPIC, PARTITIONS),
+                             {position[0]: target_offsets[position] for position in next_records})
 
 
 if __name__ == '__main__':

@@ -11,7 +11,6 @@ import unittest
 
 import apache_kafka
 import clients
-import confluent_kafka.admin
 import segments
 from server import Folder, Server
 from waiting import until

@@ -106,7 +106,8 @@ class Emulator(unittest.TestCase):
     def test_lambda(self):
         functions, name = self.client('lambda'), {'FunctionName': 'answer'}
         layer = functions.publish_layer_version(LayerName='shared', Content=archive('ANSWER = 42', 'python/shared.py'))['LayerVersionArn']
-        arn = functions.create_function(**name, Role=ROLE, Runtime='python3.12', Handler='app.handle', Code=archive(), Layers=[layer], Timeout=60)['FunctionArn']
+        arn = functions.create_function(**name, Role=ROLE, Runtime='python3.12', Handler='app.handle', Code=archive(), Layers=[layer],
+                                        Timeout=60)['FunctionArn']
         functions.update_function_code(**name, **archive('import shared\ndef handle(event, context):\n    return shared.ANSWER\n'))
         functions.create_alias(**name, Name='live', FunctionVersion=functions.publish_version(**name)['Version'])
         self.assertEqual(json.load(functions.invoke(**name, Qualifier='live')['Payload']), 42)
@@ -139,7 +140,8 @@ class Emulator(unittest.TestCase):
         for setting in 'public_access_block', 'bucket_ownership_controls', 'bucket_encryption', 'bucket_lifecycle':
             getattr(s3, 'delete_' + setting)(**bucket)
         s3.put_bucket_policy(**bucket, Policy=json.dumps({'Version': '2012-10-17', 'Statement': [{
-            'Effect': 'Deny', 'Principal': '*', 'Action': 's3:*', 'Resource': 'arn:aws:s3:::files/*', 'Condition': {'Bool': {'aws:SecureTransport': 'false'}}}]}))
+            'Effect': 'Deny', 'Principal': '*', 'Action': 's3:*', 'Resource': 'arn:aws:s3:::files/*',
+            'Condition': {'Bool': {'aws:SecureTransport': 'false'}}}]}))
         self.assertIn('s3:bucket?policy: Resource policies', self.ctl('aws', 'warnings'))
 
     def test_sqs(self):
@@ -264,7 +266,8 @@ class Emulator(unittest.TestCase):
         self.assertTrue(ec2.describe_subnets(Filters=[{'Name': 'tag:a', 'Values': ['b']}])['Subnets'][0]['MapPublicIpOnLaunch'])
         ec2.delete_tags(Resources=[*subnet.values()], Tags=TAGS)
         group = id_of('Group', ec2.create_security_group(**vpc, GroupName='msk', Description='MSK'))
-        for change in ec2.authorize_security_group_ingress, ec2.revoke_security_group_ingress, ec2.authorize_security_group_egress, ec2.revoke_security_group_egress:
+        for change in (ec2.authorize_security_group_ingress, ec2.revoke_security_group_ingress,
+                       ec2.authorize_security_group_egress, ec2.revoke_security_group_egress):
             change(**group, IpPermissions=[{'IpProtocol': 'tcp', 'FromPort': 9092, 'ToPort': 9092, 'IpRanges': [{'CidrIp': '10.0.0.0/16'}]}])
         self.assertIn('do not filter connections', self.ctl('aws', 'warnings'))
         entry = {**id_of('NetworkAcl', ec2.describe_network_acls()['NetworkAcls'][0]), 'RuleNumber': 1, 'Egress': False}

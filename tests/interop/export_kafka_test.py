@@ -250,15 +250,18 @@ class ExportKafka(unittest.TestCase):
 
     def test_apache_kafka_accepts_the_same_logins_and_denies_the_same_requests(self):
         files = pathlib.Path(self.enterContext(Folder()))
+
         def java(client_name, tool, *args):
             """Uses Java, because librdkafka before 2.6.1 repeats its SCRAM nonce, which Kafka 4 rejects."""
             config = files / client_name / 'client.properties'
             bootstrap = re.search('^bootstrap.servers=(.*)', config.read_text(), re.M)[1]
             return apache_kafka.run(f'org.apache.kafka.tools.{tool}', '--bootstrap-server', bootstrap, '--command-config', str(config), *args, stdin='x\n')
+
         def outcome(client_name):
             code, *output = java(client_name, 'ConsoleProducer', '--topic', 'orders', '--sync', '--max-block-ms', '15000')
             denial = re.search('AuthorizationException|invalid credentials', ''.join(output))
             return denial[0] if denial else 'written' if code == 0 else output
+
         def tokens():
             return [re.search(r'tokens : (\d+)', java('alice', 'DelegationTokenCommand', '--describe', *whose)[1])[1]
                     for whose in ([], ['--owner-principal', 'User:alice'])]
@@ -269,6 +272,7 @@ class ExportKafka(unittest.TestCase):
                     '--config', 'ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/', '--config', 'delegation.token.secret.key=test'):
             ctl_output(self.folder, 'topic', 'create', 'orders:1')
             ctl_output(self.folder, 'certificate', 'issue', '--name', 'CN=app', '--out', files)
+
             def configure(client_name, *args, stdin=None):
                 ctl_output(self.folder, 'client-config', '--out', files / client_name, *args, stdin=stdin)
             for user in ('alice', 'bob'):
@@ -278,7 +282,8 @@ class ExportKafka(unittest.TestCase):
             configure('anybody')
             for writer in ('alice', 'app'):
                 ctl_output(self.folder, 'acl', 'allow', '--principal', f'User:{writer}', '--operation', 'write', '--topic', 'orders')
-            ctl_output(self.folder, 'acl', 'allow', '--principal', 'User:alice', '--operation', 'describe', '--cluster')  # From now on, the nodes need permissions too.
+            ctl_output(self.folder, 'acl', 'allow', '--principal', 'User:alice', '--operation', 'describe',
+                       '--cluster')  # From now on, the nodes need permissions too.
             java('alice', 'DelegationTokenCommand', '--create', '--max-life-time-period', '-1')
             self.assertEqual({client_name: outcome(client_name) for client_name in expected}, expected)
             ours = tokens()

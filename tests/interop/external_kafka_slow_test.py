@@ -98,7 +98,8 @@ class AgreesWithKafka:
 
     def test_records_and_group_lag_and_that_browsing_creates_no_group(self):
         self.assertEqual(sorted(self.remote('consume orders').splitlines()), sorted(f'value {number}' for number in range(1000)))
-        expected = re.findall(r'(?m)^billing +orders +(\d+) +(\d+) +(\d+) +(\d+)', self.tool('consumer.group.ConsumerGroupCommand', '--describe --group billing'))
+        expected = re.findall(r'(?m)^billing +orders +(\d+) +(\d+) +(\d+) +(\d+)',
+                              self.tool('consumer.group.ConsumerGroupCommand', '--describe --group billing'))
         self.assertEqual(len(expected), 4)
         self.assertCountEqual([tuple(str(row[key]) for key in ('partition', 'committed', 'end', 'lag'))
                                for row in self.described('group describe billing')[0]['partitions']], expected)

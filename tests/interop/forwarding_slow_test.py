@@ -72,12 +72,14 @@ class RealEmulator(unittest.TestCase):
         vpc = ec2.create_vpc(CidrBlock='10.0.0.0/16')['Vpc']['VpcId']
         subnets = [ec2.create_subnet(VpcId=vpc, CidrBlock=f'10.0.{number}.0/24', AvailabilityZone=region + zone)['Subnet'] for number, zone in enumerate('ca')]
         s3.create_bucket(Bucket='logs', CreateBucketConfiguration={'LocationConstraint': region})
-        request = forwarding_test.cluster_in(*(subnet['SubnetId'] for subnet in subnets), LoggingInfo={'BrokerLogs': {'S3': {'Enabled': True, 'Bucket': 'logs'}}})
+        request = forwarding_test.cluster_in(*(subnet['SubnetId'] for subnet in subnets),
+                                             LoggingInfo={'BrokerLogs': {'S3': {'Enabled': True, 'Bucket': 'logs'}}})
         request['BrokerNodeGroupInfo']['SecurityGroups'] = [ec2.create_security_group(GroupName='msk', Description='MSK', VpcId=vpc)['GroupId']]
         self.account.call_raw('PutSettings', strict=True)
         self.addCleanup(self.account.call_raw, 'PutSettings', strict=False)
         arn = kafka.create_cluster_v2(ClusterName='placed', Provisioned=request)['ClusterArn']
-        self.assertEqual(kafka.describe_cluster(ClusterArn=arn)['ClusterInfo']['BrokerNodeGroupInfo']['ZoneIds'], [subnet['AvailabilityZoneId'] for subnet in subnets])
+        self.assertEqual(kafka.describe_cluster(ClusterArn=arn)['ClusterInfo']['BrokerNodeGroupInfo']['ZoneIds'],
+                         [subnet['AvailabilityZoneId'] for subnet in subnets])
         until(lambda: s3.list_objects_v2(Bucket='logs', Prefix='AWSLogs/').get('Contents'), 'the logs are in the bucket')
 
     def test_the_guide_copies_a_kinesis_stream_into_a_topic(self):
@@ -110,8 +112,6 @@ class Lifecycle(unittest.TestCase):
             shutil.copytree(f'{root}/copy/aws-emulator/state', f'{root}/own/aws-emulator/state', dirs_exist_ok=True)
             with aws.Account(f'{root}/own') as account:
                 self.assertIn('ripariumctl approval grant', aws.expect_error(account.client('s3').list_buckets)[2])
-
-
 
 
 if __name__ == '__main__':

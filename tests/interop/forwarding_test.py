@@ -244,7 +244,8 @@ class Forwarding(unittest.TestCase):
                                (False, '<Key>a/kept</Key>'), (False, '<Key>a/&#x6b;ept</Key>'), (False, '<Key>a/<![CDATA[kept]]></Key>'),
                                (False, '<Key>a/k<!-- -->ept</Key>'), (False, '<Key>a/kept</Key><Key>a/x</Key>'), (False, '<Key>a/x/../kept</Key>'),
                                (False, '<Key>a/kept </Key>'), (False, '<Key>a/kept</Key><VersionId></VersionId>')):
-            body = f'<?xml version="1.0" encoding="UTF-8"?>\n<Delete xmlns="x"><Object><Key>a/x</Key></Object> <Object>{item}</Object><Quiet>true</Quiet></Delete>'
+            body = ('<?xml version="1.0" encoding="UTF-8"?>\n<Delete xmlns="x"><Object><Key>a/x</Key></Object> '
+                    f'<Object>{item}</Object><Quiet>true</Quiet></Delete>')
             self.assert_forwarded(expected, 's3', 'POST', '/data?delete', body.encode(), keys)
         self.assert_forwarded(False, 's3', 'POST', '/data?delete', b'forged', x_amz_content_sha256=hashlib.sha256(b'signed').hexdigest())
         self.assert_forwarded(False, 's3', 'GET', '/data/a/kept?versionId=', keys=keys)
@@ -358,7 +359,8 @@ class NoEmulator(unittest.TestCase):
     def errors(self, *arguments):
         """Returns the errors of a call in each protocol."""
         with Folder() as folder, aws.Account(folder, *arguments) as account:
-            calls = (('s3', 'list_buckets'), ('ec2', 'describe_route_tables'), ('sns', 'list_topics'), ('kinesis', 'list_streams'), ('lambda', 'list_functions'))
+            calls = (('s3', 'list_buckets'), ('ec2', 'describe_route_tables'), ('sns', 'list_topics'), ('kinesis', 'list_streams'),
+                     ('lambda', 'list_functions'))
             return [expect_error(getattr(account.client(service), operation)) for service, operation in calls]
 
     def test_without_an_upstream_the_error_names_both_ways_to_get_one(self):

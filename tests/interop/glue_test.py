@@ -47,7 +47,8 @@ class Glue(unittest.TestCase):
         self.assertEqual(self.register(compact), (1, 'AVAILABLE'))
 
     def test_each_mode_checks_its_directions(self):
-        for mode, expected in {'NONE': 'AA', 'BACKWARD': 'AF', 'BACKWARD_ALL': 'AF', 'FORWARD': 'FA', 'FORWARD_ALL': 'FA', 'FULL': 'FF', 'FULL_ALL': 'FF'}.items():
+        for mode, expected in {'NONE': 'AA', 'BACKWARD': 'AF', 'BACKWARD_ALL': 'AF', 'FORWARD': 'FA', 'FORWARD_ALL': 'FA', 'FULL': 'FF',
+                               'FULL_ALL': 'FF'}.items():
             for kind, status in zip(('double', 'int'), expected):
                 self.create(mode + kind, avro(a='long'), Compatibility=mode)
                 self.assertEqual(self.register(avro(a=kind))[1][0], status, (mode, kind))

@@ -99,7 +99,8 @@ class Schemas(MappingTest):
         self.assertEqual(received(handler, 1)[0]['offset'], 0)
 
     def test_a_clusters_registry_decodes_all_formats(self):
-        handler, url = self.handler(), self.enterContext(Server('--data-dir', self.enterContext(Folder()), '--preset', 'single', '--schema-registry')).ready['schema_registry']
+        handler, url = self.handler(), self.enterContext(Server('--data-dir', self.enterContext(Folder()), '--preset', 'single',
+                                                                '--schema-registry')).ready['schema_registry']
         for kind, text in DEFINITIONS.items():
             request = urllib.request.Request(f'{url}/subjects/{kind}/versions', json.dumps({'schemaType': kind, 'schema': text}).encode(),
                                              {'Content-Type': 'application/json'})

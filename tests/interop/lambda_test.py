@@ -315,7 +315,8 @@ class Plaintext(MappingTest):
         self.await_commit(4)
         self.assertEqual([' '.join(values_of(event)) for event in handler.events.queue], ['a poison b c', 'a poison', 'a', 'poison', 'poison', 'b c'])
         key, failure = self.first_failure_record()
-        self.assertEqual((key, failure['requestContext']['condition'], failure['requestContext']['approximateInvokeCount']), (b'k', 'RetryAttemptsExhausted', 2))
+        self.assertEqual((key, failure['requestContext']['condition'], failure['requestContext']['approximateInvokeCount']),
+                         (b'k', 'RetryAttemptsExhausted', 2))
         self.assertEqual(values_of(json.loads(failure['payload'])), ['poison'])
 
     def test_garbage_and_reported_failures_hold_the_offset_and_can_be_replayed(self):

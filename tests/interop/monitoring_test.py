@@ -159,7 +159,8 @@ class Monitoring(unittest.TestCase):
         self.ctl('user', 'add', 'anna', '--password-stdin', stdin='very-secret\n')
         ready = self.server.ready
         producer = confluent_kafka.Producer({'bootstrap.servers': ready['listeners']['scram'], 'security.protocol': 'sasl_ssl', 'ssl.ca.location': ready['ca'],
-                                             'sasl.mechanism': 'PLAIN', 'sasl.username': 'anna', 'sasl.password': 'very-secret', 'client.id': 'shop', 'acks': 1})
+                                             'sasl.mechanism': 'PLAIN', 'sasl.username': 'anna', 'sasl.password': 'very-secret', 'client.id': 'shop',
+                                             'acks': 1})
         producer.produce('tapped', b'y' * 100_000)
         self.assertEqual(producer.flush(TIMEOUT), 0)
         by_api = {}
@@ -210,7 +211,8 @@ class Monitoring(unittest.TestCase):
             self.ctl('logs', 'deliver', bucket)
             self.ctl('logs', 'deliver', '--stop')
             files = sorted(pathlib.Path(bucket).rglob('*.gz'))
-            self.assertRegex(str(files[0]), r'/AWSLogs/\d{12}/KafkaBrokerLogs/us-east-1/single-[0-9a-f-]{36}-1/\d{4}(-\d\d){3}/Broker-1_\d\d-\d\d_[0-9a-f]{8}\.log\.gz$')
+            self.assertRegex(str(files[0]),
+                             r'/AWSLogs/\d{12}/KafkaBrokerLogs/us-east-1/single-[0-9a-f-]{36}-1/\d{4}(-\d\d){3}/Broker-1_\d\d-\d\d_[0-9a-f]{8}\.log\.gz$')
             self.assertIn(f"DEBUG {entries[0]['text']}", ''.join(gzip.decompress(file.read_bytes()).decode() for file in files))
 
     def test_nonsense_arguments_are_rejected_with_a_message(self):
@@ -238,7 +240,8 @@ class Restart(unittest.TestCase):
                 result.touch()
                 ctl_output(folder, 'topic', 'create', 'kept')
                 for name, metric in ('ends', 'KafkaDataLogsDiskUsed'), ('lasts', 'GlobalTopicCount'):
-                    ctl_output(folder, 'alarm', 'add', name, '--metric', metric, '--at-least', 1, '--period', '2s', '--statistic', 'Maximum', '--command', f'echo "$RIPARIUM_ALARM" >> {result}')
+                    ctl_output(folder, 'alarm', 'add', name, '--metric', metric, '--at-least', 1, '--period', '2s', '--statistic', 'Maximum',
+                               '--command', f'echo "$RIPARIUM_ALARM" >> {result}')
                 ctl_output(folder, 'disk', 'full', 1)
                 until(lambda: len(received()) == 2, 'both')
             with Server('--data-dir', folder):

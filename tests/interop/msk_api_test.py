@@ -34,7 +34,8 @@ class Tutorial(unittest.TestCase):
         done = subprocess.run([sys.executable, PEERS / 'tutorial.py'], env={**environment, 'SSL_CERT_FILE': self.account.ca_file},
                               capture_output=True, text=True, timeout=200, check=False)
         self.assertEqual(done.stdout.splitlines(), ['demo: hello', 'demo-serverless: hello'], done.stderr)
-        self.assertIn('subnet-0a1b2c3d does not exist in this account, so it is treated as a subnet in use1-az1', str(self.account.call_raw('GetAccount')['notes']))
+        self.assertIn('subnet-0a1b2c3d does not exist in this account, so it is treated as a subnet in use1-az1',
+                      str(self.account.call_raw('GetAccount')['notes']))
         arn = self.kafka.list_clusters()['ClusterInfoList'][0]['ClusterArn']
         host = self.kafka.list_nodes(ClusterArn=arn)['NodeInfoList'][0]['BrokerNodeInfo']['Endpoints'][0]
         with urllib.request.urlopen(f'http://{host}:11001/metrics', timeout=30) as page:

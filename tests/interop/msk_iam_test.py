@@ -29,7 +29,8 @@ class WithIam:
     @classmethod
     def setUpClass(cls):
         aws.serve(cls, '--known-credentials')
-        cls.arn = cls.account.create('guarded', Provisioned=aws.provisioned(KafkaVersion='4.1.x.kraft', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
+        cls.arn = cls.account.create('guarded',
+                                     Provisioned=aws.provisioned(KafkaVersion='4.1.x.kraft', ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
         cls.brokers, cls.data_dir = cls.account.brokers(cls.arn, 'SaslIam'), cls.account.data_dir('guarded')
         cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='seen', PartitionCount=1, ReplicationFactor=2)
         cls.iam = cls.account.client('iam')
@@ -84,7 +85,8 @@ class Iam(WithIam, unittest.TestCase):
             code = pathlib.Path(self.config(language)).read_text() + lists
             for release, path in ('Debian', str(aws.WHEELS)), ('current', registries.python_environment(aws.WHEELS)['PYTHONPATH']):
                 with self.subTest(language=language, release=release):
-                    self.check_signer(self.command_runner('/usr/bin/python3', '-c', code, PYTHONPATH=path), 'Error' if language == 'python' else 'Access denied')
+                    self.check_signer(self.command_runner('/usr/bin/python3', '-c', code, PYTHONPATH=path),
+                                      'Error' if language == 'python' else 'Access denied')
 
     def test_the_owner_sees_the_denial_reason_and_the_policy_simulator_agrees(self):
         self.set_policy(('Allow', 'kafka:*', '*'))

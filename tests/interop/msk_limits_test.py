@@ -33,7 +33,8 @@ class Limits(unittest.TestCase):
                 'oauth_cb': lambda _: (MSKAuthTokenProvider.generate_auth_token(aws.REGION)[0], time.time() + 600)}
 
     def create_topic(self, name, partitions):
-        return self.connect_with_iam(self.account.root).response_fields('CreateTopics', 7, 'error_code', name=name, num_partitions=partitions, replication_factor=3,
+        return self.connect_with_iam(self.account.root).response_fields('CreateTopics', 7, 'error_code', name=name, num_partitions=partitions,
+                                                                        replication_factor=3,
                                                                         assignments=[], configs=[], timeout_ms=30000)[0]
 
     def test_serverless_keeps_three_replicas_and_limits_configs_and_partitions(self):

@@ -60,8 +60,10 @@ class Policies(WithIam, unittest.TestCase):
     def setUp(self):
         self.set_policy(('Allow', 'kafka-cluster:*', '*'))
         connection = self.connect_with_iam(self.alice)
-        connection.response_fields('CreateTopics', 7, 'error_code', name='t', num_partitions=1, replication_factor=2, assignments=[], configs=[], timeout_ms=30000)
-        self.fields = {**DEFAULT_FIELDS, 'topic_id': until(lambda: [item for item in connection.response_fields('Metadata', 12, 'topic_id', topics='t', name='t') if any(item)], 't')[0]}
+        connection.response_fields('CreateTopics', 7, 'error_code', name='t', num_partitions=1, replication_factor=2, assignments=[], configs=[],
+                                   timeout_ms=30000)
+        ids = until(lambda: [item for item in connection.response_fields('Metadata', 12, 'topic_id', topics='t', name='t') if any(item)], 't')
+        self.fields = {**DEFAULT_FIELDS, 'topic_id': ids[0]}
         self.connection = self.coordinator(connection, 0)
         until(lambda: not any(self.connection.response_fields('OffsetFetch', 2, 'error_code', group_id='t')), 'it has loaded')
         keys, lowest, highest = (connection.response_fields('ApiVersions', 0, name) for name in ('api_key', 'min_version', 'max_version'))
@@ -110,7 +112,8 @@ class Policies(WithIam, unittest.TestCase):
                 self.assertTrue(self.connection.response_fields(api, version, 'error_code')[0], api)
 
     def test_lists_have_only_what_may_be_described(self):
-        self.assertEqual(self.connection.response_fields('OffsetCommit', 2, 'error_code', **{**self.fields, 'member_id': '', 'generation_id_or_member_epoch': -1}), [0])
+        self.assertEqual(self.connection.response_fields('OffsetCommit', 2, 'error_code',
+                                                         **{**self.fields, 'member_id': '', 'generation_id_or_member_epoch': -1}), [0])
         connections = self.connection, self.coordinator(self.connection, 1)
         until(lambda: connections[1].response_fields('InitProducerId', 0, 'error_code', **TRANSACTION, transaction_timeout_ms=1000) == [0], 'a producer')
         for connection, (api, action, field) in zip(connections, LISTS):

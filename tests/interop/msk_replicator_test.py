@@ -120,7 +120,8 @@ class Replicator(unittest.TestCase):
             for turn, arn in enumerate((both[0], both[1], both[1], both[0])):
                 setting = b'retention.ms=765432%d' % turn
                 account.kafka.update_topic(ClusterArn=arn, TopicName='orders', Configs=base64.b64encode(setting).decode())
-                until(lambda: all(b'"%s"' % setting.replace(b'=', b'":"') in base64.b64decode(account.kafka.describe_topic(ClusterArn=item, TopicName='orders')['Configs'])
+                until(lambda: all(b'"%s"' % setting.replace(b'=', b'":"') in base64.b64decode(account.kafka.describe_topic(ClusterArn=item,
+                                                                                                                           TopicName='orders')['Configs'])
                                   for item in both), setting)
             ctl_output(account.data_dir('west'), 'stop')
             self.write(account.brokers(both[0]), 'a', 'b')

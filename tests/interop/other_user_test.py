@@ -86,7 +86,8 @@ class OtherUser(unittest.TestCase):
             return found
         changes = {'create', 'produce', 'delete records', 'add partitions', 'alter configs', 'delete'}
         everything = changes | {'fetch', 'fetch as a follower'}
-        with Folder() as folder, Server('--preset', 'single', '--data-dir', folder, environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()}) as server:
+        with Folder() as folder, Server('--preset', 'single', '--data-dir', folder,
+                                        environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()}) as server:
             self.assertEqual(denied(OTHER_UID, server.bootstrap, b'.schemas'), {'create'})
             for topic, expected in (('__riparium_connect_configs', everything), ('__amazon_msk_connect_offsets_sink_1', everything),
                                     ('_confluent-ksql-default__command_topic', everything), ('_schemas', changes),

@@ -23,7 +23,8 @@ WEB = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 def unpacked():
     """Unpacks the package and returns whether that succeeded. Installing it would start a server that listens on the network."""
     HOME.mkdir(parents=True, exist_ok=True)
-    script = '(apt-get download prometheus || (apt-get update && apt-get download prometheus)) && (apt-get download promtool; for f in *.deb; do dpkg -x $f .; done)'
+    script = ('(apt-get download prometheus || (apt-get update && apt-get download prometheus)) && '
+              '(apt-get download promtool; for f in *.deb; do dpkg -x $f .; done)')
     if not (HOME / 'usr/bin/promtool').exists():
         subprocess.run(script, shell=True, cwd=HOME, check=False)
     return (HOME / 'usr/bin/promtool').exists()
@@ -43,7 +44,8 @@ class Prometheus(unittest.TestCase):
         for garbage in b'\0\1\2\r\n\r\n', b'GET /' + b'a' * 20000, b'':
             self.enterContext(socket.create_connection((host, 11001))).sendall(garbage)
         for port in 11001, 11002:
-            result = subprocess.run([HOME / 'usr/bin/promtool', 'check', 'metrics'], input=WEB.open(f'http://{host}:{port}/metrics').read(), capture_output=True)
+            result = subprocess.run([HOME / 'usr/bin/promtool', 'check', 'metrics'], input=WEB.open(f'http://{host}:{port}/metrics').read(),
+                                    capture_output=True)
             # promtool exits with 3 for lint warnings about MSK's metric names, and with 1 for parse errors.
             self.assertIn(result.returncode, (0, 3), result.stderr)
 
@@ -59,7 +61,8 @@ class Prometheus(unittest.TestCase):
 
         def values(query):
             try:
-                return [float(item['value'][1]) for item in json.load(WEB.open(f'http://{address}/api/v1/query?query={urllib.parse.quote(query)}'))['data']['result']]
+                return [float(item['value'][1])
+                        for item in json.load(WEB.open(f'http://{address}/api/v1/query?query={urllib.parse.quote(query)}'))['data']['result']]
             except OSError:
                 return []
 

@@ -18,7 +18,8 @@ def read_schema():
             messages[head[1]] = Message(head[1], int(head[2] or -1), int(head[3] or MAX_VERSION), [])
             parents = [messages[head[1]].fields]
         elif match := re.match(r'( +)(\w+): (\S+)(?: (\d+)(?:\+|-(\d+)))?( tag \d+)?( null(?: (\d+)\+)?)?[^=]*(?:= (.*))?', line):
-            field = Field(match[2], match[3], range(int(match[4] or 0), int(match[5] or MAX_VERSION) + 1), bool(match[6]), int(match[8] or 0) if match[7] else MAX_VERSION, match[9], [])
+            field = Field(match[2], match[3], range(int(match[4] or 0), int(match[5] or MAX_VERSION) + 1), bool(match[6]),
+                          int(match[8] or 0) if match[7] else MAX_VERSION, match[9], [])
             del parents[len(match[1]) // 2:]
             parents[-1].append(field)
             parents.append(field.fields)

@@ -156,7 +156,8 @@ class SchemaRegistry(unittest.TestCase):
         self.assertEqual(Registry(server, tls).register('A')['id'], 1)
 
     def test_run_exports_the_url(self):
-        output = subprocess.check_output([CTL, 'run', '--preset', 'single', '--schema-registry', '--', 'printenv', 'SCHEMA_REGISTRY_URL'], text=True, timeout=60)
+        output = subprocess.check_output([CTL, 'run', '--preset', 'single', '--schema-registry', '--', 'printenv', 'SCHEMA_REGISTRY_URL'], text=True,
+                                         timeout=60)
         self.assertRegex(output, r'^http://127\.\d+\.0\.1:8081$')
 
 

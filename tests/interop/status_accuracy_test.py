@@ -11,7 +11,7 @@ import unittest
 import clients
 import confluent_kafka
 import fault_harness
-from control_test import ctl, status
+from control_test import ctl
 from server import Folder, Server
 from waiting import retries, until
 

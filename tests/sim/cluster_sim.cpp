@@ -25,11 +25,9 @@ enum class Model { cluster, shares, tiered };
 class ClusterSim {
 public:
     ClusterSim(const RunOptions& options, Model model)
-        : world_(options.seed),
-          network_(world_), quorums_{world_, network_, {}, {}, {}, {}}, cluster_{.world = world_,
-                                                                                 .network = network_,
-                                                                                 .quorums = quorums_},
-          raft_checks_(quorums_), checks_(cluster_), faults_(world_, network_, target()) {
+        : world_(options.seed), network_(world_), quorums_{world_, network_, {}, {}, {}, {}},
+          cluster_{.world = world_, .network = network_, .quorums = quorums_}, raft_checks_(quorums_),
+          checks_(cluster_), faults_(world_, network_, target()) {
         world_.on_trace = options.on_trace;
         randomize(model);
         install_callbacks();

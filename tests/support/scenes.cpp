@@ -294,10 +294,7 @@ std::vector<Scene> topicScenes() {
         {"topics", [](Fixture& f) { busyCluster(f).go(u"topics"_s); }},
         {"topics-empty", [](Fixture& f) { empty(f).go(u"topics"_s); }},
         {"topics-stopped", [](Fixture& f) { stopped(f).go(u"topics"_s); }},
-        {"topic-records",
-         [](Fixture& f) {
-             busyCluster(f).go(u"topic"_s, {u"orders"_s, u"records"_s});
-         }},
+        {"topic-records", [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"records"_s}); }},
         {"topic-avro", [](Fixture& f) { avroTopic(f); }},
         {"topic-avro-produce", produceWithSchema},
         {"topic-fields",
@@ -350,13 +347,9 @@ std::vector<Scene> topicScenes() {
              });
          }},
         {"topic-partitions",
-         [](Fixture& f) {
-             degradedCluster(f).go(u"topic"_s, {u"orders"_s, u"partitions"_s});
-         }},
+         [](Fixture& f) { degradedCluster(f).go(u"topic"_s, {u"orders"_s, u"partitions"_s}); }},
         {"topic-configuration",
-         [](Fixture& f) {
-             busyCluster(f).go(u"topic"_s, {u"orders"_s, u"configuration"_s});
-         }},
+         [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"configuration"_s}); }},
         {"topic-gone", [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"nothing"_s}); }},
     };
 }
@@ -372,10 +365,7 @@ std::vector<Scene> pageScenes() {
              press(f,
                    [](const QAbstractButton& button) { return button.text() == ui::ScanBar::tr("Search"); });
          }},
-        {"topic-consumers",
-         [](Fixture& f) {
-             busyCluster(f).go(u"topic"_s, {u"orders"_s, u"consumers"_s});
-         }},
+        {"topic-consumers", [](Fixture& f) { busyCluster(f).go(u"topic"_s, {u"orders"_s, u"consumers"_s}); }},
         {"groups", [](Fixture& f) { busyCluster(f).go(u"groups"_s); }},
         {"groups-empty", [](Fixture& f) { empty(f).go(u"groups"_s); }},
         {"group", [](Fixture& f) { busyCluster(f).go(u"group"_s, {u"billing"_s}); }},
@@ -397,9 +387,7 @@ std::vector<Scene> pageScenes() {
         {"partitions", [](Fixture& f) { busyCluster(f).go(u"partitions"_s); }},
         {"partitions-worst", [](Fixture& f) { degradedCluster(f).go(u"partitions"_s); }},
         {"partitions-broker",
-         [](Fixture& f) {
-             degradedCluster(f).go(u"partitions"_s, {u"broker"_s, u"2"_s});
-         }},
+         [](Fixture& f) { degradedCluster(f).go(u"partitions"_s, {u"broker"_s, u"2"_s}); }},
         {"timeline", [](Fixture& f) { clusterWithIsolatedAz(f).go(u"timeline"_s); }},
         {"timeline-past", timelineSnapshotScene},
         {"fidelity",
@@ -465,9 +453,7 @@ std::vector<Scene> monitoringScenes() {
     return {
         {"dashboards", [](Fixture& f) { clusterWithIsolatedAz(f).go(u"dashboards"_s); }},
         {"dashboards-topic",
-         [](Fixture& f) {
-             busyCluster(f).go(u"dashboards"_s, {u"topic"_s, u"orders"_s});
-         }},
+         [](Fixture& f) { busyCluster(f).go(u"dashboards"_s, {u"topic"_s, u"orders"_s}); }},
         {"alarms", [](Fixture& f) { visit(f, u"alarms"_s, nullptr, 0); }},
         {"clients", [](Fixture& f) { visit(f, u"clients"_s, nullptr); }},
         {"logs", [](Fixture& f) { visit(f, u"logs"_s, nullptr); }},

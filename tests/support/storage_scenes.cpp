@@ -69,14 +69,10 @@ std::vector<Scene> storageScenes() {
         {"storage-topics", [](WindowFixture& f) { showTieredCluster(f, u"topics"_s); }},
         {"storage-tab", [](WindowFixture& f) { showClicksStorage(f, nullptr); }},
         {"storage-tab-empty",
-         [](WindowFixture& f) {
-             showTieredCluster(f, u"topic"_s, {u"orders"_s, u"storage"_s});
-         }},
+         [](WindowFixture& f) { showTieredCluster(f, u"topic"_s, {u"orders"_s, u"storage"_s}); }},
         {"storage-failing", failingStoreScene},
         {"storage-segments",
-         [](WindowFixture& f) {
-             showTieredCluster(f, u"xray"_s, {u"topic"_s, u"clicks"_s});
-         }},
+         [](WindowFixture& f) { showTieredCluster(f, u"xray"_s, {u"topic"_s, u"clicks"_s}); }},
         {"storage-dashboard", [](WindowFixture& f) { showTieredCluster(f, u"dashboards"_s, {u"tiered"_s}); }},
         {"dialog-storage-enable", enableStorageScene},
         {"dialog-storage-wizard", tieredWizardScene},

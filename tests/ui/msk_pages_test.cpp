@@ -67,9 +67,7 @@ class MskPagesTest : public QObject {
         in["clusterArn"_L1] = arn_;
         window_->openClusters().account().call(
             operation, in, &waiting, [&](const QJsonObject& it) { answer = it; },
-            [&](const QString& why) {
-                answer = QJsonObject{{u"refused"_s, why}};
-            });
+            [&](const QString& why) { answer = QJsonObject{{u"refused"_s, why}}; });
         return soon([&] { return answer.has_value(); }) ? *answer : QJsonObject();
     }
     QJsonValue fact(const QString& path) {

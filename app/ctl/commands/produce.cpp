@@ -128,7 +128,7 @@ public:
                 ended_ = true;
             if (got < 0) read_error_ = errno;
             text.resize(size + static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
-        } while (!ended_ && text.size() - before<enough&& ::poll(&more, 1, 0)> 0);
+        } while (!ended_ && text.size() - before < enough && ::poll(&more, 1, 0) > 0);
         return !ended_;
     }
     int read_error() const { return read_error_; }

@@ -22,8 +22,7 @@ std::string quote_shell_argument(std::string_view text) {
 
 /// Replaces control characters, so that a name cannot break out of a comment.
 std::string replace_control_characters(std::string text) {
-    std::ranges::replace_if(
-        text, [](unsigned char c) { return c < ' '; }, '?');
+    std::ranges::replace_if(text, [](unsigned char c) { return c < ' '; }, '?');
     return text;
 }
 

@@ -89,8 +89,7 @@ wire::ListOffsetsRequest offsets_request(const std::string& topic,
 std::string printable(std::string_view text) {
     constexpr std::size_t max_length = 2000;
     std::string shown(text.substr(0, max_length));
-    std::ranges::replace_if(
-        shown, [](unsigned char c) { return (c < ' ' && c != '\n') || c == 0x7F; }, ' ');
+    std::ranges::replace_if(shown, [](unsigned char c) { return (c < ' ' && c != '\n') || c == 0x7F; }, ' ');
     return shown;
 }
 

@@ -288,8 +288,7 @@ void Controller::arm_tick() {
     next_tick_ = next;
     // Heartbeats postpone the deadline. Allowing an early tick lets it share their wake-up.
     const base::Duration early = std::max(base::Duration{}, next - clock().now()) / 2;
-    tick_timer_.set(
-        next - early, [this] { tick(); }, early);
+    tick_timer_.set(next - early, [this] { tick(); }, early);
 }
 
 } // namespace controller

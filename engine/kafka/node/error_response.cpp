@@ -67,9 +67,7 @@ void fail_items(const wire::DeleteAclsRequest& request, wire::DeleteAclsResponse
 
 /// AlterConfigs and IncrementalAlterConfigs.
 template <class Request, class Response>
-requires requires(Request request) {
-    request.resources;
-}
+    requires requires(Request request) { request.resources; }
 void fail_items(const Request& request, Response& response, const Error& error) {
     for (const auto& resource : request.resources) {
         auto& result = with_error(response.responses.emplace_back(), error);

@@ -21,9 +21,7 @@ struct SyntaxErrors : pb::io::ErrorCollector {
     /// Gets the zero-based position, and must throw.
     std::function<void(int line, int column, const std::string& message)> fail;
 #if GOOGLE_PROTOBUF_VERSION < 4022000
-    void AddError(int line, int column, const std::string& message) override {
-        fail(line, column, message);
-    }
+    void AddError(int line, int column, const std::string& message) override { fail(line, column, message); }
 #else
     void RecordError(int line, int column, absl::string_view message) override {
         fail(line, column, std::string(message));

@@ -13,8 +13,7 @@ void Journal::write(base::log::Line line) {
     const auto own = levels_.find(line.category);
     if (line.level < (own == levels_.end() ? Level::info : own->second)) return;
     // Client-chosen names must not inject line breaks or terminal escape sequences.
-    std::ranges::replace_if(
-        line.text, [](unsigned char c) { return c < ' '; }, ' ');
+    std::ranges::replace_if(line.text, [](unsigned char c) { return c < ' '; }, ' ');
     if (lines_.size() < max_queued)
         lines_.push_back(std::move(line));
     else

@@ -1,7 +1,7 @@
 // Copies consumer group offsets and ACLs.
 
-#include "base/topics/service_topics.h"
 #include "kafka/client/admin/groups.h"
+#include "base/topics/service_topics.h"
 #include "kafka/client/admin/acls.h"
 #include "services/replication/selection.h"
 #include "services/replication/steps.h"

@@ -21,8 +21,7 @@ struct ClusterIdRecord {
 std::string sanitized_cluster_id(const std::string& id) {
     constexpr std::size_t max_length = 256;
     std::string text = id.substr(0, max_length);
-    std::ranges::replace_if(
-        text, [](char c) { return c <= ' ' || c > '~'; }, '?');
+    std::ranges::replace_if(text, [](char c) { return c <= ' ' || c > '~'; }, '?');
     return text;
 }
 

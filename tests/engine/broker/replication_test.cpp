@@ -68,8 +68,10 @@ std::string describe_brokers(NodeFixture& rig) {
 
 /// Retries until the record is acknowledged. A leader change may cause duplicates.
 bool produce_until_acked(NodeFixture& rig, const client::ProducerRecord& record) {
-bool acked = false; // qWaitFor() may call the predicate again after it has succeeded.
-return QTest::qWaitFor([&] { return acked = acked || rig.run(rig.client().produce_one(record)).has_value(); }, replication_timeout_ms);
+    bool acked = false; // qWaitFor() may call the predicate again after it has succeeded.
+    return QTest::qWaitFor(
+        [&] { return acked = acked || rig.run(rig.client().produce_one(record)).has_value(); },
+        replication_timeout_ms);
 }
 
 /// All bytes of a replica's log. Replicas with the same history have identical bytes.

@@ -198,8 +198,7 @@ private slots:
 
     void a_broker_before_kafka_2_8_is_too_old() {
         HealthyBroker broker;
-        broker.on(
-            wire::MetadataRequest::api, [](const HealthyBroker::Call&) {}, wire::Versions{0, 9});
+        broker.on(wire::MetadataRequest::api, [](const HealthyBroker::Call&) {}, wire::Versions{0, 9});
         VERIFY_CONTAINS(verdict_on(context_of(broker.address())),
                         "api_versions failed: " + broker.address() + " is too old");
     }

@@ -49,8 +49,8 @@ struct SingleControllerFixture {
                 failed = controller.failure().has_value();
             });
             return active || failed;
-};
-return QTest::qWaitFor(settled, 60'000) && active;
+        };
+        return QTest::qWaitFor(settled, 60'000) && active;
     }
     ~SingleControllerFixture() {
         // Shared for the reason given in set_retention().

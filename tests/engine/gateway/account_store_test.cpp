@@ -117,7 +117,7 @@ private slots:
     }
 
     void a_broken_invariant_is_an_error() {
-        using Damage = void (*)(gateway::AccountStore&, gateway::Cluster & updating);
+        using Damage = void (*)(gateway::AccountStore&, gateway::Cluster& updating);
         const std::pair<Damage, const char*> cases[] = {
             {[](auto&, auto& it) { it.operations.clear(); }, "must be the last"},
             {[](auto&, auto& it) { it.operations.back().steps.emplace_back(); }, "three steps"},

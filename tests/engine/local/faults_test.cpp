@@ -65,8 +65,7 @@ private slots:
         const auto fenced = event_index(watch, NodeState::fenced);
         QVERIFY(killed >= 0 && killed < event_index(watch, NodeState::offline));
         QVERIFY(event_index(watch, NodeState::offline) < fenced);
-        QVERIFY(fenced < event_index<api::LeaderChanged>(
-                             watch, [](const auto&) { return true; }));
+        QVERIFY(fenced < event_index<api::LeaderChanged>(watch, [](const auto&) { return true; }));
         const auto& fencing =
             std::get<api::BrokerStateChanged>(watch.events[static_cast<std::size_t>(fenced)].body);
         QCOMPARE(fencing.reason, api::StateReason::connection_lost);

@@ -41,25 +41,20 @@ private slots:
         const auto row = [](const char* name, EditRegistration edit, int error) {
             QTest::newRow(name) << edit << error;
         };
-        row(
-            "another cluster", [](wire::BrokerRegistrationRequest& r) { r.cluster_id = "other"; }, 104);
+        row("another cluster", [](wire::BrokerRegistrationRequest& r) { r.cluster_id = "other"; }, 104);
         row(
             "alive with another incarnation",
             [](wire::BrokerRegistrationRequest& r) { r.incarnation_id = uuid_of(9, 9); }, 101);
-        row(
-            "no directory", [](wire::BrokerRegistrationRequest& r) { r.log_dirs.clear(); }, 119);
-        row(
-            "zero directory", [](wire::BrokerRegistrationRequest& r) { r.log_dirs = {base::Uuid{}}; }, 119);
+        row("no directory", [](wire::BrokerRegistrationRequest& r) { r.log_dirs.clear(); }, 119);
+        row("zero directory", [](wire::BrokerRegistrationRequest& r) { r.log_dirs = {base::Uuid{}}; }, 119);
         row(
             "a directory twice",
             [](wire::BrokerRegistrationRequest& r) { r.log_dirs.push_back(r.log_dirs[0]); }, 119);
         row(
             "another broker's directory",
             [](wire::BrokerRegistrationRequest& r) { r.log_dirs = {uuid_of(0xd1, 2)}; }, 119);
-        row(
-            "a feature it does not know", [](wire::BrokerRegistrationRequest& r) { r.features.clear(); }, 35);
-        row(
-            "the same again", [](wire::BrokerRegistrationRequest&) {}, 0);
+        row("a feature it does not know", [](wire::BrokerRegistrationRequest& r) { r.features.clear(); }, 35);
+        row("the same again", [](wire::BrokerRegistrationRequest&) {}, 0);
     }
     void an_invalid_registration_is_rejected() {
         QFETCH(EditRegistration, edit);

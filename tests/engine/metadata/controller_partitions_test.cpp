@@ -92,18 +92,12 @@ private slots:
         row(
             "a newer leader epoch means a stale controller",
             [](R& r) { r.topics[0].partitions[0].leader_epoch = 1; }, 41);
-        row(
-            "a newer partition epoch", [](R& r) { r.topics[0].partitions[0].partition_epoch = 9; }, 41);
-        row(
-            "an older leader epoch", [](R& r) { r.topics[0].partitions[0].leader_epoch = -1; }, 74);
-        row(
-            "an older partition epoch", [](R& r) { r.topics[0].partitions[0].partition_epoch = -1; }, 95);
-        row(
-            "no such partition", [](R& r) { r.topics[0].partitions[0].partition_index = 4; }, 3);
-        row(
-            "no such topic", [](R& r) { r.topics[0].topic_id.bytes[3] = 9; }, 100);
-        row(
-            "an empty ISR", [](R& r) { r.topics[0].partitions[0].new_isr_with_epochs.clear(); }, 42);
+        row("a newer partition epoch", [](R& r) { r.topics[0].partitions[0].partition_epoch = 9; }, 41);
+        row("an older leader epoch", [](R& r) { r.topics[0].partitions[0].leader_epoch = -1; }, 74);
+        row("an older partition epoch", [](R& r) { r.topics[0].partitions[0].partition_epoch = -1; }, 95);
+        row("no such partition", [](R& r) { r.topics[0].partitions[0].partition_index = 4; }, 3);
+        row("no such topic", [](R& r) { r.topics[0].topic_id.bytes[3] = 9; }, 100);
+        row("an empty ISR", [](R& r) { r.topics[0].partitions[0].new_isr_with_epochs.clear(); }, 42);
         row(
             "without the leader",
             [](R& r) { r.topics[0].partitions[0].new_isr_with_epochs[0].broker_id = 3; }, 42);

@@ -18,8 +18,7 @@ std::vector<double> values_in(monitoring::SeriesStore& store, std::int64_t until
         store.read({{"BytesInPerSec", api::Dimension::none}, until, span, step, statistic}, until);
     std::vector<double> values =
         response.timeseries.empty() ? std::vector<double>() : response.timeseries[0].values;
-    std::ranges::replace_if(
-        values, [](double value) { return std::isnan(value); }, -1);
+    std::ranges::replace_if(values, [](double value) { return std::isnan(value); }, -1);
     return values;
 }
 

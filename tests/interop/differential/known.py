@@ -59,17 +59,21 @@ def kafka_failed(difference):
 
 
 KNOWN = [
-    Known('EndTxn', 'with the epoch of a transaction that was aborted', lambda difference: difference.request['committed'] and only(('error_code', 90, 48))(difference)),
+    Known('EndTxn', 'with the epoch of a transaction that was aborted', lambda difference: difference.request['committed']
+          and only(('error_code', 90, 48))(difference)),
     Known('OffsetCommit TxnOffsetCommit OffsetDelete AddPartitionsToTxn ListOffsets AlterShareGroupOffsets', 'Responses list topics as the request did',
-          lambda difference: difference.ours.get('error_code') == difference.theirs.get('error_code') and regrouped(difference.ours) == regrouped(difference.theirs)),
+          lambda difference: difference.ours.get('error_code') == difference.theirs.get('error_code')
+          and regrouped(difference.ours) == regrouped(difference.theirs)),
     Known('DeleteGroups', '(or, in DeleteGroups, a group) that is named twice',
-          lambda difference: len(set(difference.request['groups_names'])) < len(difference.request['groups_names']) and regrouped(difference.theirs) <= regrouped(difference.ours)),
+          lambda difference: len(set(difference.request['groups_names'])) < len(difference.request['groups_names'])
+          and regrouped(difference.theirs) <= regrouped(difference.ours)),
     Known('AlterClientQuotas', 'names an entity type twice', repeats_an_entity_type, True),
     Known('CreateTopics', 'DescribeConfigs calls unclean.leader.election.enable a static setting', only(('config_source', 4, 5))),
     Known('CreateAcls', 'Invalid ACLs are rejected one by one', only(('error_code', 42, -1), ('error_code', 0, -1), ('', ..., CLOSED)), True),
     Known('CreateTopics DescribeConfigs', 'DescribeConfigs shows a value as it was written', same_value_as_written),
     Known('Produce', 'A duplicate batch is acknowledged with', only(('log_append_time_ms', -1, ...))),
-    Known('JoinGroup', 'A JoinGroup with a pending member id and an instance id', lambda difference: kafka_failed(difference) and difference.request['group_instance_id'], True),
+    Known('JoinGroup', 'A JoinGroup with a pending member id and an instance id', lambda difference: kafka_failed(difference)
+          and difference.request['group_instance_id'], True),
     Known('DescribeGroups', 'A rejected first JoinGroup', only(('group_state', 'Dead', 'Empty')), True),
     Known('ShareAcknowledge', 'ShareAcknowledge lists a partition without acknowledgements',
           lambda difference: only(('responses', ..., []))(difference) and values_of(difference.request, 'acknowledgement_batches') == [[]]),

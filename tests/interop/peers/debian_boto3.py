@@ -16,6 +16,7 @@ for line in sys.stdin:
         parameters['ServerProperties'] = base64.b64decode(parameters['ServerProperties'])
     try:
         response = getattr(kafka, botocore.xform_name(name))(**parameters)
-        print('ok', quote_plus(json.dumps(response, default=lambda item: base64.b64encode(item).decode() if isinstance(item, bytes) else str(item))), flush=True)
+        print('ok', quote_plus(json.dumps(response, default=lambda item: base64.b64encode(item).decode() if isinstance(item, bytes) else str(item))),
+              flush=True)
     except (AttributeError, botocore.exceptions.ParamValidationError):
         print('missing', flush=True)

@@ -36,8 +36,10 @@ public final class FakeRegistry implements AutoCloseable {
             requests.incrementAndGet();
             authorization = exchange.getRequestHeaders().getFirst("Authorization");
             Optional<?> body = respond(exchange.getRequestURI().getPath().split("/"), JSON.readTree(exchange.getRequestBody()));
-            exchange.sendResponseHeaders(outages.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? outageStatus : body.isPresent() ? 200 : 404, 0);
-            JSON.writeValue(exchange.getResponseBody(), body.isPresent() ? body.get() : Map.of("error_code", 40403, "message", "Schema not found"));
+            exchange.sendResponseHeaders(
+                    outages.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? outageStatus : body.isPresent() ? 200 : 404, 0);
+            JSON.writeValue(exchange.getResponseBody(),
+                    body.isPresent() ? body.get() : Map.of("error_code", 40403, "message", "Schema not found"));
         });
         server.start();
     }
@@ -57,8 +59,10 @@ public final class FakeRegistry implements AutoCloseable {
     /** Single quotes stand for double quotes. A reference has the name of its subject. */
     public int add(String subject, String type, String text, String... references) {
         int id = schemas.size() + 1;
-        ObjectNode schema = JSON.createObjectNode().put("id", id).put("version", id).put("subject", subject).put("schemaType", type);
-        Stream.of(references).forEach(name -> schema.withArrayProperty("references").addObject().put("name", name).put("subject", name));
+        ObjectNode schema =
+                JSON.createObjectNode().put("id", id).put("version", id).put("subject", subject).put("schemaType", type);
+        Stream.of(references)
+                .forEach(name -> schema.withArrayProperty("references").addObject().put("name", name).put("subject", name));
         schemas.add(schema.put("schema", text.replace('\'', '"')));
         return id;
     }
@@ -76,7 +80,8 @@ public final class FakeRegistry implements AutoCloseable {
             add(path[2], body.get("schemaType").asText(), body.get("schema").asText());
         }
         return schemas.stream().filter(schema -> schema.get("subject").asText().equals(path[2]))
-                .filter(schema -> body.isMissingNode() || body.get("schema").equals(schema.get("schema"))).reduce((older, newer) -> newer);
+                .filter(schema -> body.isMissingNode() || body.get("schema").equals(schema.get("schema")))
+                .reduce((older, newer) -> newer);
     }
 
     @Override

@@ -45,9 +45,11 @@ class HandWrittenSchemasTest {
         registry.add("State", "AVRO", "{'type':'enum','name':'State','symbols':['NEW','PAID']}");
         int id = registry.add("t-value", "AVRO", "{'type':'record','name':'Order','fields':[{'name':'state','type':'State'},"
                 + "{'name':'id','type':['null','long']},{'name':'note','type':'string','default':'x'}]}", "State");
-        Schema schema = SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).field("state", Schema.OPTIONAL_STRING_SCHEMA).build();
+        Schema schema =
+                SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).field("state", Schema.OPTIONAL_STRING_SCHEMA).build();
         Converter converter = registry.configure(new AvroConverter(), USE_LATEST);
-        assertArrayEquals(hex(id, "02020e0278"), converter.fromConnectData("t", schema, new Struct(schema).put("id", 7).put("state", "PAID")));
+        assertArrayEquals(hex(id, "02020e0278"),
+                converter.fromConnectData("t", schema, new Struct(schema).put("id", 7).put("state", "PAID")));
         assertThrows(DataException.class, () -> converter.fromConnectData("t", schema, new Struct(schema).put("id", 7)));
     }
 
@@ -62,17 +64,21 @@ class HandWrittenSchemasTest {
     @Test
     void hostileAvroExhaustsNeitherHeapNorStack() {
         Converter converter = registry.configure(new AvroConverter());
-        for (String schema : List.of("{'type':'array','items':'int'}", "{'type':'array','items':'null'}", "{'type':'map','values':'int'}",
+        for (String schema : List.of("{'type':'array','items':'int'}", "{'type':'array','items':'null'}",
+                "{'type':'map','values':'int'}",
                 "{'type':'record','name':'R','fields':[{'name':'r','type':'R'}]}")) {
-            assertThrows(DataException.class, () -> converter.toConnectData("t", hex(registry.add("s", "AVRO", schema), "808080800f0000")));
+            assertThrows(DataException.class,
+                    () -> converter.toConnectData("t", hex(registry.add("s", "AVRO", schema), "808080800f0000")));
         }
     }
 
     @Test
     void jsonWithoutAFixedTypeBecomesText() {
         registry.add("count.json", "JSON", "{'type':'integer','minimum':0}");
-        int id = registry.add("t-value", "JSON", "{'$schema':'https://json-schema.org/draft/2020-12/schema','required':['n'],'properties':{"
-                + "'n':{'$ref':'count.json'},'next':{'$ref':'#'},'any':{'type':['string','number']},'state':{'enum':['a',null]}}}", "count.json");
+        int id = registry.add("t-value", "JSON",
+                "{'$schema':'https://json-schema.org/draft/2020-12/schema','required':['n'],'properties':{"
+                        + "'n':{'$ref':'count.json'},'next':{'$ref':'#'},'any':{'type':['string','number']},'state':{'enum':['a',null]}}}",
+                "count.json");
         Converter converter = registry.configure(new JsonSchemaConverter());
         assertEquals("Struct{n=-1,next={\"n\":2},any=\"x\",state=a}",
                 converter.toConnectData("t", json(id, "{'n':-1,'next':{'n':2},'any':'x','state':'a'}")).value().toString());

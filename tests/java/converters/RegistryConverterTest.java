@@ -53,11 +53,15 @@ class RegistryConverterTest {
                 new SchemaAndValue(Schema.OPTIONAL_INT32_SCHEMA, 0), new SchemaAndValue(Schema.INT64_SCHEMA, Long.MIN_VALUE),
                 new SchemaAndValue(Schema.FLOAT32_SCHEMA, 0.1f), new SchemaAndValue(Schema.FLOAT64_SCHEMA, Double.NaN),
                 new SchemaAndValue(Schema.BOOLEAN_SCHEMA, true), new SchemaAndValue(Schema.STRING_SCHEMA, "Vi\u1ec7t"),
-                new SchemaAndValue(Schema.OPTIONAL_STRING_SCHEMA, null), new SchemaAndValue(Schema.BYTES_SCHEMA, ByteBuffer.wrap(new byte[] {0, -1})),
+                new SchemaAndValue(Schema.OPTIONAL_STRING_SCHEMA, null),
+                new SchemaAndValue(Schema.BYTES_SCHEMA, ByteBuffer.wrap(new byte[]{0, -1})),
                 new SchemaAndValue(SchemaBuilder.string().optional().defaultValue("default").build(), null),
-                new SchemaAndValue(Decimal.builder(2).defaultValue(new BigDecimal("1.99")).build(), new BigDecimal("-12345678901234567890.10")),
-                new SchemaAndValue(Date.SCHEMA, new java.util.Date(-86_400_000)), new SchemaAndValue(Time.SCHEMA, new java.util.Date(3_723_004)),
-                new SchemaAndValue(Timestamp.builder().optional().defaultValue(new java.util.Date(0)).build(), new java.util.Date(-1)),
+                new SchemaAndValue(Decimal.builder(2).defaultValue(new BigDecimal("1.99")).build(),
+                        new BigDecimal("-12345678901234567890.10")),
+                new SchemaAndValue(Date.SCHEMA, new java.util.Date(-86_400_000)),
+                new SchemaAndValue(Time.SCHEMA, new java.util.Date(3_723_004)),
+                new SchemaAndValue(Timestamp.builder().optional().defaultValue(new java.util.Date(0)).build(),
+                        new java.util.Date(-1)),
                 new SchemaAndValue(SchemaBuilder.int16().defaultValue((short) 1).build(), (short) 2),
                 new SchemaAndValue(SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").version(1).build(), 7L),
                 new SchemaAndValue(SchemaBuilder.array(Schema.INT32_SCHEMA).build(), List.of(1, 2)),
@@ -79,8 +83,10 @@ class RegistryConverterTest {
         registry.configure(converter);
         assertAll(samples().stream().map(sample -> () -> {
             assertEquals(sample.value(), comparable(roundTrip(converter, sample.schema(), sample.value())));
-            Schema schema = SchemaBuilder.struct().optional().field("x", sample.schema()).field("a", ITEM).field("b", ITEM).build();
-            Struct read = (Struct) roundTrip(converter, schema, new Struct(schema).put("x", sample.value()).put("a", PEN).put("b", PEN));
+            Schema schema =
+                    SchemaBuilder.struct().optional().field("x", sample.schema()).field("a", ITEM).field("b", ITEM).build();
+            Struct read = (Struct) roundTrip(converter, schema,
+                    new Struct(schema).put("x", sample.value()).put("a", PEN).put("b", PEN));
             assertEquals(sample.value(), comparable(read.getWithoutDefault("x")));
             assertEquals(sample.schema().name(), read.schema().field("x").schema().name());
             assertEquals("pen", read.getStruct("b").get("sku"));
@@ -90,7 +96,8 @@ class RegistryConverterTest {
     @ParameterizedTest
     @MethodSource("converters")
     void schemasAreCachedAndCarryTheirSubjectVersion(Converter converter) {
-        registry.configure(converter, "value.subject.name.strategy=io.confluent.kafka.serializers.subject.TopicRecordNameStrategy");
+        registry.configure(converter,
+                "value.subject.name.strategy=io.confluent.kafka.serializers.subject.TopicRecordNameStrategy");
         assertEquals(1, ((Struct) roundTrip(converter, ITEM, PEN)).schema().version());
         assertEquals("t-shop.Item", registry.schemas.get(0).get("subject").asText());
         registry.requests.set(0);
@@ -102,7 +109,8 @@ class RegistryConverterTest {
     @MethodSource("converters")
     void withoutAutoRegistrationOnlyARegisteredSchemaIsWritten(Converter converter) {
         registry.configure(converter, "auto.register.schemas=false");
-        assertTrue(assertThrows(DataException.class, () -> converter.fromConnectData("t", ITEM, PEN)).getCause().getMessage().contains("40403"));
+        assertTrue(assertThrows(DataException.class, () -> converter.fromConnectData("t", ITEM, PEN)).getCause().getMessage()
+                .contains("40403"));
         assertEquals(List.of(), registry.schemas);
         byte[] expected = registry.configure(Utils.newInstance(converter.getClass())).fromConnectData("t", ITEM, PEN);
         assertArrayEquals(expected, converter.fromConnectData("t", ITEM, PEN));
@@ -113,7 +121,8 @@ class RegistryConverterTest {
     void poisonRecordsAreDataErrors(Converter converter) {
         byte[] good = registry.configure(converter).fromConnectData("t", ITEM, PEN);
         byte[] hugeLength = FakeRegistry.frame(1, HexFormat.of().parseHex("80808080" + "0f"));
-        for (byte[] bad : List.of(new byte[0], Utils.utf8("plain text"), Arrays.copyOf(good, good.length - 1), hugeLength, FakeRegistry.frame(9, good))) {
+        for (byte[] bad : List.of(new byte[0], Utils.utf8("plain text"), Arrays.copyOf(good, good.length - 1), hugeLength,
+                FakeRegistry.frame(9, good))) {
             assertThrows(DataException.class, () -> converter.toConnectData("t", bad));
         }
     }
@@ -123,9 +132,11 @@ class RegistryConverterTest {
         Schema schema = SchemaBuilder.struct().name("my-db.Value").field("unit-price", Schema.INT32_SCHEMA).build();
         for (Converter converter : List.of(new AvroConverter(), new ProtobufConverter())) {
             registry.configure(converter, "scrub.invalid.names=true");
-            assertEquals("Struct{unit_price=3}", roundTrip(converter, schema, new Struct(schema).put("unit-price", 3)).toString());
+            assertEquals("Struct{unit_price=3}",
+                    roundTrip(converter, schema, new Struct(schema).put("unit-price", 3)).toString());
         }
-        assertEquals("my_db", new org.apache.avro.Schema.Parser().parse(registry.schemas.get(0).get("schema").asText()).getNamespace());
+        assertEquals("my_db",
+                new org.apache.avro.Schema.Parser().parse(registry.schemas.get(0).get("schema").asText()).getNamespace());
     }
 
     @Test
@@ -133,7 +144,8 @@ class RegistryConverterTest {
         String urls = "http://127.0.0.1:1," + registry.url().replace("//", "//ann:secret@");
         Converter converter = registry.configure(new AvroConverter(), "schema.registry.url=" + urls, "max.retries=1");
         registry.outages.set(3);
-        assertFalse(Utils.stackTrace(assertThrows(RetriableException.class, () -> converter.fromConnectData("t", ITEM, PEN))).contains("secret"));
+        assertFalse(Utils.stackTrace(assertThrows(RetriableException.class, () -> converter.fromConnectData("t", ITEM, PEN)))
+                .contains("secret"));
         assertNotNull(converter.fromConnectData("t", ITEM, PEN));
         assertEquals("Basic YW5uOnNlY3JldA==", registry.authorization);
     }
@@ -143,7 +155,8 @@ class RegistryConverterTest {
         Map<String, String> environment = Map.of("SCHEMA_REGISTRY_URL", "http://own", "SCHEMA_REGISTRY_USER_INFO", "ann:secret");
         RegistryConfig own = new RegistryConfig(RegistryConfig.definition(), Map.of(), environment);
         assertEquals(Optional.of("Basic YW5uOnNlY3JldA=="), own.authorization(own.urls().get(0)));
-        RegistryConfig other = new RegistryConfig(RegistryConfig.definition(), Map.of("schema.registry.url", "http://own,http://other"), environment);
+        RegistryConfig other = new RegistryConfig(RegistryConfig.definition(),
+                Map.of("schema.registry.url", "http://own,http://other"), environment);
         assertEquals(Optional.empty(), other.authorization(other.urls().get(1)));
         assertThrows(ConfigException.class, () -> new RegistryConfig(RegistryConfig.definition(), Map.of(), Map.of()));
     }

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 
 class PreviewTest {
     private static final Plugins PLUGINS = new Plugins(Map.of("plugin.discovery", "service_load"));
-    private static final Map<String, String> WORKER = Map.of("key.converter", "StringConverter", "value.converter", "JsonConverter",
-            "value.converter.schemas.enable", "false");
+    private static final Map<String, String> WORKER =
+            Map.of("key.converter", "StringConverter", "value.converter", "JsonConverter",
+                    "value.converter.schemas.enable", "false");
     private static final Map<String, String> TRANSFORMS = Map.of("transforms", "drop,route",
             "transforms.drop.type", "Filter", "transforms.drop.predicate", "kept", "transforms.drop.negate", "true",
             "predicates.kept.type", "HasHeaderKey", "predicates.kept.name", "keep",
@@ -23,7 +24,8 @@ class PreviewTest {
     private static List<Preview.Stage> run(Map<String, String> config, String header) {
         try (PreviewPlugins plugins = new PreviewPlugins(PLUGINS, WORKER, config)) {
             return Preview.create(plugins).run("t",
-                    new Preview.Input(0, 5, 1L, Utils.utf8("k"), Utils.utf8("{\"a\":[1]}"), List.of(new Preview.Header(header, null))));
+                    new Preview.Input(0, 5, 1L, Utils.utf8("k"), Utils.utf8("{\"a\":[1]}"),
+                            List.of(new Preview.Header(header, null))));
         }
     }
 
@@ -35,7 +37,8 @@ class PreviewTest {
 
     @Test
     void aConnectorsOwnConverterInheritsNoSettingOfTheWorker() {
-        assertTrue(run(Map.of("value.converter", "JsonConverter"), "h").get(0).error().matches("value.converter: .*schemas.enable.*"));
+        assertTrue(run(Map.of("value.converter", "JsonConverter"), "h").get(0).error()
+                .matches("value.converter: .*schemas.enable.*"));
     }
 
     @Test

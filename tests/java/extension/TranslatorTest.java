@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TranslatorTest implements WorkerEnvironment {
-    private static final String MYSQL = "io.debezium.connector.mysql.MySqlConnector", S3 = "io.confluent.connect.s3.S3SinkConnector";
+    private static final String MYSQL = "io.debezium.connector.mysql.MySqlConnector",
+            S3 = "io.confluent.connect.s3.S3SinkConnector";
     private static final String UNWRAP = "io.debezium.transforms.ExtractNewRecordState", HISTORY = "schema.history.internal.";
     private final Map<String, Integer> installed = new HashMap<>(Map.of(MYSQL, 3, UNWRAP, 3));
     private boolean autoCreation = true;
@@ -75,7 +76,8 @@ class TranslatorTest implements WorkerEnvironment {
 
     @Test
     void transformsAreTranslatedToo() {
-        Translation translation = translate(S3, "transforms=a, u", "transforms.u.type=" + UNWRAP, "transforms.u.delete.handling.mode=rewrite");
+        Translation translation =
+                translate(S3, "transforms=a, u", "transforms.u.type=" + UNWRAP, "transforms.u.delete.handling.mode=rewrite");
         assertEquals("rewrite", translation.get("transforms.u.delete.tombstone.handling.mode"));
     }
 
@@ -86,7 +88,8 @@ class TranslatorTest implements WorkerEnvironment {
         assertEquals("${reference}", translate(MYSQL, "topic.prefix=a", servers + "=127.5.2.1:9098").get(login));
         assertEquals("", translate(MYSQL, "topic.prefix=a", servers + "=other:9098").get(login));
         assertEquals("", translate(MYSQL, "topic.prefix=a", HISTORY + "consumer.security.protocol=SSL").get(login));
-        assertEquals("${riparium:bootstrap.servers}", translate(MYSQL, "topic.prefix=a", servers + "=127.5.2.1:9096,other:1").get(servers));
+        assertEquals("${riparium:bootstrap.servers}",
+                translate(MYSQL, "topic.prefix=a", servers + "=127.5.2.1:9096,other:1").get(servers));
     }
 
     @Test
@@ -100,10 +103,12 @@ class TranslatorTest implements WorkerEnvironment {
 
     @Test
     void anEditedCopyKeepsItsEditsAndLosesStaleAdditions() {
-        Map<String, String> stored = translate(MYSQL, "database.server.name=a", "table.whitelist=x", "snapshot.mode=schema_only").config();
+        Map<String, String> stored =
+                translate(MYSQL, "database.server.name=a", "table.whitelist=x", "snapshot.mode=schema_only").config();
         Map<String, String> edited = new HashMap<>(stored);
         edited.putAll(Map.of("database.server.name", "b", "table.include.list", "y", "snapshot.mode", "initial"));
-        assertEquals(config(MYSQL, "database.server.name=b", "table.whitelist=x", "table.include.list=y", "snapshot.mode=initial"),
+        assertEquals(
+                config(MYSQL, "database.server.name=b", "table.whitelist=x", "table.include.list=y", "snapshot.mode=initial"),
                 Translation.undo(edited, stored));
     }
 

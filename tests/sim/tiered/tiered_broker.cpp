@@ -23,13 +23,13 @@ std::vector<Record> records_below(const std::vector<Record>& records, Offset end
 } // namespace
 
 TieredBroker::TieredBroker(Cluster& cluster, BrokerHost& broker)
-    : cluster_(cluster), world_(cluster.world), remote_(*cluster.remote),
-      broker_(broker), options_{.broker_id = broker.host(),
-                                .first_backoff = ms(30),
-                                .max_backoff = ms(300),
-                                .sweep_interval = ms(1500),
-                                .late_upload_delay = ms(300),
-                                .max_deletions = 1 + world_.rng.below(8)},
+    : cluster_(cluster), world_(cluster.world), remote_(*cluster.remote), broker_(broker),
+      options_{.broker_id = broker.host(),
+               .first_backoff = ms(30),
+               .max_backoff = ms(300),
+               .sweep_interval = ms(1500),
+               .late_upload_delay = ms(300),
+               .max_deletions = 1 + world_.rng.below(8)},
       deleted_topics_(options_), offload_percent_(world_.percent(30) ? 2 : 40) {
     poll_metadata();
 }

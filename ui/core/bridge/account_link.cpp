@@ -8,9 +8,7 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 AccountLink::AccountLink(AccountPort port, QObject* parent) : QObject(parent), port_(std::move(port)) {
-    if (port_.endpointEnabled)
-        QMetaObject::invokeMethod(
-            this, [this] { open(); }, Qt::QueuedConnection);
+    if (port_.endpointEnabled) QMetaObject::invokeMethod(this, [this] { open(); }, Qt::QueuedConnection);
 }
 
 AccountLink::~AccountLink() {

@@ -24,9 +24,7 @@ Health::Health(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     });
     const auto soon = [this] {
         dirty_ = true;
-        if (!timer_.isActive())
-            QMetaObject::invokeMethod(
-                this, [this] { refresh(); }, Qt::QueuedConnection);
+        if (!timer_.isActive()) QMetaObject::invokeMethod(this, [this] { refresh(); }, Qt::QueuedConnection);
         if (!timer_.isActive()) timer_.start();
     };
     connect(&bridge_, &SessionBridge::clusterChanged, this, [this, soon] {

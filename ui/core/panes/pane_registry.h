@@ -42,7 +42,7 @@ struct PaneInfo {
     QString keywords;
     /// The capability that a cluster must have for the pane to be offered. Null if every cluster has the
     /// pane.
-    bool api::Capabilities::*needs = nullptr;
+    bool api::Capabilities::* needs = nullptr;
     /// For a panel tab: the collapsed panel opens while the content is not quiet (Page::isQuiet).
     bool autoExpands = false;
     /// What the page shows. For an external cluster, the window shows the age of these kinds above the page.

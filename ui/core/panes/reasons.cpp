@@ -74,7 +74,7 @@ QString reassignDisabledReason(const ClusterContext& cluster) {
                                 Reasons::tr("Partitions of this cluster cannot be reassigned from here."));
 }
 
-QString securityDisabledReason(const ClusterContext& cluster, bool api::SecurityCapabilities::*part) {
+QString securityDisabledReason(const ClusterContext& cluster, bool api::SecurityCapabilities::* part) {
     using Abilities = api::SecurityCapabilities;
     if (cluster.isExternal() && part == &Abilities::acls)
         return readDisabledReason(cluster, api::DataKind::acls);

@@ -23,7 +23,7 @@ QString consumeDisabledReason(const ClusterContext& cluster);
 /// Applies to reassigning partitions and electing leaders.
 QString reassignDisabledReason(const ClusterContext& cluster);
 /// Applies to this part of the cluster's security settings. For a change, also check readOnlyReason().
-QString securityDisabledReason(const ClusterContext& cluster, bool api::SecurityCapabilities::*part);
+QString securityDisabledReason(const ClusterContext& cluster, bool api::SecurityCapabilities::* part);
 /// Applies to injecting faults.
 QString faultsDisabledReason(const ClusterContext& cluster);
 

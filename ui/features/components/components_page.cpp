@@ -55,9 +55,8 @@ void addComponentPanes(PaneRegistry& registry) {
 
 ComponentsPage::ComponentsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), monitor_(ComponentMonitor::of(cluster.account())) {
-    showLog_ = makeButton(tr("Show log"), "showComponentLog", this, [this] {
-        cluster_.go(u"logs"_s, {u"component"_s, list_->key()});
-    });
+    showLog_ = makeButton(tr("Show log"), "showComponentLog", this,
+                          [this] { cluster_.go(u"logs"_s, {u"component"_s, list_->key()}); });
     remove_ = makeButton(tr("Remove…"), "removeComponent", this, [this] { confirmRemove(); });
     install_ = makeButton(tr("Install…"), "installSelected", this,
                           [this] { promptInstall(cluster_, this, list_->key(), {}, {}); });

@@ -147,9 +147,7 @@ void OffsetsTab::edit() {
         if (const auto offset = editedOffset(before, field->text()))
             confirmDeletionInProduction(cluster_, this,
                                         {qt(ref.name), tr("Edit offset"), effect, tr("Set offset")},
-                                        [this, ref, offset] {
-                                            alter({ref, {*offset}});
-                                        });
+                                        [this, ref, offset] { alter({ref, {*offset}}); });
     });
     dialog->openWithAction(tr("Set offset"), [field, before = *found] {
         if (editedOffset(before, field->text())) return QString();

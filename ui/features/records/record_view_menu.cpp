@@ -90,7 +90,7 @@ void addSchemaFormat(QMenu* menu, QActionGroup* group, TopicViewSettings* readin
 }
 
 void addSwitch(QMenu* menu, TopicViewSettings* reading, const QString& text, const QString& help,
-               bool TopicViewSettings::ReadOptions::*which, bool enabled = true) {
+               bool TopicViewSettings::ReadOptions::* which, bool enabled = true) {
     QAction* action = menu->addAction(text);
     action->setToolTip(help);
     action->setCheckable(true);

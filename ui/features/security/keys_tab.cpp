@@ -238,9 +238,8 @@ void KeysTab::unlock() {
         if (!self || failure.isEmpty()) return;
         auto* dialog = new FormDialog(self->cluster_, tr("Locate the master key"), failure, self->window());
         const QLineEdit* file = dialog->addFile(tr("Master key"));
-        dialog->openWithCommand(tr("Unlock"), "primary"_L1, [file] {
-            return api::UseMasterKey{{file->text().toStdString(), {}}, {}};
-        });
+        dialog->openWithCommand(tr("Unlock"), "primary"_L1,
+                                [file] { return api::UseMasterKey{{file->text().toStdString(), {}}, {}}; });
     });
 }
 
@@ -256,9 +255,7 @@ void KeysTab::confirmKeyAction(api::KeyAction action) {
         cluster_, (deletes ? tr("Delete key %1?") : tr("Disable key %1?")).arg(key->id), what, window());
     connect(dialog, &QDialog::accepted, &list_->banner(), &QWidget::hide);
     dialog->openWithCommand(deletes ? tr("Delete in 30 days") : tr("Disable"), "danger"_L1,
-                            [action, id = key->id] {
-                                return api::ChangeKey{action, id};
-                            });
+                            [action, id = key->id] { return api::ChangeKey{action, id}; });
 }
 
 void KeysTab::saveMasterKey() {

@@ -28,7 +28,7 @@ public:
     struct Options {
         QString key;  ///< Settings key for the column widths.
         QString name; ///< Accessible name.
-        bool api::SecurityCapabilities::*part = nullptr;
+        bool api::SecurityCapabilities::* part = nullptr;
         EmptyText nothing;
     };
 

@@ -50,9 +50,8 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
         if (page == "xray"_L1 && cluster_.isExternal()) continue;
         auto* link = new QPushButton(text, this);
         style::setKind(link, "link"_L1);
-        connect(link, &QPushButton::clicked, this, [this, to = page] {
-            cluster_.go(to, {u"topic"_s, topic_});
-        });
+        connect(link, &QPushButton::clicked, this,
+                [this, to = page] { cluster_.go(to, {u"topic"_s, topic_}); });
         head->addWidget(link);
     }
     head->addWidget(produce_);

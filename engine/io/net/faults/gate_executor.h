@@ -22,19 +22,19 @@ public:
     bool operator!=(const GateExecutor& other) const noexcept { return !(*this == other); }
 
     template <class Property>
-    requires boost::asio::can_query<const Inner&, Property>::value auto
-    query(const Property& property) const noexcept ->
+        requires boost::asio::can_query<const Inner&, Property>::value
+    auto query(const Property& property) const noexcept ->
         typename boost::asio::query_result<const Inner&, Property>::type {
         return boost::asio::query(inner_, property);
     }
     template <class Property>
-    requires boost::asio::can_require<const Inner&, Property>::value auto
-    require(const Property& property) const {
+        requires boost::asio::can_require<const Inner&, Property>::value
+    auto require(const Property& property) const {
         return with_executor(boost::asio::require(inner_, property));
     }
     template <class Property>
-    requires boost::asio::can_prefer<const Inner&, Property>::value auto
-    prefer(const Property& property) const {
+        requires boost::asio::can_prefer<const Inner&, Property>::value
+    auto prefer(const Property& property) const {
         return with_executor(boost::asio::prefer(inner_, property));
     }
 

@@ -49,10 +49,7 @@ base::Result<> check_share_member(BrokerContext& broker, const node::Request& re
 
 ShareFetchHandler::ShareFetchHandler(BrokerContext& broker)
     : broker_(broker), alive_(std::make_shared<ShareFetchHandler*>(this)),
-      partitions_(broker,
-                  [this](const shares::ShareKey& key) {
-                      mark_ready({key.topic, key.partition});
-                  }),
+      partitions_(broker, [this](const shares::ShareKey& key) { mark_ready({key.topic, key.partition}); }),
       sessions_(max_share_sessions(broker)), timer_(broker.loop()) {}
 
 ShareFetchHandler::~ShareFetchHandler() {

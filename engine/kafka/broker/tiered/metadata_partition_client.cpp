@@ -27,7 +27,7 @@ constexpr std::int32_t remote_metadata_request_bytes = 128 << 10;
 /// Returns the result of the only partition of a response, or its error.
 template <class Topic, class Row>
 base::Result<const Row*> single_partition_result(const std::vector<Topic>& topics,
-                                                 std::vector<Row> Topic::*rows) {
+                                                 std::vector<Row> Topic::* rows) {
     if (topics.empty() || (topics[0].*rows).empty()) return base::Error(ErrorCode::unknown_server_error);
     const Row& row = (topics[0].*rows)[0];
     if (row.error_code != 0) return base::Error(static_cast<ErrorCode>(row.error_code));

@@ -33,8 +33,8 @@ tiering::TaskOptions tiering_task_options(const BrokerContext& broker) {
 } // namespace
 
 RemoteLogManager::RemoteLogManager(BrokerContext& broker, RemoteThreadPools& pools)
-    : broker_(broker), pools_(pools),
-      metadata_(broker), context_{broker, metadata_, pools, tiering_task_options(broker)}, cleaner_(context_),
+    : broker_(broker), pools_(pools), metadata_(broker),
+      context_{broker, metadata_, pools, tiering_task_options(broker)}, cleaner_(context_),
       interval_timer_(broker.loop()), due_timer_(broker.loop()), leftovers_timer_(broker.loop()) {
     configure();
 }
@@ -88,8 +88,7 @@ void RemoteLogManager::forget(const Partition& partition) {
 
 void RemoteLogManager::tick_all() {
     if (partitions_.empty()) return;
-    interval_timer_.set(
-        broker_.loop().turn_time() + interval_, [this] { tick_all(); }, interval_ / 5);
+    interval_timer_.set(broker_.loop().turn_time() + interval_, [this] { tick_all(); }, interval_ / 5);
     if (!due_.empty()) return;
     for (const auto& [key, partition] : partitions_) due_.push_back(key);
     tick_due();

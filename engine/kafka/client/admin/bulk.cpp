@@ -40,7 +40,7 @@ ClientQuotaEntity bulk_key(const std::vector<wire::AlterClientQuotasResponse::En
 template <class Rejected, class Request, class Response, class Item, class Key>
 Awaitable<base::Result<Rejected>>
 send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> requests,
-             std::vector<Item> Response::*results, Key Item::*key, kafka::ErrorCode when_repeated) {
+             std::vector<Item> Response::* results, Key Item::* key, kafka::ErrorCode when_repeated) {
     Rejected rejected;
     // These items had `when_repeated` at the first attempt, so a repetition is not its cause.
     std::set<typename Rejected::key_type> rejected_at_first;

@@ -104,7 +104,7 @@ public:
     }
 
     Result<std::uint64_t> size() override {
-        struct stat info {};
+        struct stat info{};
         if (::fstat(fd_.get(), &info) != 0) return io_error("examine", path_, errno);
         return static_cast<std::uint64_t>(info.st_size);
     }
@@ -169,7 +169,7 @@ Result<std::vector<DirectoryEntry>> PosixDisk::list_with_sizes(const fs::path& f
             entries.push_back({std::string(name), entry->d_type == DT_DIR, 0, 0});
             continue;
         }
-        struct stat info {};
+        struct stat info{};
         if (::fstatat(::dirfd(stream), entry->d_name, &info, AT_SYMLINK_NOFOLLOW) != 0)
             continue; // It was removed during the listing.
         const auto modified = std::int64_t{info.st_mtim.tv_sec} * 1000 + info.st_mtim.tv_nsec / 1'000'000;
@@ -215,7 +215,7 @@ Result<> PosixDisk::sync_all(const fs::path& folder) {
 }
 
 Result<Space> PosixDisk::space(const fs::path& folder) {
-    struct statvfs info {};
+    struct statvfs info{};
     if (::statvfs(folder.c_str(), &info) != 0) return io_error("examine", folder, errno);
     const std::uint64_t block = info.f_frsize;
     return Space{.free = info.f_bavail * block, .total = info.f_blocks * block};
@@ -225,7 +225,7 @@ Result<std::unique_ptr<Lock>> PosixDisk::lock(const fs::path& path) {
     Descriptor fd(::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, file_mode));
     if (fd.get() < 0) return io_error("open", path, errno);
     // Apache Kafka takes a record lock on the same file, and on Linux flock() does not conflict with that.
-    struct flock whole_file {};
+    struct flock whole_file{};
     whole_file.l_type = F_WRLCK;
     if (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0 || ::fcntl(fd.get(), F_OFD_SETLK, &whole_file) != 0) {
         if (errno != EWOULDBLOCK) return io_error("lock", path, errno);

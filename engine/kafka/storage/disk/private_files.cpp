@@ -53,7 +53,7 @@ bool sync_folder(const fs::path& folder) {
 base::Result<> make_private_folder(const fs::path& folder) {
     if (::mkdir(folder.c_str(), S_IRWXU) == 0) return {};
     if (errno != EEXIST) return io_error("made", folder);
-    struct stat info {};
+    struct stat info{};
     if (::stat(folder.c_str(), &info) != 0) return io_error("read", folder);
     if (!S_ISDIR(info.st_mode)) {
         errno = ENOTDIR;
@@ -64,7 +64,7 @@ base::Result<> make_private_folder(const fs::path& folder) {
 }
 
 void restrict_to_owner(const fs::path& folder) {
-    struct stat status {};
+    struct stat status{};
     if (::stat(folder.c_str(), &status) != 0 || !S_ISDIR(status.st_mode)) return;
     if ((status.st_mode & (S_IRWXG | S_IRWXO)) == 0) return;
     const bool shared = status.st_uid != ::geteuid() || (status.st_mode & S_ISVTX) != 0;
@@ -96,7 +96,7 @@ base::Result<> write_private_file(const fs::path& path, std::string_view content
 
 base::Result<std::string> read_private_file(const fs::path& path) {
     const ScopedDescriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
-    struct stat info {};
+    struct stat info{};
     if (file.descriptor < 0 || ::fstat(file.descriptor, &info) != 0) return io_error("read", path);
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0)
         return base::Error(kafka::ErrorCode::kafka_storage_error,

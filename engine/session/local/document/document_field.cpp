@@ -66,8 +66,7 @@ void DocumentField::fail(std::string_view message, const DocumentField* line_of)
     if (line_of) place.line_ = line_of->line_;
     std::string text = fmt::format("{}: {}", place.location(), message);
     // A stranger's key could hold a terminal's escape sequence.
-    std::ranges::replace_if(
-        text, [](char c) { return c >= 0 && c < ' '; }, '?');
+    std::ranges::replace_if(text, [](char c) { return c >= 0 && c < ' '; }, '?');
     errors_->first = base::Error(kafka::ErrorCode::invalid_request, std::move(text));
 }
 

@@ -49,8 +49,7 @@ void NodeCommands::record_node_down(api::FaultKind kind, api::NodeRef node) {
 // ---- node lifecycle
 
 void NodeCommands::stop(NodeHost& node, Done done) {
-    stop(
-        node, [] {}, std::move(done));
+    stop(node, [] {}, std::move(done));
 }
 
 void NodeCommands::stop(NodeHost& node, std::function<void()> gone, Done done) {

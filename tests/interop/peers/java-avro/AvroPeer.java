@@ -26,7 +26,7 @@ public class AvroPeer {
         random = new Random(Long.parseLong(args[0]));
         var in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"));
         var out = new PrintStream(System.out, false, "UTF-8");
-        for (String line; (line = in.readLine()) != null; ) {
+        for (String line; (line = in.readLine()) != null;) {
             try {
                 out.println(run(line.split("\t", -1)));
             } catch (RuntimeException | IOException e) {
@@ -39,26 +39,27 @@ public class AvroPeer {
     static String run(String[] words) throws IOException {
         Schema schema = new Schema.Parser().parse(words[1]);
         switch (words[0]) {
-        case "print":
-            return schema + "\t" + Long.toUnsignedString(SchemaNormalization.parsingFingerprint64(schema));
-        case "compare":
-            Schema other = new Schema.Parser().parse(words[2]);
-            return reads(schema, other) + "\t" + reads(other, schema);
-        case "write":
-            Value value = generate(schema, 0);
-            var bytes = new ByteArrayOutputStream();
-            new GenericDatumWriter<>(schema).write(value.datum, EncoderFactory.get().directBinaryEncoder(bytes, null));
-            return HEX.formatHex(bytes.toByteArray()) + "\t" + JSON.writeValueAsString(value.json);
-        default:
-            var decoder = DecoderFactory.get().binaryDecoder(HEX.parseHex(words[2]), null);
-            new GenericDatumReader<>(schema, schema, GenericData.get().setFastReaderEnabled(false)).read(null, decoder);
-            return decoder.isEnd() ? "complete" : "trailing bytes";
+            case "print" :
+                return schema + "\t" + Long.toUnsignedString(SchemaNormalization.parsingFingerprint64(schema));
+            case "compare" :
+                Schema other = new Schema.Parser().parse(words[2]);
+                return reads(schema, other) + "\t" + reads(other, schema);
+            case "write" :
+                Value value = generate(schema, 0);
+                var bytes = new ByteArrayOutputStream();
+                new GenericDatumWriter<>(schema).write(value.datum, EncoderFactory.get().directBinaryEncoder(bytes, null));
+                return HEX.formatHex(bytes.toByteArray()) + "\t" + JSON.writeValueAsString(value.json);
+            default :
+                var decoder = DecoderFactory.get().binaryDecoder(HEX.parseHex(words[2]), null);
+                new GenericDatumReader<>(schema, schema, GenericData.get().setFastReaderEnabled(false)).read(null, decoder);
+                return decoder.isEnd() ? "complete" : "trailing bytes";
         }
     }
 
     static boolean reads(Schema reader, Schema writer) {
         try {
-            return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult().getIncompatibilities().isEmpty();
+            return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult().getIncompatibilities()
+                    .isEmpty();
         } catch (AvroRuntimeException ambiguousAlias) {
             return false;
         }
@@ -83,7 +84,8 @@ public class AvroPeer {
                 byte[] bytes = new byte[fixed ? schema.getFixedSize() : 1 + random.nextInt(9)];
                 random.nextBytes(bytes);
                 bytes[0] = -1; // It is never text.
-                yield new Value(fixed ? new GenericData.Fixed(schema, bytes) : ByteBuffer.wrap(bytes), "0x" + HEX.formatHex(bytes));
+                yield new Value(fixed ? new GenericData.Fixed(schema, bytes) : ByteBuffer.wrap(bytes),
+                        "0x" + HEX.formatHex(bytes));
             }
             case UNION -> {
                 if (depth > 6 && schema.isNullable()) yield new Value(null);
@@ -137,7 +139,7 @@ public class AvroPeer {
         boolean dated = name.contains("timestamp");
         long value = dated ? random.nextLong() % (9_000_000_000L * perSecond) : random.nextLong(86_400 * perSecond);
         String pattern = (dated ? "uuuu-MM-dd'T'" : "") + "HH:mm:ss." + "S".repeat((int) Math.log10(perSecond))
-            + (name.startsWith("timestamp") ? "X" : "");
+                + (name.startsWith("timestamp") ? "X" : "");
         String text = DateTimeFormatter.ofPattern(pattern).format(Instant.EPOCH.plus(value, unit).atOffset(ZoneOffset.UTC));
         return schema.getType() == Schema.Type.INT ? new Value((int) value, text) : new Value(value, text);
     }

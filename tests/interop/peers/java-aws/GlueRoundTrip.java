@@ -19,17 +19,18 @@ public class GlueRoundTrip {
     static Object order(String format, int version) throws Exception {
         Object total = List.<Object>of(7, 7L, "7").get(version);
         if (format.equals("AVRO")) {
-            var schema = SchemaBuilder.record("Order").fields().name("total").type(List.of("int", "long", "string").get(version)).noDefault();
+            var schema = SchemaBuilder.record("Order").fields().name("total").type(List.of("int", "long", "string").get(version))
+                    .noDefault();
             return new GenericRecordBuilder(schema.endRecord()).set("total", total).build();
         }
         if (format.equals("JSON")) {
             String schema = "{\"type\":\"object\",\"properties\":{\"total\":{\"type\":\"%s\"}}}";
             return JsonDataWithSchema.builder(schema.formatted(List.of("integer", "number", "string").get(version)),
-                                              version < 2 ? "{\"total\":7}" : "{\"total\":\"7\"}").build();
+                    version < 2 ? "{\"total\":7}" : "{\"total\":\"7\"}").build();
         }
         var file = FileDescriptorProto.newBuilder().setName("order.proto").setPackage("shop").setSyntax("proto3");
         file.addMessageTypeBuilder().setName("Order").addFieldBuilder().setName("total").setNumber(1)
-            .setType(FieldDescriptorProto.Type.valueOf("TYPE_" + List.of("INT32", "UINT32", "STRING").get(version)));
+                .setType(FieldDescriptorProto.Type.valueOf("TYPE_" + List.of("INT32", "UINT32", "STRING").get(version)));
         file.addMessageTypeBuilder().setName("Address"); // It sorts first, so Order's index is 1.
         var type = FileDescriptor.buildFrom(file.build(), new FileDescriptor[0]).findMessageTypeByName("Order");
         return DynamicMessage.newBuilder(type).setField(type.findFieldByNumber(1), version < 2 ? 7 : total).build();
@@ -37,8 +38,8 @@ public class GlueRoundTrip {
 
     static String roundTrip(String endpoint, String format, int version) throws Exception {
         Map<String, Object> config = Map.of("endpoint", endpoint, "region", "us-east-1", "dataFormat", format,
-            "schemaAutoRegistrationEnabled", true, "compression", version == 1 ? "ZLIB" : "NONE",
-            "avroRecordType", "GENERIC_RECORD", "protobufMessageType", "DYNAMIC_MESSAGE");
+                "schemaAutoRegistrationEnabled", true, "compression", version == 1 ? "ZLIB" : "NONE",
+                "avroRecordType", "GENERIC_RECORD", "protobufMessageType", "DYNAMIC_MESSAGE");
         Object sent = order(format, version);
         byte[] bytes = new GlueSchemaRegistryKafkaSerializer(config).serialize(format, sent);
         Object read = new GlueSchemaRegistryKafkaDeserializer(config).deserialize(format, bytes);

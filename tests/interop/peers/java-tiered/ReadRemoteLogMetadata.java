@@ -19,7 +19,7 @@ public final class ReadRemoteLogMetadata {
         var serde = new RemoteLogMetadataSerde();
         var partitioner = new RemoteLogMetadataTopicPartitioner(Integer.parseInt(args[0]));
         var input = new BufferedReader(new InputStreamReader(System.in));
-        for (String line; (line = input.readLine()) != null; ) {
+        for (String line; (line = input.readLine()) != null;) {
             String[] fields = line.split(" ");
             byte[] value = HexFormat.of().parseHex(fields[1]);
             RemoteLogMetadata record = serde.deserialize(value);
@@ -36,8 +36,8 @@ public final class ReadRemoteLogMetadata {
     private static String describe(RemoteLogMetadata record) {
         if (record instanceof RemoteLogSegmentMetadata segment) {
             return "%s offsets=%d-%d bytes=%d maxTimestamp=%d epochs=%s noAborts=%b".formatted(
-                segment.state(), segment.startOffset(), segment.endOffset(), segment.segmentSizeInBytes(),
-                segment.maxTimestampMs(), segment.segmentLeaderEpochs(), segment.isTxnIdxEmpty());
+                    segment.state(), segment.startOffset(), segment.endOffset(), segment.segmentSizeInBytes(),
+                    segment.maxTimestampMs(), segment.segmentLeaderEpochs(), segment.isTxnIdxEmpty());
         }
         return record instanceof RemoteLogSegmentMetadataUpdate update ? update.state().toString() : "partition deletion";
     }

@@ -56,7 +56,7 @@ public class Client implements Function<String[], String> {
 
     private void produce(String topic, int first, int count, String codec, String kind) throws Exception {
         KafkaProducer<String, String> producer = producers.computeIfAbsent(codec + kind, key -> producer(
-            "compression.type", codec, "enable.idempotence", String.valueOf(kind.equals("idempotent")), "linger.ms", "20"));
+                "compression.type", codec, "enable.idempotence", String.valueOf(kind.equals("idempotent")), "linger.ms", "20"));
         List<Future<?>> sent = new ArrayList<>();
         for (int number = first; number < first + count; ++number) {
             String value = String.valueOf(number);
@@ -87,10 +87,14 @@ public class Client implements Function<String[], String> {
     }
 
     private void follow(String topic, Properties settings) {
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             if (!topic.startsWith("^")) consumer.subscribe(List.of(topic));
-            else if (settings.get("group.protocol").equals("consumer") && !isOlder()) consumer.subscribe(new SubscriptionPattern(topic));
-            else consumer.subscribe(Pattern.compile(topic));
+            else
+                if (settings.get("group.protocol").equals("consumer") && !isOlder())
+                    consumer.subscribe(new SubscriptionPattern(topic));
+                else
+                    consumer.subscribe(Pattern.compile(topic));
             while (!leaving)
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100)))
                     addRecord(record.key() + "=" + record.value() + "/" + new String(record.headers().lastHeader("by").value()));
@@ -138,9 +142,10 @@ public class Client implements Function<String[], String> {
 
     private void copy(String source, String target, String group, int count) {
         Properties settings = with("group.id", group, "enable.auto.commit", "false", "auto.offset.reset", "earliest",
-            "isolation.level", "read_committed", "max.poll.records", "1");
+                "isolation.level", "read_committed", "max.poll.records", "1");
         try (KafkaProducer<String, String> producer = producer("transactional.id", group);
-             KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                KafkaConsumer<String, String> consumer =
+                        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             producer.initTransactions();
             consumer.subscribe(List.of(source));
             while (count > 0) {
@@ -148,7 +153,7 @@ public class Client implements Function<String[], String> {
                     producer.beginTransaction();
                     producer.send(new ProducerRecord<>(target, record.value()));
                     producer.sendOffsetsToTransaction(Map.of(new TopicPartition(source, record.partition()),
-                        new OffsetAndMetadata(record.offset() + 1)), consumer.groupMetadata());
+                            new OffsetAndMetadata(record.offset() + 1)), consumer.groupMetadata());
                     producer.commitTransaction();
                     --count;
                 }
@@ -158,14 +163,15 @@ public class Client implements Function<String[], String> {
 
     private void alter(String topic) throws Exception {
         admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(4))).all().get();
-        Collection<AlterConfigOp> set = List.of(new AlterConfigOp(new ConfigEntry("retention.ms", "2000000"), AlterConfigOp.OpType.SET));
+        Collection<AlterConfigOp> set =
+                List.of(new AlterConfigOp(new ConfigEntry("retention.ms", "2000000"), AlterConfigOp.OpType.SET));
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), set)).all().get();
     }
 
     private String describe(String topic) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().size() + " "
-            + admin.describeConfigs(List.of(resource)).all().get().get(resource).get("retention.ms").value();
+                + admin.describeConfigs(List.of(resource)).all().get().get(resource).get("retention.ms").value();
     }
 
     @Override
@@ -181,7 +187,7 @@ public class Client implements Function<String[], String> {
                 case "transact" -> transact(words[1], words[2], Integer.parseInt(words[3]));
                 case "copy" -> copy(words[1], words[2], words[3], Integer.parseInt(words[4]));
                 case "create" -> admin.createTopics(List.of(
-                    new NewTopic(words[1], 2, (short) 1).configs(Map.of("retention.ms", "1000000")))).all().get();
+                        new NewTopic(words[1], 2, (short) 1).configs(Map.of("retention.ms", "1000000")))).all().get();
                 case "alter" -> alter(words[1]);
                 case "describe" -> response = describe(words[1]);
                 case "drop" -> admin.deleteTopics(List.of(words[1])).all().get();

@@ -54,7 +54,8 @@ public class Host {
     private static String tool(List<String> words) {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         ByteArrayOutputStream complained = new ByteArrayOutputStream();
-        System.setIn(new ByteArrayInputStream(URLDecoder.decode(words.get(1), StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8)));
+        System.setIn(new ByteArrayInputStream(
+                URLDecoder.decode(words.get(1), StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8)));
         System.setOut(new PrintStream(written, true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(complained, true, StandardCharsets.UTF_8));
         status = null;

@@ -58,7 +58,8 @@ public class ShareMember {
         if (words.get(0).equals("commit")) {
             StringBuilder response = new StringBuilder("ok");
             member.commitSync().forEach((partition, error) -> error.ifPresent(
-                    what -> response.append(' ').append(partition.partition()).append(':').append(what.getClass().getSimpleName())));
+                    what -> response.append(' ').append(partition.partition()).append(':')
+                            .append(what.getClass().getSimpleName())));
             return response.toString();
         }
         AcknowledgeType type = AcknowledgeType.valueOf(words.get(0).toUpperCase(Locale.ROOT));

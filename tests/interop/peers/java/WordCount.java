@@ -27,12 +27,12 @@ public class WordCount {
 
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream(application + "-lines", Consumed.with(Serdes.String(), Serdes.String()))
-            .flatMapValues(line -> Arrays.asList(line.split(" ")))
-            .groupBy((key, word) -> word, Grouped.with(Serdes.String(), Serdes.String()))
-            .count()
-            .toStream()
-            .mapValues(String::valueOf)
-            .to(application + "-counts", Produced.with(Serdes.String(), Serdes.String()));
+                .flatMapValues(line -> Arrays.asList(line.split(" ")))
+                .groupBy((key, word) -> word, Grouped.with(Serdes.String(), Serdes.String()))
+                .count()
+                .toStream()
+                .mapValues(String::valueOf)
+                .to(application + "-counts", Produced.with(Serdes.String(), Serdes.String()));
         KafkaStreams streams = new KafkaStreams(builder.build(), settings);
         streams.setStateListener((now, before) -> System.out.println(now));
         streams.start();

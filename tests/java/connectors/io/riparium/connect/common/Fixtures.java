@@ -26,7 +26,7 @@ public final class Fixtures {
 
     /** Implements an interface whose methods return the given results by name, or else null. */
     public static <T> T fake(Class<T> type, Map<String, ?> results) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-            (proxy, method, arguments) -> results.get(method.getName())));
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type},
+                (proxy, method, arguments) -> results.get(method.getName())));
     }
 }

@@ -31,8 +31,8 @@ class OptionsTest {
 
     private static Map<String, String> errors(Connector connector, String config) {
         return connector.validate(Fixtures.config(config)).configValues().stream()
-            .filter(value -> !value.errorMessages().isEmpty())
-            .collect(Collectors.toMap(ConfigValue::name, value -> value.errorMessages().get(0)));
+                .filter(value -> !value.errorMessages().isEmpty())
+                .collect(Collectors.toMap(ConfigValue::name, value -> value.errorMessages().get(0)));
     }
 
     @Test
@@ -51,13 +51,13 @@ class OptionsTest {
     void anUnsupportedKeyIsRefusedUnlessItAsksForWhatWeDo() {
         assertEquals(Map.of(), errors(new S3SinkConnector(), "s3.bucket.name=b s3.wan.mode=FALSE s3.proxy.url="));
         assertEquals(Set.of("s3.wan.mode", "s3.proxy.url"),
-            errors(new S3SinkConnector(), "s3.bucket.name=b s3.wan.mode=true s3.proxy.url=x").keySet());
+                errors(new S3SinkConnector(), "s3.bucket.name=b s3.wan.mode=true s3.proxy.url=x").keySet());
     }
 
     @Test
     void aRuleAcrossKeysIsReportedAtTheKeyToSet() {
         assertEquals(Set.of("timestamp.column.name"),
-            errors(new JdbcSourceConnector(), "connection.url=jdbc:mysql://h/d mode=timestamp").keySet());
+                errors(new JdbcSourceConnector(), "connection.url=jdbc:mysql://h/d mode=timestamp").keySet());
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ShardReaderTest implements ShardReader.Api {
     /** Shard a was split into b and c, which were merged into d. */
     private final List<ShardReader.Shard> shards = new ArrayList<>(List.of(shard("d", "b", "c"), shard("b", "a"),
-        shard("c", "a"), shard("a", "expired", null)));
+            shard("c", "a"), shard("a", "expired", null)));
     private final Map<String, Integer> sizes = Map.of("a", 3, "b", 1, "c", 4, "d", 2);
     private boolean fails;
 
@@ -52,7 +52,7 @@ class ShardReaderTest implements ShardReader.Api {
 
     private static String read(ShardReader reader, int pages) {
         return Stream.generate(reader::read).limit(pages).flatMap(page -> page.records().stream())
-            .map(record -> (String) record.value()).collect(Collectors.joining(" "));
+                .map(record -> (String) record.value()).collect(Collectors.joining(" "));
     }
 
     @Test

@@ -27,15 +27,15 @@ import org.junit.jupiter.api.Test;
 
 class FormatTest {
     private static final Schema ROW = SchemaBuilder.struct().name("my-shop.orders.Value").optional()
-        .field("id", Schema.INT16_SCHEMA)
-        .field("note", SchemaBuilder.string().optional().defaultValue("default").build())
-        .field("price", Decimal.schema(2)).field("day", Date.SCHEMA).field("time", Time.SCHEMA)
-        .field("created", Timestamp.SCHEMA).field("blob", Schema.BYTES_SCHEMA)
-        .field("tags", SchemaBuilder.array(Schema.OPTIONAL_STRING_SCHEMA).build())
-        .field("sizes", SchemaBuilder.map(Schema.STRING_SCHEMA, Schema.FLOAT64_SCHEMA).build()).build();
+            .field("id", Schema.INT16_SCHEMA)
+            .field("note", SchemaBuilder.string().optional().defaultValue("default").build())
+            .field("price", Decimal.schema(2)).field("day", Date.SCHEMA).field("time", Time.SCHEMA)
+            .field("created", Timestamp.SCHEMA).field("blob", Schema.BYTES_SCHEMA)
+            .field("tags", SchemaBuilder.array(Schema.OPTIONAL_STRING_SCHEMA).build())
+            .field("sizes", SchemaBuilder.map(Schema.STRING_SCHEMA, Schema.FLOAT64_SCHEMA).build()).build();
     private static final Schema SOURCE = SchemaBuilder.struct().field("db", Schema.STRING_SCHEMA).build();
     private static final Schema ENVELOPE =
-        SchemaBuilder.struct().field("before", ROW).field("after", ROW).field("source", SOURCE).build();
+            SchemaBuilder.struct().field("before", ROW).field("after", ROW).field("source", SOURCE).build();
 
     private static SchemaAndValue roundTrip(Format format, Schema schema, Object value) throws IOException {
         try (TempFile file = TempFile.create()) {
@@ -50,9 +50,9 @@ class FormatTest {
     @Test
     void anEnvelopeWithLogicalTypesSurvivesEveryCodec() throws IOException {
         Struct row = new Struct(ROW).put("id", (short) 7).put("price", new BigDecimal("-12.50"))
-            .put("day", new java.util.Date(86_400_000)).put("time", new java.util.Date(5))
-            .put("created", new java.util.Date(123)).put("blob", new byte[] {1, -1})
-            .put("tags", Arrays.asList("a", null)).put("sizes", Map.of("x", 1.5));
+                .put("day", new java.util.Date(86_400_000)).put("time", new java.util.Date(5))
+                .put("created", new java.util.Date(123)).put("blob", new byte[]{1, -1})
+                .put("tags", Arrays.asList("a", null)).put("sizes", Map.of("x", 1.5));
         Struct envelope = new Struct(ENVELOPE).put("after", row).put("source", new Struct(SOURCE).put("db", "shop"));
         List<Format> formats = new ArrayList<>();
         Stream.of("null", "deflate", "snappy", "bzip2", "zstandard").map(AvroFormat::new).forEach(formats::add);
@@ -68,7 +68,7 @@ class FormatTest {
     @Test
     void delimitedRecordsSurviveGzipAndLongSeparators() throws IOException {
         assertEquals(Map.of("a", "1\n2"),
-            roundTrip(DelimitedFormat.json("BASE64").gzip(9), null, Map.of("a", "1\n2")).value());
+                roundTrip(DelimitedFormat.json("BASE64").gzip(9), null, Map.of("a", "1\n2")).value());
         byte[] bytes = {'#', '\n', -1};
         assertArrayEquals(bytes, (byte[]) roundTrip(DelimitedFormat.bytes(".bin", "##"), null, bytes).value());
     }
@@ -85,6 +85,6 @@ class FormatTest {
         assertThrows(DataException.class, () -> format.encode(empty, new Struct(empty)));
         assertThrows(DataException.class, () -> format.encode(recursive, new Struct(recursive)));
         assertThrows(DataException.class,
-            () -> format.encode(price, new Struct(price).put("price", new BigDecimal("1e999999999"))));
+                () -> format.encode(price, new Struct(price).put("price", new BigDecimal("1e999999999"))));
     }
 }

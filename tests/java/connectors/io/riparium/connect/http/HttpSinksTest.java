@@ -37,7 +37,7 @@ class HttpSinksTest {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", exchange -> {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
+                    + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
             String response = responses.remove(0).replace('\'', '"');
             exchange.sendResponseHeaders(Integer.parseInt(response.substring(0, 3)), 0);
             exchange.getResponseBody().write(response.substring(3).getBytes(UTF_8));
@@ -70,7 +70,7 @@ class HttpSinksTest {
     @Test
     void aRetrySendsOnlyWhatWasNotAccepted() {
         start(new HttpSinkTask(), "http.api.url=URL/${topic} behavior.on.null.values=delete retry.backoff.ms=1",
-            "200", "503", "200", "200");
+                "200", "503", "200", "200");
         List<SinkRecord> records = records("a", "b", null);
         assertThrows(RetriableException.class, () -> task.put(records));
         task.put(records);
@@ -105,13 +105,13 @@ class HttpSinksTest {
     @Test
     void aBulkRequestIsRepeatedFromItsFirstThrottledItem() {
         start(new OpenSearchSinkTask(), "connection.url=URL", "200 {'items':[{'index':{'status':201}},"
-            + "{'index':{'status':400,'error':{}}},{'index':{'status':429,'error':{}}}]}",
-            "200 {'items':[{'index':{'status':201}}]}");
+                + "{'index':{'status':400,'error':{}}},{'index':{'status':429,'error':{}}}]}",
+                "200 {'items':[{'index':{'status':201}}]}");
         List<SinkRecord> records = records("{}", "{}", "{\n}", "{}\n{\"delete\":{}}");
         assertThrows(RetriableException.class, () -> task.put(records));
         task.put(records);
         assertEquals("POST /_bulk {'index':{'_index':'t','_id':'k/2'}}\n{ }\n",
-            requests.get(1));
+                requests.get(1));
         assertEquals(List.of(3L, 1L), rejected);
     }
 
@@ -125,7 +125,7 @@ class HttpSinksTest {
     @Test
     void splunkContinuesAfterAnInvalidEvent() {
         start(new SplunkSinkTask(), "splunk.hec.uri=URL splunk.hec.token=x topics=r,s,t splunk.indexes=a,a,b",
-            "400 {'code':6,'invalid-event-number':1}", "200 {'code':0}");
+                "400 {'code':6,'invalid-event-number':1}", "200 {'code':0}");
         task.put(records("one", "two", null, "three"));
         assertEquals("POST /services/collector/event {'event':'three','index':'b','time':1.500}", requests.get(1));
         assertEquals(List.of(1L), rejected);
@@ -134,8 +134,8 @@ class HttpSinksTest {
     @Test
     void splunkPollsUntilABatchIsAcknowledged() {
         start(new SplunkSinkTask(), "splunk.hec.uri=URL splunk.hec.token=x splunk.hec.ack.enabled=true "
-            + "splunk.hec.raw=true splunk.sources=s",
-            "200 {'code':0,'ackId':4}", "200 {'acks':{'4':false}}", "200 {'acks':{'4':true}}");
+                + "splunk.hec.raw=true splunk.sources=s",
+                "200 {'code':0,'ackId':4}", "200 {'acks':{'4':false}}", "200 {'acks':{'4':true}}");
         task.put(records("a", "b"));
         String poll = "POST /services/collector/ack {'acks':[4]}";
         assertEquals(List.of("POST /services/collector/raw?source=s a\nb\n", poll, poll), requests);

@@ -75,8 +75,8 @@ class PartitionWriterTest implements ObjectStore {
             faults = new Random(seed);
             for (long committed = 0; committed < 100;) committed = runUntilCrash(committed, 100);
             assertEquals(IntStream.range(0, 100).filter(n -> n % 7 != 0).boxed().toList(), objects.values().stream()
-                .flatMap(List::stream).map(line -> Integer.valueOf(line.replaceAll("\\D", ""))).sorted().toList(),
-                "seed " + seed);
+                    .flatMap(List::stream).map(line -> Integer.valueOf(line.replaceAll("\\D", ""))).sorted().toList(),
+                    "seed " + seed);
         }
     }
 
@@ -170,10 +170,10 @@ class PartitionWriterTest implements ObjectStore {
     void timeFoldersFollowJodaPatternsAndTheTimeZone() throws IOException {
         String common = "flush.size=1 timestamp.extractor=Record timezone=Asia/Kolkata" + BY;
         assertEquals(List.of("topics/t/year=2024/month=12/day=31/hour=00/t+0+0000000000.json"),
-            write(common + "HourlyPartitioner", "2024-12-30T18:31:00Z", 1));
+                write(common + "HourlyPartitioner", "2024-12-30T18:31:00Z", 1));
         assertEquals(List.of("topics/t/2024-12-31T00/t+0+0000000000.json"),
-            write(common + "TimeBasedPartitioner path.format=YYYY-MM-dd'T'HH partition.duration.ms=86400000",
-                "2024-12-31T10:00:00Z", 1));
+                write(common + "TimeBasedPartitioner path.format=YYYY-MM-dd'T'HH partition.duration.ms=86400000",
+                        "2024-12-31T10:00:00Z", 1));
     }
 
     @Test
@@ -185,10 +185,10 @@ class PartitionWriterTest implements ObjectStore {
     @Test
     void aFieldCannotAddFoldersAndTombstonesKeepTheirKeys() throws IOException {
         assertEquals(List.of("topics/t/a.b=..%2Fx/t+0+0000000000.json", "topics/t/a.b=..%2Fx/t+0+0000000000.keys.json",
-            "topics/t/tombstone/t+0+0000000001.keys.json"),
-            write("flush.size=2 behavior.on.null.values=write store.kafka.keys=true keys.format.class=" + S3Options.JSON
-                + " partition.field.name=a.b" + BY + "FieldPartitioner", "2020-01-01T00:00:00Z",
-                Map.of("a", Map.of("b", "../x")), null));
+                "topics/t/tombstone/t+0+0000000001.keys.json"),
+                write("flush.size=2 behavior.on.null.values=write store.kafka.keys=true keys.format.class=" + S3Options.JSON
+                        + " partition.field.name=a.b" + BY + "FieldPartitioner", "2020-01-01T00:00:00Z",
+                        Map.of("a", Map.of("b", "../x")), null));
         assertThrows(DataException.class, () -> write("", "2020-01-01T00:00:00Z", 1, null));
     }
 
@@ -196,7 +196,7 @@ class PartitionWriterTest implements ObjectStore {
     void aSchemaChangeRotatesOrProjects() throws IOException {
         Struct older = new Struct(SchemaBuilder.struct().version(1).build());
         Struct newer =
-            new Struct(SchemaBuilder.struct().version(2).field("a", Schema.OPTIONAL_INT32_SCHEMA).build()).put("a", 1);
+                new Struct(SchemaBuilder.struct().version(2).field("a", Schema.OPTIONAL_INT32_SCHEMA).build()).put("a", 1);
         write("flush.size=2", "2020-01-01T00:00:00Z", older, newer, older);
         assertEquals("[[{}], [{\"a\":1}]]", objects.values().toString());
         write("flush.size=2 schema.compatibility=BACKWARD", "2021-01-01T00:00:00Z", older, newer, older);
@@ -206,6 +206,6 @@ class PartitionWriterTest implements ObjectStore {
     @Test
     void tooManyFoldersEndABatchEarly() throws IOException {
         assertEquals(1000, write("flush.size=9999 partition.field.name=f" + BY + "FieldPartitioner",
-            "2020-01-01T00:00:00Z", IntStream.range(0, 1005).mapToObj(n -> Map.of("f", n)).toArray()).size());
+                "2020-01-01T00:00:00Z", IntStream.range(0, 1005).mapToObj(n -> Map.of("f", n)).toArray()).size());
     }
 }

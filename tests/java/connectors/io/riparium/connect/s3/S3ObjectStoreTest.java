@@ -32,7 +32,8 @@ class S3ObjectStoreTest {
         @Override
         public PutObjectResponse putObject(PutObjectRequest request, RequestBody body) {
             boolean hasChanged = request.ifMatch() != null && !request.ifMatch().equals(Integer.toString(writes));
-            if (hasChanged || (writes > 0 && "*".equals(request.ifNoneMatch()))) throw S3Exception.builder().statusCode(412).build();
+            if (hasChanged || (writes > 0 && "*".equals(request.ifNoneMatch())))
+                throw S3Exception.builder().statusCode(412).build();
             writes++;
             return null;
         }
@@ -60,7 +61,8 @@ class S3ObjectStoreTest {
         });
         try (TempFile content = TempFile.create()) {
             var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
-            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false)).getMessage().contains("another program"));
+            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false)).getMessage()
+                    .contains("another program"));
         }
     }
 
@@ -70,12 +72,13 @@ class S3ObjectStoreTest {
             @Override
             public HeadObjectResponse headObject(HeadObjectRequest request) {
                 if (writes == 0) throw S3Exception.builder().statusCode(404).build();
-                return HeadObjectResponse.builder().eTag(Integer.toString(writes)).metadata(Map.of(PartitionWriter.LAST_OFFSET, "0")).build();
+                return HeadObjectResponse.builder().eTag(Integer.toString(writes))
+                        .metadata(Map.of(PartitionWriter.LAST_OFFSET, "0")).build();
             }
         };
         try (TempFile content = TempFile.create()) {
             var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
-            for (String change : new String[] {"created", "replaced"}) {
+            for (String change : new String[]{"created", "replaced"}) {
                 assertThrows(RetriableException.class, () -> store(bucket).put(upload, stored -> {
                     bucket.writes++;
                     return false;
@@ -92,7 +95,8 @@ class S3ObjectStoreTest {
         try (TempFile content = TempFile.create()) {
             var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
             store.put(upload, stored -> false);
-            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false)).getMessage().contains("s3:GetObject"));
+            assertTrue(assertThrows(ConnectException.class, () -> store.put(upload, stored -> false)).getMessage()
+                    .contains("s3:GetObject"));
         }
     }
 }

@@ -16,7 +16,7 @@ final class SampleRow {
     private static final Instant NOON = Instant.parse("2026-05-04T12:00:00Z");
 
     static final Object[] VALUES = {7, 10L, new BigDecimal("12.50"), "abc", NOON, NOON.toEpochMilli(), List.of(1, 2, 3),
-        List.of(1, "n"), null, null, null, null, null};
+            List.of(1, "n"), null, null, null, null, null};
 
     private SampleRow() {}
 

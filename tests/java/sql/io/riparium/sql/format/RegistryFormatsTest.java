@@ -159,7 +159,7 @@ class RegistryFormatsTest {
     void theFormatIsDetected(String format) {
         byte[] record = serde(format, "a INT").serializer().serialize("t", new Row(7));
         assertEquals(new RecordPrinter.Text(format, "{\"A\":7}"), new RecordPrinter(serdes, "t", false).print(record));
-        for (byte[] value : new byte[][] {record, null}) {
+        for (byte[] value : new byte[][]{record, null}) {
             assertEquals("CREATE STREAM T (\n  A INTEGER\n) WITH (KAFKA_TOPIC = 't', VALUE_FORMAT = '" + format + "');",
                     StreamInference.infer("t", List.of(new ConsumerRecord<>("t", 0, 0, null, value)), Set.of(), serdes)
                             .statement());

@@ -29,7 +29,7 @@ final class Samples {
             b BOOLEAN, i INT, l BIGINT, d DOUBLE, n DECIMAL(9,8), s STRING, y BYTES, dt DATE, t TIME, ts TIMESTAMP,
             a ARRAY<STRUCT<x INT>>, m MAP<STRING, DECIMAL(3,1)>, r STRUCT<x STRUCT<z STRING>>, r_x STRUCT<w INT>""");
     static final Row ALL_VALUES = new Row(true, Integer.MIN_VALUE, Long.MAX_VALUE, -0.1, new BigDecimal("0.00000010"), "đơn \"😀",
-            ByteBuffer.wrap(new byte[] {9, 0, -1}, 1, 2), LocalDate.of(1969, 12, 31), LocalTime.of(23, 59, 59, 999_000_000),
+            ByteBuffer.wrap(new byte[]{9, 0, -1}, 1, 2), LocalDate.of(1969, 12, 31), LocalTime.of(23, 59, 59, 999_000_000),
             Instant.ofEpochMilli(-1), List.of(List.of(1)), Map.of("k", new BigDecimal("2.5")), List.of(List.of("")), List.of(3));
 
     private Samples() {}

@@ -80,8 +80,8 @@ class AggregateTest {
     void offsetsOrderTheValuesOfMergedSessions() {
         AggregateFunction latest =
                 FunctionRegistry.aggregate("LATEST_BY_OFFSET", List.of(new Argument.Value(Primitive.STRING, null)));
-        Object newer = latest.add(latest.init(), new Object[] {"newer"}, 9);
-        Object older = latest.add(latest.init(), new Object[] {"older"}, 3);
+        Object newer = latest.add(latest.init(), new Object[]{"newer"}, 9);
+        Object older = latest.add(latest.init(), new Object[]{"older"}, 3);
         assertEquals("newer", latest.result(latest.merge(newer, older)));
     }
 

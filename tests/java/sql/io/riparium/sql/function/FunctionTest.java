@@ -74,6 +74,6 @@ class FunctionTest {
         }
         TableFunction function = FunctionRegistry.table(call.name(), FunctionCases.arguments(call, Scope.EMPTY));
         Object array = FunctionCases.evaluate(ExpressionCompiler.compile(call.arguments().get(0), Scope.EMPTY));
-        return new Compiled(new ArrayOf(function.type()), row -> function.apply(new Object[] {array}));
+        return new Compiled(new ArrayOf(function.type()), row -> function.apply(new Object[]{array}));
     }
 }

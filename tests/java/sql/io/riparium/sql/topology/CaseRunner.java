@@ -84,7 +84,7 @@ final class CaseRunner {
             case "example" -> assertContains(sql.latest.diagnostics.drops().toString(), parts[1]);
             case "explain" -> assertContains(sql.latest.plan.explain(), parts[1]);
             case "columns", "topic", "queries", "drops", "rows", "time", "internal" ->
-                    assertEquals(parts[1], describe(parts[0], parts[1].split(":")[0]));
+                assertEquals(parts[1], describe(parts[0], parts[1].split(":")[0]));
             default -> execute(line);
         }
     }

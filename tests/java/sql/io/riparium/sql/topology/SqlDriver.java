@@ -90,10 +90,10 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
         List<Row> rows = new ArrayList<>();
         if (plan.queryId() == null) {
             StreamReader reader = new StreamReader(plan, SERDES, diagnostics);
-            log.stream().filter(record -> record.topic().equals(plan.source().topic().name())).forEach(record ->
-                    reader.read(new ConsumerRecord<>(record.topic(), 0, 0, Objects.requireNonNullElse(record.timestamp(), 0L),
+            log.stream().filter(record -> record.topic().equals(plan.source().topic().name())).forEach(record -> reader.read(
+                    new ConsumerRecord<>(record.topic(), 0, 0, Objects.requireNonNullElse(record.timestamp(), 0L),
                             TimestampType.CREATE_TIME, 0, 0, record.key(), record.value(), record.headers(), Optional.empty()),
-                            rows::add));
+                    rows::add));
             return rows;
         }
         QueryDriver writer = queries.get(plan.queryId());

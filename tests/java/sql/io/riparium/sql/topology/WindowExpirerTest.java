@@ -15,7 +15,7 @@ class WindowExpirerTest {
             for (int key = 100; key < 250; key++) {
                 runner.run("> w " + key + (key < 200 ? "~700000000~0" : "~0~0") + " | 1");
             }
-            for (int remaining : new int[] {151, 101}) {
+            for (int remaining : new int[]{151, 101}) {
                 runner.run("> w new~700000000~700000000 | 1");
                 assertEquals(remaining, sql.pull("SELECT * FROM w;").size());
             }

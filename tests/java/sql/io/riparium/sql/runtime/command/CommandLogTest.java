@@ -72,7 +72,8 @@ class CommandLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"INSERT INTO c SELECT * FROM s;", "DROP STREAM c DELETE TOPIC;",
-        "CREATE OR REPLACE STREAM c AS SELECT * FROM s;", "CREATE STREAM d WITH (KAFKA_TOPIC='__configs') AS SELECT * FROM s;"})
+            "CREATE OR REPLACE STREAM c AS SELECT * FROM s;",
+            "CREATE STREAM d WITH (KAFKA_TOPIC='__configs') AS SELECT * FROM s;"})
     void refusesToWriteAnInternalTopic(String statement) {
         append(validate("CREATE STREAM c (v INT) WITH (KAFKA_TOPIC='__configs', VALUE_FORMAT='JSON');"));
         assertThrows(SqlException.class, () -> validate(statement));

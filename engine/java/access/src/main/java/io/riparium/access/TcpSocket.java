@@ -65,7 +65,8 @@ record TcpSocket(InetSocketAddress local, InetSocketAddress remote, int uid, lon
             bytes.putInt(HexFormat.fromHexDigits(text, start, start + 8));
         }
         try {
-            return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), HexFormat.fromHexDigits(text.substring(colon + 1)));
+            return new InetSocketAddress(InetAddress.getByAddress(bytes.array()),
+                    HexFormat.fromHexDigits(text.substring(colon + 1)));
         } catch (UnknownHostException e) {
             throw new UncheckedIOException(e);
         }

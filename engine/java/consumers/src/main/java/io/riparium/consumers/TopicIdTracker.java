@@ -57,7 +57,8 @@ public final class TopicIdTracker {
 
     /** Whether the brokers have reported that this ID is gone. A consumer that reaches no broker forgets all IDs (KIP-899). */
     public boolean isKnownDeleted(String topic, String id) {
-        return !id.isEmpty() && !metadata.fetch().isBootstrapConfigured() && !id.equals(String.valueOf(metadata.topicIds().get(topic)));
+        return !id.isEmpty() && !metadata.fetch().isBootstrapConfigured()
+                && !id.equals(String.valueOf(metadata.topicIds().get(topic)));
     }
 
     /**

@@ -29,8 +29,8 @@ public final class CloudWatchLogsSourceTask extends BaseSourceTask {
     protected List<String> discover() {
         List<String> wanted = settings.getList("aws.cloudwatch.log.streams");
         List<String> streams = client.describeLogStreamsPaginator(request -> request.logGroupName(group)).logStreams()
-            .stream().map(stream -> stream.logStreamName()).filter(name -> wanted.isEmpty() || wanted.contains(name))
-            .toList();
+                .stream().map(stream -> stream.logStreamName()).filter(name -> wanted.isEmpty() || wanted.contains(name))
+                .toList();
         hasStreams = !streams.isEmpty();
         return streams;
     }

@@ -37,7 +37,7 @@ final class LogStreamReader implements SourceReader {
         this.stream = stream;
         group = settings.getString("aws.cloudwatch.log.group");
         topic = Topics.legalName(
-            settings.getString("kafka.topic.format").replace("${log-group}", group).replace("${log-stream}", stream));
+                settings.getString("kafka.topic.format").replace("${log-group}", group).replace("${log-stream}", stream));
         idleMs = settings.getLong("aws.poll.interval.ms");
         partition = Map.of("stream", group + ":" + stream);
         Map<String, Object> offset = offsets.offset(partition);
@@ -53,7 +53,7 @@ final class LogStreamReader implements SourceReader {
         }
         try {
             return convert(client.getLogEvents(request -> request.logGroupName(group).logStreamName(stream)
-                .startFromHead(true).startTime(queryStartMs).nextToken(token)));
+                    .startFromHead(true).startTime(queryStartMs).nextToken(token)));
         } catch (InvalidParameterException | ResourceNotFoundException e) {
             if (token == null && e instanceof InvalidParameterException) throw e;
             token = null; // The token has expired, or the stream was deleted and the next discovery removes it.
@@ -71,7 +71,7 @@ final class LogStreamReader implements SourceReader {
             }
             if (event.timestamp() == timestamp) count++;
             records.add(new SourceRecord(partition, Map.of("timestamp", timestamp, "count", count), topic, null,
-                Schema.STRING_SCHEMA, stream, Schema.STRING_SCHEMA, event.message(), event.timestamp()));
+                    Schema.STRING_SCHEMA, stream, Schema.STRING_SCHEMA, event.message(), event.timestamp()));
         }
         token = page.nextForwardToken();
         return new Page(records, page.events().isEmpty() ? idleMs : 0);

@@ -28,23 +28,23 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
 
     public void define(Options options) {
         options.group("AWS")
-            .text(regionKey, "", "Region", "If empty, the worker's AWS_REGION applies, or else us-east-1.")
-            .advanced()
-            .text(endpointKey, "", "Endpoint URL", "If empty, the worker's AWS_ENDPOINT_URL applies, or else AWS.",
-                Parsers::url)
-            .text(ACCESS_KEY, "", "Access key ID", "If empty, the worker's credentials or execution role apply.")
-            .password(secretKey, null, "Secret access key", "The secret of the access key.")
-            .rejectIf(secretKey, settings -> settings.has(ACCESS_KEY) != settings.has(secretKey),
-                "Set both " + ACCESS_KEY + " and " + secretKey + ", or neither.");
+                .text(regionKey, "", "Region", "If empty, the worker's AWS_REGION applies, or else us-east-1.")
+                .advanced()
+                .text(endpointKey, "", "Endpoint URL", "If empty, the worker's AWS_ENDPOINT_URL applies, or else AWS.",
+                        Parsers::url)
+                .text(ACCESS_KEY, "", "Access key ID", "If empty, the worker's credentials or execution role apply.")
+                .password(secretKey, null, "Secret access key", "The secret of the access key.")
+                .rejectIf(secretKey, settings -> settings.has(ACCESS_KEY) != settings.has(secretKey),
+                        "Set both " + ACCESS_KEY + " and " + secretKey + ", or neither.");
     }
 
     public <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C client(B builder, Settings settings) {
         builder.region(Region.of(region(settings)));
         if (settings.has(endpointKey)) builder.endpointOverride(Parsers.url(settings.getString(endpointKey)));
         builder.credentialsProvider(settings.has(ACCESS_KEY)
-            ? StaticCredentialsProvider.create(
-                AwsBasicCredentials.create(settings.getString(ACCESS_KEY), settings.secret(secretKey)))
-            : DefaultCredentialsProvider.builder().build());
+                ? StaticCredentialsProvider.create(
+                        AwsBasicCredentials.create(settings.getString(ACCESS_KEY), settings.secret(secretKey)))
+                : DefaultCredentialsProvider.builder().build());
         return builder.httpClientBuilder(UrlConnectionHttpClient.builder()).build();
     }
 
@@ -55,12 +55,12 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException || cause instanceof RetryableException) {
                 return new RetriableException(failed + cause + ". Check that the endpoint is running, and "
-                    + endpointKey + " or AWS_ENDPOINT_URL.");
+                        + endpointKey + " or AWS_ENDPOINT_URL.");
             }
         }
         if (String.valueOf(error.getMessage()).contains("Unable to load credentials")) {
             return new ConnectException(failed + "the worker has no AWS credentials. Enable the AWS endpoint, or set "
-                + ACCESS_KEY + " and " + secretKey + ".");
+                    + ACCESS_KEY + " and " + secretKey + ".");
         }
         return new ConnectException(failed + error.getMessage() + ". Check " + endpointKey + ".", error);
     }
@@ -75,7 +75,7 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
         int status = error.statusCode();
         String code = Objects.toString(error.awsErrorDetails().errorCode(), "HTTP " + status);
         String message = failed + code + " (" + Objects.toString(error.awsErrorDetails().errorMessage(), "no details")
-            + "). ";
+                + "). ";
         if ((status >= 500 && status != 501) || error.isThrottlingException() || code.startsWith("Expired")) {
             return new RetriableException(message + "If this continues, check the service and its quotas.");
         }
@@ -84,9 +84,9 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
         }
         if (status == 404 || code.contains("NotFound")) {
             return new ConnectException(message + "Create it and restart the task, or correct its name or "
-                + regionKey + ".");
+                    + regionKey + ".");
         }
         return new ConnectException(message + "Check the configuration, including " + regionKey + " and "
-            + endpointKey + ".");
+                + endpointKey + ".");
     }
 }

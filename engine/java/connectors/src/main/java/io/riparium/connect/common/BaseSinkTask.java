@@ -78,7 +78,7 @@ public abstract class BaseSinkTask extends SinkTask {
             RetryPolicy policy = retryPolicy();
             if (retries == policy.maxRetries) {
                 throw new ConnectException(e.getMessage() + " Then restart the task: its " + retries
-                    + " retries are used up.");
+                        + " retries are used up.");
             }
             double backoffMs = Math.min(policy.backoffMs * Math.pow(2, retries++), MAX_BACKOFF_MS);
             long delayMs = Math.max(policy.backoffMs, (long) backoffMs);
@@ -128,11 +128,11 @@ public abstract class BaseSinkTask extends SinkTask {
     /** Sends a record to the errant record reporter (KIP-610), or fails the task if there is none. */
     protected final void reject(SinkRecord record, String reason) {
         String message = "Cannot write the record at topic " + record.originalTopic() + ", partition "
-            + record.originalKafkaPartition() + ", offset " + record.originalKafkaOffset() + ". " + reason;
+                + record.originalKafkaPartition() + ", offset " + record.originalKafkaOffset() + ". " + reason;
         ErrantRecordReporter reporter = context.errantRecordReporter();
         if (reporter == null) {
             throw new DataException(message
-                + " To skip such records, set errors.tolerance=all and errors.deadletterqueue.topic.name.");
+                    + " To skip such records, set errors.tolerance=all and errors.deadletterqueue.topic.name.");
         }
         reporter.report(record, new DataException(message));
         complete(record);

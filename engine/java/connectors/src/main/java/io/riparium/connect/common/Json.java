@@ -15,15 +15,15 @@ import org.apache.kafka.connect.json.JsonConverter;
 /** Converts between Connect's data and plain JSON. Invalid data gives a DataException. */
 public final class Json {
     private static final ObjectMapper STRICT =
-        new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final JsonConverter converter = new JsonConverter();
 
     /** {@code decimalFormat} is BASE64 or NUMERIC. */
     public Json(String decimalFormat) {
         converter.configure(
-            Map.of("schemas.enable", false, "replace.null.with.default", false, "decimal.format", decimalFormat),
-            false);
+                Map.of("schemas.enable", false, "replace.null.with.default", false, "decimal.format", decimalFormat),
+                false);
     }
 
     public byte[] encode(Schema schema, Object value) {

@@ -104,7 +104,7 @@ public final class Options {
     /** Declares a case-insensitive choice whose default is the first value. */
     public Options choice(String key, String label, String help, String... values) {
         return define(key, Type.STRING, values[0], ConfigDef.CaseInsensitiveValidString.in(values),
-            new Choices(List.of((Object[]) values)), label, help);
+                new Choices(List.of((Object[]) values)), label, help);
     }
 
     /** Reports {@code message} at {@code key}. Rules run only when each key is valid by itself. */
@@ -137,9 +137,9 @@ public final class Options {
         }
         config.forEach((key, value) -> unsupported.stream().filter(each -> each.rejects(key, value)).forEach(each -> {
             String limit = each.allowedValue == null ? "does not support " + key
-                : "supports only " + key + "=" + each.allowedValue;
+                    : "supports only " + key + "=" + each.allowedValue;
             values.computeIfAbsent(key, ConfigValue::new)
-                .addErrorMessage(("Riparium's connector " + limit + ". Remove the key. " + each.fix).trim());
+                    .addErrorMessage(("Riparium's connector " + limit + ". Remove the key. " + each.fix).trim());
         }));
         return new Config(new ArrayList<>(values.values()));
     }
@@ -161,7 +161,7 @@ public final class Options {
     private Options define(String key, Type type, Object fallback, ConfigDef.Validator validator, Choices choices,
             String label, String help) {
         definition.define(key, type, fallback, validator, importance, help, group, definition.names().size(),
-            ConfigDef.Width.MEDIUM, label, choices);
+                ConfigDef.Width.MEDIUM, label, choices);
         return fallback == REQUIRED ? rejectIf(key, settings -> !settings.has(key), "Set " + key + ".") : this;
     }
 }

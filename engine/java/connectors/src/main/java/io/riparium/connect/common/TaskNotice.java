@@ -30,7 +30,7 @@ public final class TaskNotice implements TaskNoticeMBean {
         synchronized (OWNERS) {
             try {
                 name = new ObjectName("io.riparium.connect:type=task,connector="
-                    + ObjectName.quote(settings.raw("name", "")) + ",task=" + settings.taskId());
+                        + ObjectName.quote(settings.raw("name", "")) + ",task=" + settings.taskId());
                 if (OWNERS.put(name, this) != null) ManagementFactory.getPlatformMBeanServer().unregisterMBean(name);
                 ManagementFactory.getPlatformMBeanServer().registerMBean(this, name);
             } catch (JMException e) {

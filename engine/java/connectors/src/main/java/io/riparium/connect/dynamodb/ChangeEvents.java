@@ -18,19 +18,19 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 record ChangeEvents(String table, String topic, List<String> keyNames) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final Schema ENVELOPE = SchemaBuilder.struct().name("io.riparium.connect.dynamodb.Envelope")
-        .field("op", Schema.STRING_SCHEMA).field("before", Schema.OPTIONAL_STRING_SCHEMA)
-        .field("after", Schema.OPTIONAL_STRING_SCHEMA).field("table", Schema.STRING_SCHEMA)
-        .field("ts_ms", Schema.INT64_SCHEMA).build();
+            .field("op", Schema.STRING_SCHEMA).field("before", Schema.OPTIONAL_STRING_SCHEMA)
+            .field("after", Schema.OPTIONAL_STRING_SCHEMA).field("table", Schema.STRING_SCHEMA)
+            .field("ts_ms", Schema.INT64_SCHEMA).build();
 
     /** {@code op} is r, c, u or d, as in Debezium. A missing image is empty. */
     record Change(String op, Map<String, AttributeValue> keys, Map<String, AttributeValue> before,
-        Map<String, AttributeValue> after, long timeMs) {}
+            Map<String, AttributeValue> after, long timeMs) {}
 
     SourceRecord toRecord(Map<String, String> partition, Map<String, ?> offset, Change change) {
         ObjectNode key = JSON.objectNode();
         keyNames.forEach(name -> key.set(name, json(change.keys.get(name))));
         Struct value = new Struct(ENVELOPE).put("op", change.op).put("before", image(change.before))
-            .put("after", image(change.after)).put("table", table).put("ts_ms", change.timeMs);
+                .put("after", image(change.after)).put("table", table).put("ts_ms", change.timeMs);
         return new SourceRecord(partition, offset, topic, Schema.STRING_SCHEMA, key.toString(), ENVELOPE, value);
     }
 

@@ -9,20 +9,20 @@ import io.riparium.connect.common.Topics;
 public final class DynamoDbSourceConnector extends BaseSourceConnector {
     static final Aws AWS = new Aws("aws.region", "dynamodb.service.endpoint");
     static final Options OPTIONS = new Options()
-        .group("DynamoDB")
-        .list("dynamodb.table.includelist", Options.REQUIRED, "Tables", "The names of the tables to read.")
-        .choice("dynamodb.table.sync.mode", "Sync mode", "SNAPSHOT scans a table once. CDC reads its stream.",
-            "SNAPSHOT_CDC", "SNAPSHOT", "CDC")
-        .text("topic.prefix", "", "Topic prefix", "Precedes the table's name in the topic's name.", Topics::check)
-        .advanced()
-        .integer("dynamodb.snapshot.max.poll.records", 1000, 1, "Items per scan", "The limit of Scan.")
-        .integer("dynamodb.cdc.max.poll.records", 1000, 1, "Changes per request", "DynamoDB returns at most 1,000.")
-        .integer("max.batch.size", 1000, 1, "Batch size", "The maximum number of records in one poll.")
-        .millis("poll.linger.ms", 1000, 0, "Poll interval", "The delay when a stream has no changes.")
-        .with(AWS::define)
-        .unsupported("List the tables instead.", "dynamodb.table.discovery.mode=INCLUDELIST", "dynamodb.table.tag")
-        .unsupported("Positions are kept in Connect's offsets.", "dynamodb.cdc.checkpointing.", "dynamodb.cdc.table.")
-        .unsupported("Use value.converter.", "output.data.format");
+            .group("DynamoDB")
+            .list("dynamodb.table.includelist", Options.REQUIRED, "Tables", "The names of the tables to read.")
+            .choice("dynamodb.table.sync.mode", "Sync mode", "SNAPSHOT scans a table once. CDC reads its stream.",
+                    "SNAPSHOT_CDC", "SNAPSHOT", "CDC")
+            .text("topic.prefix", "", "Topic prefix", "Precedes the table's name in the topic's name.", Topics::check)
+            .advanced()
+            .integer("dynamodb.snapshot.max.poll.records", 1000, 1, "Items per scan", "The limit of Scan.")
+            .integer("dynamodb.cdc.max.poll.records", 1000, 1, "Changes per request", "DynamoDB returns at most 1,000.")
+            .integer("max.batch.size", 1000, 1, "Batch size", "The maximum number of records in one poll.")
+            .millis("poll.linger.ms", 1000, 0, "Poll interval", "The delay when a stream has no changes.")
+            .with(AWS::define)
+            .unsupported("List the tables instead.", "dynamodb.table.discovery.mode=INCLUDELIST", "dynamodb.table.tag")
+            .unsupported("Positions are kept in Connect's offsets.", "dynamodb.cdc.checkpointing.", "dynamodb.cdc.table.")
+            .unsupported("Use value.converter.", "output.data.format");
 
     public DynamoDbSourceConnector() {
         super(OPTIONS, DynamoDbSourceTask.class);

@@ -66,7 +66,7 @@ final class SnapshotReader implements SourceReader {
     public Page read() {
         if (isDone) return new Page(List.of(), Integer.MAX_VALUE);
         var page = client.scan(
-            request -> request.tableName(events.table()).consistentRead(true).limit(limit).exclusiveStartKey(lastKey));
+                request -> request.tableName(events.table()).consistentRead(true).limit(limit).exclusiveStartKey(lastKey));
         lastKey = page.lastEvaluatedKey();
         isDone = lastKey.isEmpty();
         List<SourceRecord> records = new ArrayList<>();

@@ -36,17 +36,17 @@ public final class DelimitedFormat implements Format {
     public static DelimitedFormat json(String decimalFormat) {
         Json json = new Json(decimalFormat);
         return new DelimitedFormat(".json", "\n", data -> json.encode(data.schema(), data.value()),
-            line -> new String(line, UTF_8).isBlank() ? null : json.decode(line));
+                line -> new String(line, UTF_8).isBlank() ? null : json.decode(line));
     }
 
     public static DelimitedFormat text() {
         return new DelimitedFormat(".txt", "\n", DelimitedFormat::rawBytes,
-            line -> new SchemaAndValue(Schema.STRING_SCHEMA, new String(line, UTF_8)));
+                line -> new SchemaAndValue(Schema.STRING_SCHEMA, new String(line, UTF_8)));
     }
 
     public static DelimitedFormat bytes(String extension, String separator) {
         return new DelimitedFormat(extension, separator, DelimitedFormat::rawBytes,
-            line -> new SchemaAndValue(Schema.BYTES_SCHEMA, line));
+                line -> new SchemaAndValue(Schema.BYTES_SCHEMA, line));
     }
 
     /** Enables gzip with a level of Deflater, or disables it with null. */
@@ -106,7 +106,7 @@ public final class DelimitedFormat implements Format {
         if (data.value() instanceof byte[] bytes) return bytes;
         if (data.value() instanceof String text) return text.getBytes(UTF_8);
         throw new DataException("ByteArrayFormat needs bytes. Use the converter "
-            + "org.apache.kafka.connect.converters.ByteArrayConverter, or another format.class.");
+                + "org.apache.kafka.connect.converters.ByteArrayConverter, or another format.class.");
     }
 
     private static final class GzipWithLevel extends GZIPOutputStream {

@@ -92,17 +92,17 @@ final class FromAvro {
             case RECORD -> {
                 Struct struct = new Struct(schema);
                 schema.fields().forEach(field -> struct.put(field, value(avro.getField(field.name()).schema(),
-                    field.schema(), ((GenericRecord) datum).get(field.index()))));
+                        field.schema(), ((GenericRecord) datum).get(field.index()))));
                 yield struct;
             }
             case MAP -> {
                 Map<String, Object> map = new LinkedHashMap<>();
                 ((Map<?, ?>) datum).forEach(
-                    (key, each) -> map.put(key.toString(), value(avro.getValueType(), schema.valueSchema(), each)));
+                        (key, each) -> map.put(key.toString(), value(avro.getValueType(), schema.valueSchema(), each)));
                 yield map;
             }
             case ARRAY -> ((Collection<?>) datum).stream()
-                .map(each -> value(avro.getElementType(), schema.valueSchema(), each)).toList();
+                    .map(each -> value(avro.getElementType(), schema.valueSchema(), each)).toList();
             case STRING, ENUM -> datum.toString();
             case FIXED -> logical(schema, ((GenericFixed) datum).bytes());
             case BYTES -> {

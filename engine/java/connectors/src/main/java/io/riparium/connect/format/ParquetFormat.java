@@ -47,10 +47,11 @@ public final class ParquetFormat implements Format {
     public void write(Schema schema, Cursor<byte[]> records, OutputStream out) throws IOException {
         var avro = encoder.mapping(schema).schema();
         var decoder = new GenericDatumReader<>(avro);
-        try (out; var writer = AvroParquetWriter.builder(new ParquetFiles.Output(out)).withConf(configuration())
-                .withSchema(avro).withDataModel(GenericData.get()).withRowGroupSize(ROW_GROUP_BYTES)
-                .withMinRowCountForPageSizeCheck(1).withMaxRowCountForPageSizeCheck(20)
-                .withCodecFactory(new ParquetCodecs()).withCompressionCodec(codec).build()) {
+        try (out;
+                var writer = AvroParquetWriter.builder(new ParquetFiles.Output(out)).withConf(configuration())
+                        .withSchema(avro).withDataModel(GenericData.get()).withRowGroupSize(ROW_GROUP_BYTES)
+                        .withMinRowCountForPageSizeCheck(1).withMaxRowCountForPageSizeCheck(20)
+                        .withCodecFactory(new ParquetCodecs()).withCompressionCodec(codec).build()) {
             for (byte[] record; (record = records.next()) != null;) {
                 writer.write(decoder.read(null, DecoderFactory.get().binaryDecoder(record, null)));
             }
@@ -60,7 +61,7 @@ public final class ParquetFormat implements Format {
     @Override
     public Cursor<SchemaAndValue> read(TempFile file) throws IOException {
         var reader = AvroParquetReader.<GenericRecord>builder(new ParquetFiles.Input(file), configuration())
-            .withDataModel(GenericData.get()).withCodecFactory(new ParquetCodecs()).build();
+                .withDataModel(GenericData.get()).withCodecFactory(new ParquetCodecs()).build();
         Map<org.apache.avro.Schema, FromAvro> mappings = new HashMap<>();
         return () -> {
             GenericRecord row = reader.read();
@@ -71,13 +72,13 @@ public final class ParquetFormat implements Format {
     /** Selects the standard three-level lists, whose elements can be null. */
     private static ParquetConfiguration configuration() {
         return new PlainParquetConfiguration(Map.of("parquet.avro.write-old-list-structure", "false",
-            "parquet.avro.add-list-element-records", "false", "parquet.avro.readInt96AsFixed", "true"));
+                "parquet.avro.add-list-element-records", "false", "parquet.avro.readInt96AsFixed", "true"));
     }
 
     private static void checkSchema(org.apache.avro.Schema avro) {
         if (avro.getType() != org.apache.avro.Schema.Type.RECORD) {
             throw new DataException("Parquet needs a struct, but the data is of type " + avro.getName()
-                + ". Use a converter with schemas, or the HoistField transform.");
+                    + ". Use a converter with schemas, or the HoistField transform.");
         }
         try {
             TypeUtil.checkValidWriteSchema(new AvroSchemaConverter(configuration()).convert(avro));

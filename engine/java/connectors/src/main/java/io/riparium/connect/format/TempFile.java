@@ -17,7 +17,7 @@ import org.apache.commons.io.output.CloseShieldOutputStream;
 public record TempFile(FileChannel channel) implements Closeable {
     public static TempFile create() throws IOException {
         return new TempFile(FileChannel.open(Files.createTempFile("riparium-s3-", null), StandardOpenOption.READ,
-            StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
+                StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
     }
 
     /** Closing the stream leaves the file open. */
@@ -29,7 +29,7 @@ public record TempFile(FileChannel channel) implements Closeable {
     public InputStream input(long start, long length) {
         try {
             return BoundedInputStream.builder().setInputStream(Channels.newInputStream(channel.position(start)))
-                .setMaxCount(length).setPropagateClose(false).get();
+                    .setMaxCount(length).setPropagateClose(false).get();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

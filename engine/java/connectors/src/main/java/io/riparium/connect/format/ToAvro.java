@@ -62,18 +62,18 @@ final class ToAvro {
             });
         }
         return new Mapping(org.apache.avro.Schema.createUnion(primitive(Type.NULL), inner.schema),
-            value -> value == null ? null : inner.convert.apply(value));
+                value -> value == null ? null : inner.convert.apply(value));
     }
 
     private Mapping required(Schema schema, int depth) {
         return switch (Objects.toString(schema.name())) {
             case Decimal.LOGICAL_NAME -> decimal(schema);
             case Date.LOGICAL_NAME -> new Mapping(LogicalTypes.date().addToSchema(primitive(Type.INT)),
-                value -> Date.fromLogical(schema, (java.util.Date) value));
+                    value -> Date.fromLogical(schema, (java.util.Date) value));
             case Time.LOGICAL_NAME -> new Mapping(LogicalTypes.timeMillis().addToSchema(primitive(Type.INT)),
-                value -> Time.fromLogical(schema, (java.util.Date) value));
+                    value -> Time.fromLogical(schema, (java.util.Date) value));
             case Timestamp.LOGICAL_NAME -> new Mapping(LogicalTypes.timestampMillis().addToSchema(primitive(Type.LONG)),
-                value -> ((java.util.Date) value).getTime());
+                    value -> ((java.util.Date) value).getTime());
             default -> physical(schema, depth);
         };
     }
@@ -108,7 +108,7 @@ final class ToAvro {
             long integerDigits = number.signum() == 0 ? 0 : (long) number.precision() - number.scale();
             if (number.scale() > scale || integerDigits > precision - scale) {
                 throw new DataException("A number does not fit decimal(" + precision + ", " + scale
-                    + "). Correct the scale or " + PRECISION + " in its schema.");
+                        + "). Correct the scale or " + PRECISION + " in its schema.");
             }
             return ByteBuffer.wrap(number.setScale(scale).unscaledValue().toByteArray());
         });
@@ -116,17 +116,17 @@ final class ToAvro {
 
     private static Mapping array(Mapping item) {
         return new Mapping(org.apache.avro.Schema.createArray(item.schema),
-            value -> ((Collection<?>) value).stream().map(item.convert).toList());
+                value -> ((Collection<?>) value).stream().map(item.convert).toList());
     }
 
     /** Avro's maps have string keys, so any other map becomes an array of entries. */
     private Mapping map(Schema schema, int depth) {
         if (schema.keySchema().type() != Schema.Type.STRING || schema.keySchema().isOptional()) {
             Schema entry = SchemaBuilder.struct().name("MapEntry").field("key", schema.keySchema())
-                .field("value", schema.valueSchema()).build();
+                    .field("value", schema.valueSchema()).build();
             Mapping entries = array(nested(entry, depth));
             return new Mapping(entries.schema, value -> entries.convert.apply(((Map<?, ?>) value).entrySet().stream()
-                .map(each -> new Struct(entry).put("key", each.getKey()).put("value", each.getValue())).toList()));
+                    .map(each -> new Struct(entry).put("key", each.getKey()).put("value", each.getValue())).toList()));
         }
         Mapping item = nested(schema.valueSchema(), depth);
         return new Mapping(org.apache.avro.Schema.createMap(item.schema), value -> {
@@ -152,11 +152,11 @@ final class ToAvro {
     /** Avro defines a name once, so different structs with the same name get numbers. */
     private org.apache.avro.Schema recordSchema(Schema schema, List<Mapping> members) {
         String name = Stream.of(Objects.toString(schema.name(), "ConnectDefault").split("\\.", -1))
-            .map(ToAvro::identifier).collect(Collectors.joining("."));
+                .map(ToAvro::identifier).collect(Collectors.joining("."));
         for (int number = 1;; number++) {
             var fields = schema.fields().stream().map(field -> new org.apache.avro.Schema.Field(
-                identifier(field.name()), members.get(field.index()).schema, field.schema().doc(),
-                field.schema().isOptional() ? org.apache.avro.Schema.Field.NULL_DEFAULT_VALUE : null)).toList();
+                    identifier(field.name()), members.get(field.index()).schema, field.schema().doc(),
+                    field.schema().isOptional() ? org.apache.avro.Schema.Field.NULL_DEFAULT_VALUE : null)).toList();
             String unique = number == 1 ? name : name + number;
             var avro = org.apache.avro.Schema.createRecord(unique, schema.doc(), null, false, fields);
             var defined = records.computeIfAbsent(unique, key -> avro);

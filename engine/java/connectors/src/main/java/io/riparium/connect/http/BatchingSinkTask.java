@@ -49,7 +49,7 @@ public abstract class BatchingSinkTask extends BaseSinkTask {
             reject(record, reason + " Correct the data, or change " + key + ".");
         } else if (!settings.is(key, "ignore")) {
             LoggerFactory.getLogger(getClass()).warn("Skipped offset {} of {}-{}. {}", record.originalKafkaOffset(),
-                record.originalTopic(), record.originalKafkaPartition(), reason);
+                    record.originalTopic(), record.originalKafkaPartition(), reason);
         }
         complete(record);
     }

@@ -62,7 +62,7 @@ public final class HttpSender {
         this.keys = keys;
         timeoutMs = requestTimeoutMs;
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls)
-            .connectTimeout(Duration.ofMillis(connectTimeoutMs)).build();
+                .connectTimeout(Duration.ofMillis(connectTimeoutMs)).build();
     }
 
     public static boolean isTransient(int status) {

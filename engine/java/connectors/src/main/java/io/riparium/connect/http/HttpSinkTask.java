@@ -46,11 +46,11 @@ public final class HttpSinkTask extends BatchingSinkTask {
         Tls tls = HttpSinkConnector.TLS;
         var keys = new HttpSender.Keys("http.api.url", "auth.type, connection.password and headers", tls.pathKey());
         sender = new HttpSender(keys, tls.context(settings, true), settings.getLong("http.connect.timeout.ms"),
-            settings.getLong("http.request.timeout.ms"));
+                settings.getLong("http.request.timeout.ms"));
         isJson = settings.is("request.body.format", "json");
         sender.header("Content-Type", isJson ? "application/json" : "text/plain; charset=UTF-8");
         Parsers.pairs(settings.secret("headers"), settings.getString("header.separator"), ':')
-            .forEach(header -> sender.header(header.getKey(), header.getValue()));
+                .forEach(header -> sender.header(header.getKey(), header.getValue()));
         if (settings.is("auth.type", "BASIC")) {
             sender.basicAuth(settings.getString("connection.user"), settings.secret("connection.password"));
         }
@@ -108,7 +108,7 @@ public final class HttpSinkTask extends BatchingSinkTask {
     private byte[] body(List<Item> batch) {
         if (!isJson) {
             return join(batch, settings.raw("batch.prefix", ""), settings.raw("batch.separator", ","),
-                settings.raw("batch.suffix", ""));
+                    settings.raw("batch.suffix", ""));
         }
         boolean isArray = settings.getBoolean("batch.json.as.array") || settings.getInt("batch.max.size") > 1;
         return isArray ? join(batch, "[", ",", "]") : batch.get(0).payload();

@@ -19,8 +19,8 @@ import org.apache.kafka.connect.errors.ConnectException;
 public record Tls(String pathKey, String passwordKey) {
     public void define(Options options) {
         options.group("TLS").advanced()
-            .text(pathKey, "", "Trust store", "A JKS or PKCS #12 file. If empty, Java's CA certificates apply.")
-            .password(passwordKey, null, "Trust store password", "The password of the file.");
+                .text(pathKey, "", "Trust store", "A JKS or PKCS #12 file. If empty, Java's CA certificates apply.")
+                .password(passwordKey, null, "Trust store password", "The password of the file.");
     }
 
     /** Without {@code validate}, any certificate is accepted for any host. */
@@ -29,13 +29,13 @@ public record Tls(String pathKey, String passwordKey) {
             var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             char[] password = settings.has(passwordKey) ? settings.secret(passwordKey).toCharArray() : null;
             trust.init(
-                settings.has(pathKey) ? KeyStore.getInstance(new File(settings.getString(pathKey)), password) : null);
+                    settings.has(pathKey) ? KeyStore.getInstance(new File(settings.getString(pathKey)), password) : null);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, validate ? trust.getTrustManagers() : new TrustManager[] {new TrustAll()}, null);
+            context.init(null, validate ? trust.getTrustManagers() : new TrustManager[]{new TrustAll()}, null);
             return context;
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new ConnectException("Cannot load the trust store: " + e.getMessage() + ". Check " + pathKey + " and "
-                + passwordKey + ".");
+                    + passwordKey + ".");
         }
     }
 

@@ -36,7 +36,7 @@ final class Database {
     static void checkUrl(String url) {
         if (!url.startsWith("jdbc:postgresql:") && !url.startsWith("jdbc:mysql:")) {
             throw new IllegalArgumentException("Use jdbc:postgresql://HOST/DATABASE or jdbc:mysql://HOST/DATABASE. "
-                + "There are no other drivers in this plugin.");
+                    + "There are no other drivers in this plugin.");
         }
     }
 
@@ -76,7 +76,7 @@ final class Database {
 
     Calendar calendar() {
         return new java.util.GregorianCalendar(TimeZone.getTimeZone(
-            ZoneId.of(settings.has("db.timezone") ? settings.getString("db.timezone") : "UTC", ZoneId.SHORT_IDS)));
+                ZoneId.of(settings.has("db.timezone") ? settings.getString("db.timezone") : "UTC", ZoneId.SHORT_IDS)));
     }
 
     String quote(String identifier) {
@@ -88,10 +88,11 @@ final class Database {
     /** Returns the selected tables by their qualified names. */
     Map<String, Relation> tables() {
         Map<String, Relation> tables = new HashMap<>();
-        try (Connection connection = connect(); ResultSet rows = connection.getMetaData().getTables(
-                settings.has("catalog.pattern") ? settings.getString("catalog.pattern") : connection.getCatalog(),
-                settings.has("schema.pattern") ? settings.getString("schema.pattern") : null, "%",
-                settings.getList("table.types").toArray(String[]::new))) {
+        try (Connection connection = connect();
+                ResultSet rows = connection.getMetaData().getTables(
+                        settings.has("catalog.pattern") ? settings.getString("catalog.pattern") : connection.getCatalog(),
+                        settings.has("schema.pattern") ? settings.getString("schema.pattern") : null, "%",
+                        settings.getList("table.types").toArray(String[]::new))) {
             while (rows.next()) {
                 String schema = rows.getString(isMySql(settings) ? "TABLE_CAT" : "TABLE_SCHEM");
                 String table = rows.getString("TABLE_NAME");
@@ -112,7 +113,7 @@ final class Database {
         String state = Objects.toString(error.getSQLState(), "unknown");
         String detail = String.valueOf(error.getMessage()).replace(settings.getString("connection.url"), "(hidden)");
         String message = "Cannot " + action + ": " + detail.lines().findFirst().orElse("") + " (SQLSTATE " + state
-            + "). ";
+                + "). ";
         if (state.startsWith("28") || state.equals("08004")) {
             return new ConnectException(message + "Check connection.user and connection.password.");
         }
@@ -122,6 +123,6 @@ final class Database {
             return retries ? new RetriableException(message) : new ConnectException(message);
         }
         return new ConnectException(message + (hasConnected
-            ? "Check the names of tables and columns, and that the user may SELECT them." : "Check connection.url."));
+                ? "Check the names of tables and columns, and that the user may SELECT them." : "Check connection.url."));
     }
 }

@@ -39,7 +39,7 @@ final class IncrementalQuery {
         List<Column> columns = columns();
         if (settings.choice("mode").contains("incrementing")) {
             idColumn = find(columns, "incrementing.column.name", settings.getString("incrementing.column.name"),
-                Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DECIMAL));
+                    Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DECIMAL));
             requireNotNull(List.of(idColumn));
         }
         if (settings.choice("mode").contains("timestamp")) {
@@ -59,12 +59,12 @@ final class IncrementalQuery {
 
     ResultSet execute(Position after) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(
-            "SELECT * FROM " + relation.sql() + clauses(after) + " " + settings.getString("query.suffix"));
+                "SELECT * FROM " + relation.sql() + clauses(after) + " " + settings.getString("query.suffix"));
         statement.setFetchSize(database.fetchSize());
         if (!timeColumns.isEmpty()) {
             // A column without fractions can get more rows with the current second, so that second must wait.
             Instant end = databaseTime().minusMillis(settings.getLong("timestamp.delay.interval.ms"))
-                .truncatedTo(ChronoUnit.SECONDS);
+                    .truncatedTo(ChronoUnit.SECONDS);
             statement.setTimestamp(1, Timestamp.from(end), calendar);
             statement.setTimestamp(2, Timestamp.from(after.time()), calendar);
             if (idColumn != null) statement.setTimestamp(3, Timestamp.from(after.time()), calendar);
@@ -99,11 +99,11 @@ final class IncrementalQuery {
 
     private List<Column> columns() throws SQLException {
         ResultSetMetaData metadata = connection.prepareStatement("SELECT * FROM " + relation.sql() + " LIMIT 0")
-            .executeQuery().getMetaData();
+                .executeQuery().getMetaData();
         List<Column> columns = new ArrayList<>();
         for (int i = 1; i <= metadata.getColumnCount(); i++) {
             columns.add(new Column(metadata.getColumnLabel(i), metadata.getColumnType(i),
-                metadata.isNullable(i) == ResultSetMetaData.columnNullable, metadata.isAutoIncrement(i)));
+                    metadata.isNullable(i) == ResultSetMetaData.columnNullable, metadata.isAutoIncrement(i)));
         }
         return columns;
     }
@@ -111,17 +111,17 @@ final class IncrementalQuery {
     private Column find(List<Column> columns, String key, String name, Set<Integer> types) {
         List<Column> suitable = columns.stream().filter(column -> types.contains(column.type)).toList();
         return suitable.stream()
-            .filter(each -> name.isEmpty() ? each.isAutoIncrement : each.name.equalsIgnoreCase(name))
-            .findFirst().orElseThrow(() -> new ConnectException("Cannot read " + relation.label() + ": it has no "
-                + (name.isEmpty() ? "auto-increment column" : "suitable column " + name) + ". Change mode, or set "
-                + key + " to one of " + suitable.stream().map(Column::name).toList() + "."));
+                .filter(each -> name.isEmpty() ? each.isAutoIncrement : each.name.equalsIgnoreCase(name))
+                .findFirst().orElseThrow(() -> new ConnectException("Cannot read " + relation.label() + ": it has no "
+                        + (name.isEmpty() ? "auto-increment column" : "suitable column " + name) + ". Change mode, or set "
+                        + key + " to one of " + suitable.stream().map(Column::name).toList() + "."));
     }
 
     private void requireNotNull(List<Column> columns) {
         if (relation.table() == null || !settings.getBoolean("validate.non.null")) return;
         if (columns.stream().allMatch(Column::isNullable)) {
             throw new ConnectException("Cannot read " + relation.label() + ": rows would be missed where "
-                + columns.get(0).name + " is null. Make the column NOT NULL, or set validate.non.null=false.");
+                    + columns.get(0).name + " is null. Make the column NOT NULL, or set validate.non.null=false.");
         }
     }
 }

@@ -12,8 +12,8 @@ record Position(Instant time, Long id) {
         long millis = Offsets.number(offset, "timestamp", 0);
         long nanos = Offsets.number(offset, "timestamp_nanos", Math.floorMod(millis, 1000) * 1_000_000L);
         return new Position(
-            offset.containsKey("timestamp") ? Instant.ofEpochSecond(Math.floorDiv(millis, 1000), nanos) : null,
-            offset.containsKey("incrementing") ? Offsets.number(offset, "incrementing", 0) : null);
+                offset.containsKey("timestamp") ? Instant.ofEpochSecond(Math.floorDiv(millis, 1000), nanos) : null,
+                offset.containsKey("incrementing") ? Offsets.number(offset, "incrementing", 0) : null);
     }
 
     Map<String, Object> toOffset() {

@@ -79,11 +79,11 @@ final class RowMapper {
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB ->
                 new Mapping(SchemaBuilder.bytes(), ResultSet::getBytes);
             case Types.DATE -> new Mapping(Date.builder(),
-                (row, i) -> new java.util.Date(row.getObject(i, LocalDate.class).toEpochDay() * DAY_MS));
+                    (row, i) -> new java.util.Date(row.getObject(i, LocalDate.class).toEpochDay() * DAY_MS));
             case Types.TIME -> new Mapping(Time.builder(),
-                (row, i) -> new java.util.Date(Math.floorMod(row.getTime(i, calendar).getTime(), DAY_MS)));
+                    (row, i) -> new java.util.Date(Math.floorMod(row.getTime(i, calendar).getTime(), DAY_MS)));
             case Types.TIMESTAMP -> new Mapping(Timestamp.builder(),
-                (row, i) -> new java.util.Date(row.getTimestamp(i, calendar).getTime()));
+                    (row, i) -> new java.util.Date(row.getTimestamp(i, calendar).getTime()));
             default -> text();
         };
     }
@@ -95,7 +95,7 @@ final class RowMapper {
         if ((scale > 0 || precision == 0) && numericMapping.equals("best_fit_eager_double")) return float64();
         if (precision == 0) return text(); // PostgreSQL's unconstrained NUMERIC has no fixed scale.
         return new Mapping(Decimal.builder(scale).parameter("connect.decimal.precision", Integer.toString(precision)),
-            (row, i) -> row.getBigDecimal(i).setScale(scale, RoundingMode.HALF_UP));
+                (row, i) -> row.getBigDecimal(i).setScale(scale, RoundingMode.HALF_UP));
     }
 
     /** Returns the narrowest type that holds every number with this many digits. */

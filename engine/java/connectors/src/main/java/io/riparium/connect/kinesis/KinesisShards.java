@@ -36,8 +36,8 @@ final class KinesisShards implements ShardReader.Api {
             default -> 0;
         };
         startMs = offsets.offsets(shards().stream().map(shard -> partition(shard.id())).toList()).values().stream()
-            .filter(offset -> offset != null && offset.get(START) instanceof Number)
-            .mapToLong(offset -> ((Number) offset.get(START)).longValue()).min().orElse(configuredMs);
+                .filter(offset -> offset != null && offset.get(START) instanceof Number)
+                .mapToLong(offset -> ((Number) offset.get(START)).longValue()).min().orElse(configuredMs);
     }
 
     @Override
@@ -46,8 +46,8 @@ final class KinesisShards implements ShardReader.Api {
         ListShardsResponse page = client.listShards(request -> request.streamName(stream));
         while (true) {
             page.shards().stream().filter(shard -> shard.shardId().matches(settings.getString("kinesis.shard.id")))
-                .forEach(shard -> shards.add(new ShardReader.Shard(
-                    shard.shardId(), Arrays.asList(shard.parentShardId(), shard.adjacentParentShardId()))));
+                    .forEach(shard -> shards.add(new ShardReader.Shard(
+                            shard.shardId(), Arrays.asList(shard.parentShardId(), shard.adjacentParentShardId()))));
             String token = page.nextToken();
             if (token == null) return shards;
             page = client.listShards(request -> request.nextToken(token));
@@ -78,14 +78,14 @@ final class KinesisShards implements ShardReader.Api {
         int limit = settings.getInt("kinesis.record.limit");
         var page = client.getRecords(request -> request.shardIterator(iterator).limit(limit));
         return new ShardReader.Batch(page.records().stream().map(record -> convert(shard, record)).toList(),
-            page.nextShardIterator(), Objects.requireNonNullElse(page.millisBehindLatest(), 0L) > 0);
+                page.nextShardIterator(), Objects.requireNonNullElse(page.millisBehindLatest(), 0L) > 0);
     }
 
     private SourceRecord convert(String shard, Record record) {
         SourceRecord result = new SourceRecord(partition(shard),
-            Map.of(ShardReader.SEQUENCE, record.sequenceNumber(), START, startMs), settings.getString("kafka.topic"),
-            null, Schema.OPTIONAL_STRING_SCHEMA, record.partitionKey(), Schema.BYTES_SCHEMA,
-            record.data().asByteArray(), record.approximateArrivalTimestamp().toEpochMilli());
+                Map.of(ShardReader.SEQUENCE, record.sequenceNumber(), START, startMs), settings.getString("kafka.topic"),
+                null, Schema.OPTIONAL_STRING_SCHEMA, record.partitionKey(), Schema.BYTES_SCHEMA,
+                record.data().asByteArray(), record.approximateArrivalTimestamp().toEpochMilli());
         result.headers().addString("kinesis.shard", shard).addString("kinesis.sequence", record.sequenceNumber());
         return result;
     }

@@ -12,23 +12,23 @@ import java.util.regex.Pattern;
 public final class KinesisSourceConnector extends BaseSourceConnector {
     static final Aws AWS = new Aws("kinesis.region", "kinesis.base.url", "aws.secret.key.id");
     static final Options OPTIONS = new Options()
-        .group("Kinesis")
-        .text("kinesis.stream", Options.REQUIRED, "Stream", "The name of the data stream.")
-        .text("kafka.topic", Options.REQUIRED, "Topic", "The topic to write to.", Topics::check)
-        .choice("kinesis.position", "Starting position", "Applies while the connector has no offsets.",
-            "TRIM_HORIZON", "LATEST", "AT_TIMESTAMP")
-        .advanced()
-        .millis("kinesis.shard.timestamp.ms", 0, 0, "Starting time", "For AT_TIMESTAMP: the time since 1970.")
-        .text("kinesis.shard.id", ".*", "Shards", "A regular expression for the shard IDs to read.", Pattern::compile)
-        .integer("kinesis.record.limit", 500, 1, "Records per request", "The limit of GetRecords, up to 10,000.")
-        .millis("kinesis.empty.records.backoff.ms", 1000, 0, "Poll interval", "The delay when no shard has records.")
-        .millis("kinesis.throughput.exceeded.backoff.ms", 10_000, 1, "Retry backoff", "The delay after an error.")
-        .with(AWS::define)
-        .rejectIf("kinesis.record.limit", s -> s.getInt("kinesis.record.limit") > 10_000, "Use at most 10000.")
-        .unsupported("Use aws.secret.key.id.", "aws.secret.access.key")
-        .unsupported("Use kinesis.shard.timestamp.ms.", "kinesis.shard.timestamp")
-        .unsupported("", "kinesis.proxy.", "kinesis.credentials.provider.",
-            "kinesis.record.deaggregation.enable=false");
+            .group("Kinesis")
+            .text("kinesis.stream", Options.REQUIRED, "Stream", "The name of the data stream.")
+            .text("kafka.topic", Options.REQUIRED, "Topic", "The topic to write to.", Topics::check)
+            .choice("kinesis.position", "Starting position", "Applies while the connector has no offsets.",
+                    "TRIM_HORIZON", "LATEST", "AT_TIMESTAMP")
+            .advanced()
+            .millis("kinesis.shard.timestamp.ms", 0, 0, "Starting time", "For AT_TIMESTAMP: the time since 1970.")
+            .text("kinesis.shard.id", ".*", "Shards", "A regular expression for the shard IDs to read.", Pattern::compile)
+            .integer("kinesis.record.limit", 500, 1, "Records per request", "The limit of GetRecords, up to 10,000.")
+            .millis("kinesis.empty.records.backoff.ms", 1000, 0, "Poll interval", "The delay when no shard has records.")
+            .millis("kinesis.throughput.exceeded.backoff.ms", 10_000, 1, "Retry backoff", "The delay after an error.")
+            .with(AWS::define)
+            .rejectIf("kinesis.record.limit", s -> s.getInt("kinesis.record.limit") > 10_000, "Use at most 10000.")
+            .unsupported("Use aws.secret.key.id.", "aws.secret.access.key")
+            .unsupported("Use kinesis.shard.timestamp.ms.", "kinesis.shard.timestamp")
+            .unsupported("", "kinesis.proxy.", "kinesis.credentials.provider.",
+                    "kinesis.record.deaggregation.enable=false");
 
     public KinesisSourceConnector() {
         super(OPTIONS, KinesisSourceTask.class);

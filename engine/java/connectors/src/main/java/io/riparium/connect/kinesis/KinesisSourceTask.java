@@ -33,7 +33,7 @@ public final class KinesisSourceTask extends BaseSourceTask {
     protected SourceReader open(String stream) {
         OffsetStorageReader offsets = context.offsetStorageReader();
         return new ShardReader(new KinesisShards(client, settings, offsets), offsets,
-            settings.getLong("kinesis.empty.records.backoff.ms"));
+                settings.getLong("kinesis.empty.records.backoff.ms"));
     }
 
     @Override

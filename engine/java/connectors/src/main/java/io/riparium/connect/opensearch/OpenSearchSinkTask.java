@@ -38,7 +38,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
         Tls tls = OpenSearchSinkConnector.TLS;
         var keys = new HttpSender.Keys("connection.url", "connection.username and connection.password", tls.pathKey());
         sender = new HttpSender(keys, tls.context(settings, true), settings.getLong("connection.timeout.ms"),
-            settings.getLong("read.timeout.ms"));
+                settings.getLong("read.timeout.ms"));
         sender.header("Content-Type", "application/x-ndjson");
         if (settings.has("connection.username")) {
             sender.basicAuth(settings.getString("connection.username"), settings.secret("connection.password"));
@@ -77,7 +77,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
             SinkRecord record = batch.get(i).record();
             if (!error.isMissingNode()) {
                 handleError(record, new HttpSender.Response(response.host(), results.path(i).findPath("status").asInt(),
-                    error.path("type").asText() + ": " + error.path("reason").asText()));
+                        error.path("type").asText() + ": " + error.path("reason").asText()));
             }
             complete(record);
         }
@@ -97,7 +97,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
 
     private String operation(SinkRecord record) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode()
-            .put("_index", record.topic().toLowerCase(Locale.ROOT)).put("_id", id(record));
+                .put("_index", record.topic().toLowerCase(Locale.ROOT)).put("_id", id(record));
         if (record.value() == null) return "{\"delete\":" + metadata + "}";
         String document = json.embeddable(record.valueSchema(), record.value());
         if (!document.startsWith("{")) {
@@ -110,12 +110,12 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     private String id(SinkRecord record) {
         if (ignoresKey(record)) {
             return record.originalTopic() + "+" + record.originalKafkaPartition() + "+" + record.originalKafkaOffset()
-                + "+" + record.timestamp() + (topicId(record).isEmpty() ? "" : "+" + topicId(record));
+                    + "+" + record.timestamp() + (topicId(record).isEmpty() ? "" : "+" + topicId(record));
         }
         String id = record.key() instanceof String || record.key() instanceof Number ? record.key().toString() : "";
         if (id.isEmpty() || id.getBytes(UTF_8).length > MAX_ID_BYTES) {
             throw new DataException("Its key must be a number or a string of 1 to 512 bytes. Set key.ignore=true, or "
-                + "use the ExtractField$Key transform.");
+                    + "use the ExtractField$Key transform.");
         }
         return id;
     }

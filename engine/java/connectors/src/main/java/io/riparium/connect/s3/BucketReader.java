@@ -45,7 +45,7 @@ final class BucketReader implements SourceReader {
 
     static List<Route> parseRoutes(String text) {
         List<Route> routes = Parsers.pairs(text, ",", ':').stream()
-            .map(pair -> new Route(pair.getKey(), Pattern.compile(pair.getValue()))).toList();
+                .map(pair -> new Route(pair.getKey(), Pattern.compile(pair.getValue()))).toList();
         routes.forEach(route -> Topics.check(route.topic));
         return routes;
     }
@@ -87,7 +87,7 @@ final class BucketReader implements SourceReader {
             return object.read(settings, records);
         } catch (IOException | RuntimeException e) {
             String message = "Cannot parse s3://" + bucket + "/" + object.key() + ": "
-                + Objects.requireNonNullElse(e.getCause(), e).toString().lines().findFirst().orElse("") + ".";
+                    + Objects.requireNonNullElse(e.getCause(), e).toString().lines().findFirst().orElse("") + ".";
             if (settings.is("behavior.on.error", "fail")) {
                 throw new ConnectException(message + " Check format.class, or set behavior.on.error=log to skip it.");
             }
@@ -98,10 +98,10 @@ final class BucketReader implements SourceReader {
 
     private void listPage() {
         var page = client.listObjectsV2(
-            request -> request.bucket(bucket).prefix(S3Options.prefix(settings)).continuationToken(listToken));
+                request -> request.bucket(bucket).prefix(S3Options.prefix(settings)).continuationToken(listToken));
         long startMs = settings.getLong("file.discovery.starting.timestamp");
         List<S3Object> objects = page.contents().stream().filter(object -> object.size() > 0
-            && object.lastModified().toEpochMilli() >= startMs && topic(object.key()) != null).toList();
+                && object.lastModified().toEpochMilli() >= startMs && topic(object.key()) != null).toList();
         var stored = offsets.offsets(objects.stream().map(this::partition).toList());
         for (S3Object object : objects) {
             Map<String, String> partition = partition(object);
@@ -123,7 +123,7 @@ final class BucketReader implements SourceReader {
     private String topic(String key) {
         if (settings.is("mode", "GENERIC")) {
             return routes.stream().filter(route -> route.keys.matcher(key).matches()).map(Route::topic).findFirst()
-                .orElse(null);
+                    .orElse(null);
         }
         String path = key.substring(S3Options.prefix(settings).length());
         int end = path.indexOf(settings.getString("directory.delim"));

@@ -73,7 +73,7 @@ final class ObjectReader implements Closeable {
             file = copy;
         } catch (IOException e) {
             throw new RetriableException("Cannot download s3://" + bucket + "/" + key() + ": " + e
-                + ". Check the endpoint, and the free space in " + System.getProperty("java.io.tmpdir") + ".");
+                    + ". Check the endpoint, and the free space in " + System.getProperty("java.io.tmpdir") + ".");
         } finally {
             if (file == null) IOUtils.closeQuietly(copy);
         }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /** What the sink needs from a bucket. Calls block, and throw RetriableException while it is unavailable. */
 interface ObjectStore {
     record Upload(String key, TempFile content, Map<String, String> metadata, long firstOffset, long lastOffset,
-        int records) {}
+            int records) {}
 
     /**
      * Creates or replaces an object atomically, unless {@code keepsStored} accepts its current metadata().

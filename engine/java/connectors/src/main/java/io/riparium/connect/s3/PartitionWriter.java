@@ -28,7 +28,7 @@ final class PartitionWriter implements Closeable {
         String timeFolder;
         long deadlineMs;
         int records;
-        Long replayEnd;   // The last offset, if the batch was uploaded before.
+        Long replayEnd; // The last offset, if the batch was uploaded before.
         boolean isSealed; // Its upload has begun, so it must not grow.
         boolean isCutShort; // Its topic was deleted, so it may have fewer records than an earlier upload of it.
     }
@@ -92,7 +92,7 @@ final class PartitionWriter implements Closeable {
     void uploadIfDue(long nowMs) throws IOException {
         if (batch == null) return;
         boolean isDue = isReplaying() ? position > batch.replayEnd
-            : batch.records >= rotation.flushSize() || nowMs >= batch.deadlineMs;
+                : batch.records >= rotation.flushSize() || nowMs >= batch.deadlineMs;
         if (isDue || batch.isSealed || spool.isFull()) upload();
     }
 
@@ -123,7 +123,7 @@ final class PartitionWriter implements Closeable {
         if (encoded.entries().stream().anyMatch(spool::changesSchema)) return true;
         if (isReplaying() || rotation.intervalMs() <= 0) return false;
         return encoded.timeMs() - batch.timeMs >= rotation.intervalMs()
-            || (encoded.timeFolder() != null && !encoded.timeFolder().equals(batch.timeFolder));
+                || (encoded.timeFolder() != null && !encoded.timeFolder().equals(batch.timeFolder));
     }
 
     /** The key has the first record's offset, so an object with another ID or first timestamp is another topic's. */
@@ -148,7 +148,7 @@ final class PartitionWriter implements Closeable {
 
     private static ConnectException collision(String key) {
         return new ConnectException("The object " + key + " has the records of another topic with this name, and would be "
-            + "overwritten. Move the topic's whole folder or set another topics.dir, and restart the task.");
+                + "overwritten. Move the topic's whole folder or set another topics.dir, and restart the task.");
     }
 
     private Batch startBatch(SinkRecord record, RecordEncoder.Encoded encoded, long nowMs) {
@@ -174,7 +174,7 @@ final class PartitionWriter implements Closeable {
     private void upload() throws IOException {
         batch.isSealed = true;
         Map<String, String> metadata = new HashMap<>(
-            Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
+                Map.of(LAST_OFFSET, Long.toString(batch.lastOffset), FIRST_TIMESTAMP, batch.firstTimestamp));
         if (!topicId.isEmpty()) metadata.put(TOPIC_ID, topicId);
         spool.upload(store, metadata, this::keepsStoredObject);
         batch = null;

@@ -28,27 +28,27 @@ final class Partitioner {
 
     static void define(Options options) {
         options.group("Partitioning")
-            .choice(CLASS, "Partitioner", "Creates folders by Kafka partition, by fields or by time.",
-                PACKAGE + "DefaultPartitioner", PACKAGE + "FieldPartitioner", PACKAGE + "TimeBasedPartitioner",
-                PACKAGE + "DailyPartitioner", PACKAGE + "HourlyPartitioner")
-            .list("partition.field.name", "", "Partition fields", "For FieldPartitioner, such as after.country.")
-            .text("path.format", "", "Path format",
-                "For TimeBasedPartitioner: a Joda-Time pattern such as 'year'=YYYY/'month'=MM/'day'=dd.",
-                DateTimeFormat::forPattern)
-            .millis("partition.duration.ms", -1, -1, "Partition duration", "The time span of one folder.")
-            .choice("timestamp.extractor", "Timestamp source", "With Wallclock, a crash can cause duplicates.",
-                "Wallclock", "Record", "RecordField")
-            .advanced()
-            .text("timestamp.field", "timestamp", "Timestamp field", "For RecordField, such as source.ts_ms.")
-            .text("timezone", "UTC", "Time zone", "Applies to folders and scheduled rotation.", DateTimeZone::forID)
-            .text("locale", "en-US", "Locale", "The language of month and day names.")
-            .rejectIf("partition.field.name", s -> s.is(CLASS, "FieldPartitioner") && !s.has("partition.field.name"),
-                "Set partition.field.name for FieldPartitioner.")
-            .rejectIf("path.format", s -> s.is(CLASS, "TimeBasedPartitioner") && !s.has("path.format"),
-                "Set path.format for TimeBasedPartitioner, such as 'year'=YYYY/'month'=MM/'day'=dd.")
-            .rejectIf("partition.duration.ms",
-                s -> s.is(CLASS, "TimeBasedPartitioner") && s.getLong("partition.duration.ms") <= 0,
-                "Set partition.duration.ms for TimeBasedPartitioner, such as 86400000 for a day.");
+                .choice(CLASS, "Partitioner", "Creates folders by Kafka partition, by fields or by time.",
+                        PACKAGE + "DefaultPartitioner", PACKAGE + "FieldPartitioner", PACKAGE + "TimeBasedPartitioner",
+                        PACKAGE + "DailyPartitioner", PACKAGE + "HourlyPartitioner")
+                .list("partition.field.name", "", "Partition fields", "For FieldPartitioner, such as after.country.")
+                .text("path.format", "", "Path format",
+                        "For TimeBasedPartitioner: a Joda-Time pattern such as 'year'=YYYY/'month'=MM/'day'=dd.",
+                        DateTimeFormat::forPattern)
+                .millis("partition.duration.ms", -1, -1, "Partition duration", "The time span of one folder.")
+                .choice("timestamp.extractor", "Timestamp source", "With Wallclock, a crash can cause duplicates.",
+                        "Wallclock", "Record", "RecordField")
+                .advanced()
+                .text("timestamp.field", "timestamp", "Timestamp field", "For RecordField, such as source.ts_ms.")
+                .text("timezone", "UTC", "Time zone", "Applies to folders and scheduled rotation.", DateTimeZone::forID)
+                .text("locale", "en-US", "Locale", "The language of month and day names.")
+                .rejectIf("partition.field.name", s -> s.is(CLASS, "FieldPartitioner") && !s.has("partition.field.name"),
+                        "Set partition.field.name for FieldPartitioner.")
+                .rejectIf("path.format", s -> s.is(CLASS, "TimeBasedPartitioner") && !s.has("path.format"),
+                        "Set path.format for TimeBasedPartitioner, such as 'year'=YYYY/'month'=MM/'day'=dd.")
+                .rejectIf("partition.duration.ms",
+                        s -> s.is(CLASS, "TimeBasedPartitioner") && s.getLong("partition.duration.ms") <= 0,
+                        "Set partition.duration.ms for TimeBasedPartitioner, such as 86400000 for a day.");
     }
 
     static DateTimeZone zone(Settings settings) {
@@ -87,7 +87,7 @@ final class Partitioner {
         }
         if (kind.equals("defaultpartitioner")) return "partition=" + record.originalKafkaPartition();
         return settings.getList("partition.field.name").stream().map(name -> name + "=" + fieldText(record, name))
-            .collect(Collectors.joining(delimiter));
+                .collect(Collectors.joining(delimiter));
     }
 
     /** Returns the time that timestamp.extractor selects. A tombstone has no fields, so its timestamp applies. */

@@ -26,7 +26,7 @@ final class RecordEncoder {
     private static final int MAX_KEY_BYTES = 1024;
     private static final String NULL_VALUES = "behavior.on.null.values";
     private static final Schema HEADER = SchemaBuilder.struct().name("Header").field("key", Schema.STRING_SCHEMA)
-        .field("value", Schema.OPTIONAL_STRING_SCHEMA).build();
+            .field("value", Schema.OPTIONAL_STRING_SCHEMA).build();
     private static final Schema HEADERS = SchemaBuilder.array(HEADER).build();
 
     /** Entries of one {@code series} share an object, which gets the {@code objectKey} of the first. */
@@ -43,36 +43,36 @@ final class RecordEncoder {
 
     static void define(Options options) {
         options.group("Format")
-            .choice("format.class", "Format", "Avro and Parquet need records with a schema.",
-                S3Options.JSON, S3Options.AVRO, S3Options.PARQUET, S3Options.BYTES)
-            .choice(NULL_VALUES, "Tombstones", "What to do with a null value. write stores its key.",
-                "fail", "ignore", "write")
-            .advanced()
-            .choice("schema.compatibility", "Schema compatibility", "NONE starts an object at each schema change. "
-                + "BACKWARD and FULL project records to the object's newer schema, and FORWARD to its older one.",
-                "NONE", "BACKWARD", "FORWARD", "FULL")
-            .choice("s3.compression.type", "Compression", "For JSON and byte arrays.", "none", "gzip")
-            .integer("s3.compression.level", -1, -1, "Compression level", "From 0 to 9, or -1 for gzip's default.")
-            .choice("avro.codec", "Avro codec", "Compresses blocks.", "null", "deflate", "snappy", "bzip2", "zstandard")
-            .choice("parquet.codec", "Parquet codec", "Compresses pages.", "snappy", "none", "gzip", "zstd")
-            .choice("json.decimal.format", "JSON decimal format", "How JSON holds decimals.", "BASE64", "NUMERIC")
-            .text("format.bytearray.extension", ".bin", "Byte array extension", "Ends the names of raw objects.")
-            .with(S3Options::defineSeparator)
-            .text("file.delim", "+", "File name delimiter", "Separates the topic, partition and offset.")
-            .integer("filename.offset.zero.pad.width", 10, 0, "Offset width", "The minimum digits of the offset.")
-            .flag("store.kafka.keys", false, "Store keys", "Write the keys to separate objects.")
-            .choice("keys.format.class", "Key format", "The format of stored keys.",
-                S3Options.AVRO, S3Options.JSON, S3Options.PARQUET, S3Options.BYTES)
-            .flag("store.kafka.headers", false, "Store headers", "Write the headers to separate objects.")
-            .choice("headers.format.class", "Header format", "The format of stored headers.",
-                S3Options.AVRO, S3Options.JSON)
-            .text("tombstone.encoded.partition", "tombstone", "Tombstone folder", "Holds the keys of tombstones.")
-            .rejectIf("s3.compression.level", s -> s.getInt("s3.compression.level") > 9, "Use a level up to 9.")
-            .rejectIf("s3.compression.type", s -> s.is("s3.compression.type", "gzip")
-                && (s.is("format.class", "AvroFormat") || s.is("format.class", "ParquetFormat")),
-                "s3.compression.type applies to JSON and byte arrays. Use avro.codec or parquet.codec.")
-            .rejectIf(NULL_VALUES, s -> s.is(NULL_VALUES, "write") && !s.getBoolean("store.kafka.keys"),
-                "Set store.kafka.keys=true to write tombstones.");
+                .choice("format.class", "Format", "Avro and Parquet need records with a schema.",
+                        S3Options.JSON, S3Options.AVRO, S3Options.PARQUET, S3Options.BYTES)
+                .choice(NULL_VALUES, "Tombstones", "What to do with a null value. write stores its key.",
+                        "fail", "ignore", "write")
+                .advanced()
+                .choice("schema.compatibility", "Schema compatibility", "NONE starts an object at each schema change. "
+                        + "BACKWARD and FULL project records to the object's newer schema, and FORWARD to its older one.",
+                        "NONE", "BACKWARD", "FORWARD", "FULL")
+                .choice("s3.compression.type", "Compression", "For JSON and byte arrays.", "none", "gzip")
+                .integer("s3.compression.level", -1, -1, "Compression level", "From 0 to 9, or -1 for gzip's default.")
+                .choice("avro.codec", "Avro codec", "Compresses blocks.", "null", "deflate", "snappy", "bzip2", "zstandard")
+                .choice("parquet.codec", "Parquet codec", "Compresses pages.", "snappy", "none", "gzip", "zstd")
+                .choice("json.decimal.format", "JSON decimal format", "How JSON holds decimals.", "BASE64", "NUMERIC")
+                .text("format.bytearray.extension", ".bin", "Byte array extension", "Ends the names of raw objects.")
+                .with(S3Options::defineSeparator)
+                .text("file.delim", "+", "File name delimiter", "Separates the topic, partition and offset.")
+                .integer("filename.offset.zero.pad.width", 10, 0, "Offset width", "The minimum digits of the offset.")
+                .flag("store.kafka.keys", false, "Store keys", "Write the keys to separate objects.")
+                .choice("keys.format.class", "Key format", "The format of stored keys.",
+                        S3Options.AVRO, S3Options.JSON, S3Options.PARQUET, S3Options.BYTES)
+                .flag("store.kafka.headers", false, "Store headers", "Write the headers to separate objects.")
+                .choice("headers.format.class", "Header format", "The format of stored headers.",
+                        S3Options.AVRO, S3Options.JSON)
+                .text("tombstone.encoded.partition", "tombstone", "Tombstone folder", "Holds the keys of tombstones.")
+                .rejectIf("s3.compression.level", s -> s.getInt("s3.compression.level") > 9, "Use a level up to 9.")
+                .rejectIf("s3.compression.type", s -> s.is("s3.compression.type", "gzip")
+                        && (s.is("format.class", "AvroFormat") || s.is("format.class", "ParquetFormat")),
+                        "s3.compression.type applies to JSON and byte arrays. Use avro.codec or parquet.codec.")
+                .rejectIf(NULL_VALUES, s -> s.is(NULL_VALUES, "write") && !s.getBoolean("store.kafka.keys"),
+                        "Set store.kafka.keys=true to write tombstones.");
     }
 
     RecordEncoder(Settings settings) {
@@ -97,7 +97,7 @@ final class RecordEncoder {
         boolean needsTime = partitioner.usesTime() || settings.getLong("rotate.interval.ms") > 0;
         long timeMs = needsTime ? partitioner.time(record, nowMs) : nowMs;
         String folder = isTombstone ? settings.getString("tombstone.encoded.partition")
-            : partitioner.folder(record, timeMs);
+                : partitioner.folder(record, timeMs);
         String delimiter = settings.getString("directory.delim");
         String path = S3Options.prefix(settings) + record.topic() + delimiter + folder + delimiter;
         List<Entry> entries = new ArrayList<>();
@@ -118,7 +118,7 @@ final class RecordEncoder {
         String offset = Long.toString(record.originalKafkaOffset());
         int padding = Math.min(settings.getInt("filename.offset.zero.pad.width"), MAX_KEY_BYTES) - offset.length();
         return String.join(settings.getString("file.delim"), record.originalTopic(),
-            record.originalKafkaPartition().toString(), "0".repeat(Math.max(0, padding)) + offset);
+                record.originalKafkaPartition().toString(), "0".repeat(Math.max(0, padding)) + offset);
     }
 
     private SchemaAndValue project(SchemaAndValue data, Schema target) {
@@ -143,7 +143,7 @@ final class RecordEncoder {
             case "parquetformat" -> new ParquetFormat(settings.choice("parquet.codec"));
             case "jsonformat" -> DelimitedFormat.json(settings.getString("json.decimal.format")).gzip(gzip);
             default -> DelimitedFormat
-                .bytes(settings.getString("format.bytearray.extension"), S3Options.separator(settings)).gzip(gzip);
+                    .bytes(settings.getString("format.bytearray.extension"), S3Options.separator(settings)).gzip(gzip);
         };
     }
 
@@ -155,7 +155,7 @@ final class RecordEncoder {
     private static SchemaAndValue headers(SinkRecord record) {
         List<Struct> headers = new ArrayList<>();
         record.headers().forEach(header -> headers.add(new Struct(HEADER).put("key", header.key())
-            .put("value", Values.convertToString(header.schema(), header.value()))));
+                .put("value", Values.convertToString(header.schema(), header.value()))));
         return new SchemaAndValue(HEADERS, headers);
     }
 }

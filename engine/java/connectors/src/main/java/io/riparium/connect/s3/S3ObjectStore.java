@@ -41,12 +41,12 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
 
     static void define(Options options) {
         options.group("Upload").advanced()
-            .integer("s3.part.size", 25 << 20, 5 << 20, "Part size (bytes)", "Larger objects are uploaded in parts.")
-            .choice("s3.ssea.name", "Server-side encryption", "If empty, the bucket decides.", "", "AES256", "aws:kms")
-            .text("s3.sse.kms.key.id", "", "KMS key ID", "The key for aws:kms.")
-            .text("s3.acl.canned", "", "Canned ACL", "An ACL such as bucket-owner-full-control.")
-            .flag("s3.object.tagging", false, "Tag objects", "Add the tags startOffset, endOffset and recordCount.")
-            .text(EXTRA_TAGS, "", "More tags", "Such as team:data,stage:test.", text -> Parsers.pairs(text, ",", ':'));
+                .integer("s3.part.size", 25 << 20, 5 << 20, "Part size (bytes)", "Larger objects are uploaded in parts.")
+                .choice("s3.ssea.name", "Server-side encryption", "If empty, the bucket decides.", "", "AES256", "aws:kms")
+                .text("s3.sse.kms.key.id", "", "KMS key ID", "The key for aws:kms.")
+                .text("s3.acl.canned", "", "Canned ACL", "An ACL such as bucket-owner-full-control.")
+                .flag("s3.object.tagging", false, "Tag objects", "Add the tags startOffset, endOffset and recordCount.")
+                .text(EXTRA_TAGS, "", "More tags", "Such as team:data,stage:test.", text -> Parsers.pairs(text, ",", ':'));
     }
 
     /** Reports a missing bucket at the start, and not only when the first batch is full. */
@@ -76,9 +76,10 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
     private Stored head(String key) {
         try {
             HeadObjectResponse object = client.headObject(request -> request.bucket(bucket()).key(key));
-            if (object.metadata().containsKey(PartitionWriter.LAST_OFFSET)) return new Stored(object.metadata(), object.eTag(), false);
+            if (object.metadata().containsKey(PartitionWriter.LAST_OFFSET))
+                return new Stored(object.metadata(), object.eTag(), false);
             throw new ConnectException("The object " + key + " was written by another program, and would be overwritten. "
-                + "Move the topic's whole folder or set another topics.dir, and restart the task.");
+                    + "Move the topic's whole folder or set another topics.dir, and restart the task.");
         } catch (SdkException e) {
             if (hasStatus(e, 403) || hasStatus(e, 404)) return new Stored(Map.of(), null, hasStatus(e, 403));
             throw S3Options.AWS.explain("read the bucket " + bucket(), e);
@@ -99,19 +100,19 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
                 putInParts(upload, size, stored);
             } else {
                 client.putObject(request -> request.bucket(bucket()).key(upload.key()).metadata(upload.metadata())
-                    .acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
-                    .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload))
-                    .ifMatch(stored.eTag()).ifNoneMatch(stored.ifNoneMatch()), body(upload, 0, size));
+                        .acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
+                        .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload))
+                        .ifMatch(stored.eTag()).ifNoneMatch(stored.ifNoneMatch()), body(upload, 0, size));
             }
         } catch (SdkException e) {
             if (hasStatus(e, 412) && stored.isDenied()) {
                 throw new RetriableException("The object " + upload.key() + " exists, and could have other records. Allow "
-                    + "s3:GetObject, so that the connector can check that, or move the object.");
+                        + "s3:GetObject, so that the connector can check that, or move the object.");
             }
             // Source: "Conditional write behavior" in the Amazon S3 User Guide.
             if (hasStatus(e, 412) || hasStatus(e, 409) || (hasStatus(e, 404) && stored.eTag() != null)) {
                 throw new RetriableException("The object " + upload.key() + " changed during its upload. If this continues, "
-                    + "check that no other connector writes to the same topics.dir.");
+                        + "check that no other connector writes to the same topics.dir.");
             }
             throw S3Options.AWS.explain("write to the bucket " + bucket(), e);
         }
@@ -121,19 +122,19 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
     private void putInParts(Upload upload, long size, Stored stored) {
         String key = upload.key();
         String id = client.createMultipartUpload(request -> request.bucket(bucket()).key(key)
-            .metadata(upload.metadata()).acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
-            .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload))).uploadId();
+                .metadata(upload.metadata()).acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
+                .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload))).uploadId();
         try {
             List<CompletedPart> parts = new ArrayList<>();
             long partSize = settings.getInt("s3.part.size");
             for (long start = 0; start < size; start += partSize) {
                 int number = parts.size() + 1;
                 String tag = client.uploadPart(part -> part.bucket(bucket()).key(key).uploadId(id).partNumber(number),
-                    body(upload, start, Math.min(partSize, size - start))).eTag();
+                        body(upload, start, Math.min(partSize, size - start))).eTag();
                 parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
             }
             client.completeMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id)
-                .ifMatch(stored.eTag()).ifNoneMatch(stored.ifNoneMatch()).multipartUpload(all -> all.parts(parts)));
+                    .ifMatch(stored.eTag()).ifNoneMatch(stored.ifNoneMatch()).multipartUpload(all -> all.parts(parts)));
         } catch (SdkException e) {
             try {
                 client.abortMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id));
@@ -146,16 +147,16 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
 
     private static RequestBody body(Upload upload, long start, long length) {
         return RequestBody.fromContentProvider(() -> upload.content().input(start, length), length,
-            "application/octet-stream");
+                "application/octet-stream");
     }
 
     private String tags(Upload upload) {
         if (!settings.getBoolean("s3.object.tagging")) return null;
         String extra = Parsers.pairs(settings.getString(EXTRA_TAGS), ",", ':').stream()
-            .map(tag -> "&" + URLEncoder.encode(tag.getKey(), UTF_8) + "=" + URLEncoder.encode(tag.getValue(), UTF_8))
-            .collect(Collectors.joining());
+                .map(tag -> "&" + URLEncoder.encode(tag.getKey(), UTF_8) + "=" + URLEncoder.encode(tag.getValue(), UTF_8))
+                .collect(Collectors.joining());
         return "startOffset=" + upload.firstOffset() + "&endOffset=" + upload.lastOffset() + "&recordCount="
-            + upload.records() + extra;
+                + upload.records() + extra;
     }
 
     private String bucket() {

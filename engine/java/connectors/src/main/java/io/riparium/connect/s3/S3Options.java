@@ -18,28 +18,28 @@ final class S3Options {
 
     static void define(Options options) {
         options.group("Bucket")
-            .text("s3.bucket.name", Options.REQUIRED, "Bucket", "The name of an existing bucket.")
-            .text("topics.dir", "topics", "Top folder", "The folder that contains a folder for each topic.")
-            .advanced()
-            .text("directory.delim", "/", "Folder delimiter", "Separates the folders in an object's key.")
-            .with(AWS::define)
-            .flag("s3.path.style.access.enabled", true, "Path-style access", "Put the bucket in the URL's path.")
-            .integer("s3.part.retries", 3, 0, "Request retries", "How often the AWS SDK repeats a failed request.")
-            .choice("s3.credentials.provider.class", "Credentials provider", "Both names select the default chain.",
-                "software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider",
-                "com.amazonaws.auth.DefaultAWSCredentialsProviderChain")
-            .unsupported("Give the worker the role instead.", "s3.credentials.provider.sts.")
-            .unsupported("", "storage.class=io.confluent.connect.s3.storage.S3Storage", "s3.proxy.",
-                "s3.wan.mode=false", "s3.sse.customer.key", "enhanced.avro.schema.support=false",
-                "connect.meta.data=true");
+                .text("s3.bucket.name", Options.REQUIRED, "Bucket", "The name of an existing bucket.")
+                .text("topics.dir", "topics", "Top folder", "The folder that contains a folder for each topic.")
+                .advanced()
+                .text("directory.delim", "/", "Folder delimiter", "Separates the folders in an object's key.")
+                .with(AWS::define)
+                .flag("s3.path.style.access.enabled", true, "Path-style access", "Put the bucket in the URL's path.")
+                .integer("s3.part.retries", 3, 0, "Request retries", "How often the AWS SDK repeats a failed request.")
+                .choice("s3.credentials.provider.class", "Credentials provider", "Both names select the default chain.",
+                        "software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider",
+                        "com.amazonaws.auth.DefaultAWSCredentialsProviderChain")
+                .unsupported("Give the worker the role instead.", "s3.credentials.provider.sts.")
+                .unsupported("", "storage.class=io.confluent.connect.s3.storage.S3Storage", "s3.proxy.",
+                        "s3.wan.mode=false", "s3.sse.customer.key", "enhanced.avro.schema.support=false",
+                        "connect.meta.data=true");
     }
 
     static S3Client client(Settings settings) {
         int attempts = settings.getInt("s3.part.retries") + 1;
         // Many S3-compatible stores reject the trailing checksums that the SDK sends by default.
         return AWS.client(S3Client.builder().forcePathStyle(settings.getBoolean("s3.path.style.access.enabled"))
-            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-            .overrideConfiguration(client -> client.retryStrategy(retry -> retry.maxAttempts(attempts))), settings);
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .overrideConfiguration(client -> client.retryStrategy(retry -> retry.maxAttempts(attempts))), settings);
     }
 
     /** Returns the start of every object key. */
@@ -51,7 +51,7 @@ final class S3Options {
 
     static void defineSeparator(Options options) {
         options.text("format.bytearray.separator", "\\n", "Byte array separator",
-            "Follows each record of ByteArrayFormat. Escapes such as \\n work.", String::translateEscapes);
+                "Follows each record of ByteArrayFormat. Escapes such as \\n work.", String::translateEscapes);
     }
 
     static String separator(Settings settings) {

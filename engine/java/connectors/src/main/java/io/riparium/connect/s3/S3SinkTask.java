@@ -71,7 +71,7 @@ public final class S3SinkTask extends BaseSinkTask {
             }
         } catch (IOException | UncheckedIOException e) {
             throw new ConnectException("Cannot buffer records: " + e + ". Free space in "
-                + System.getProperty("java.io.tmpdir") + " or lower flush.size, and restart the task.");
+                    + System.getProperty("java.io.tmpdir") + " or lower flush.size, and restart the task.");
         }
         // The timeout makes Connect call put() at the deadline even if no record arrives.
         if (buffered() > 0) context.timeout(Math.max(1, rotation.deadline(nowMs) - System.currentTimeMillis()));
@@ -96,8 +96,10 @@ public final class S3SinkTask extends BaseSinkTask {
     public void close(Collection<TopicPartition> partitions) {
         long buffered = partitions.stream().filter(writers::containsKey).mapToLong(each -> writers.get(each).buffered()).sum();
         if (buffered > 0 && !refreshTopics()) {
-            LOG.warn("No broker responded. The {} buffered records of {} are not committed, and are read again unless their topic "
-                + "was deleted.", buffered, partitions);
+            LOG.warn(
+                    "No broker responded. The {} buffered records of {} are not committed, and are read again unless their topic "
+                            + "was deleted.",
+                    buffered, partitions);
         }
         for (TopicPartition partition : partitions) {
             PartitionWriter writer = writers.remove(partition);
@@ -117,7 +119,7 @@ public final class S3SinkTask extends BaseSinkTask {
         close(List.copyOf(writers.keySet()));
         for (Orphan orphan : orphans) {
             LOG.error("Up to {} buffered records of {} are lost, because the topic was deleted and their upload failed.",
-                orphan.writer().buffered(), orphan.partition());
+                    orphan.writer().buffered(), orphan.partition());
             IOUtils.closeQuietly(orphan.writer());
         }
         if (store != null) store.close();
@@ -157,7 +159,7 @@ public final class S3SinkTask extends BaseSinkTask {
 
     private PartitionWriter writer(TopicPartition partition) {
         return writers.computeIfAbsent(partition,
-            key -> new PartitionWriter(encoder, rotation, store, context::requestCommit));
+                key -> new PartitionWriter(encoder, rotation, store, context::requestCommit));
     }
 
     private long buffered() {

@@ -80,7 +80,7 @@ final class Spool implements Closeable {
 
     /** Uploads the objects in the order of their first records. After an error, another call uploads the rest. */
     void upload(ObjectStore store, Map<String, String> batchMetadata, BiPredicate<String, Map<String, String>> keepsStored)
-        throws IOException {
+            throws IOException {
         for (Iterator<OpenObject> remaining = objects.values().iterator(); remaining.hasNext(); remaining.remove()) {
             OpenObject object = remaining.next();
             Map<String, String> metadata = new HashMap<>(batchMetadata);
@@ -88,8 +88,8 @@ final class Spool implements Closeable {
             try (TempFile content = TempFile.create()) {
                 object.format.write(object.schema, entries(object), content.output());
                 store.put(new ObjectStore.Upload(
-                    object.key, content, metadata, object.firstOffset, object.lastOffset, object.records),
-                    stored -> keepsStored.test(object.key, stored));
+                        object.key, content, metadata, object.firstOffset, object.lastOffset, object.records),
+                        stored -> keepsStored.test(object.key, stored));
             }
         }
         close();

@@ -45,7 +45,7 @@ public final class SplunkSinkTask extends BatchingSinkTask {
         Tls tls = SplunkSinkConnector.TLS;
         long timeoutMs = 1000L * settings.getInt("splunk.hec.socket.timeout");
         sender = new HttpSender(new HttpSender.Keys("splunk.hec.uri", "splunk.hec.token", tls.pathKey()),
-            tls.context(settings, settings.getBoolean("splunk.hec.ssl.validate.certs")), timeoutMs, timeoutMs);
+                tls.context(settings, settings.getBoolean("splunk.hec.ssl.validate.certs")), timeoutMs, timeoutMs);
         sender.header("Authorization", "Splunk " + settings.secret("splunk.hec.token"));
         sender.header("X-Splunk-Request-Channel", UUID.randomUUID().toString());
         urls.addAll(Parsers.urls(settings.getString("splunk.hec.uri")));
@@ -64,8 +64,8 @@ public final class SplunkSinkTask extends BatchingSinkTask {
             return new Item(record, "event", event(record, json.embeddable(null, text)).getBytes(UTF_8));
         }
         String query = metadata(record).entrySet().stream()
-            .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
-            .collect(Collectors.joining("&"));
+                .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
         String breaker = settings.raw("splunk.hec.raw.line.breaker", "");
         return new Item(record, "raw?" + query, (text + (breaker.isEmpty() ? "\n" : breaker)).getBytes(UTF_8));
     }
@@ -105,11 +105,11 @@ public final class SplunkSinkTask extends BatchingSinkTask {
             event.put("time", BigDecimal.valueOf(record.timestamp(), 3));
         }
         Parsers.pairs(settings.getString("splunk.hec.json.event.enrichment"), ",", '=')
-            .forEach(field -> event.withObjectProperty("fields").put(field.getKey(), field.getValue()));
+                .forEach(field -> event.withObjectProperty("fields").put(field.getKey(), field.getValue()));
         if (settings.getBoolean("splunk.hec.track.data")) {
             event.withObjectProperty("fields").put("kafka_topic", record.originalTopic())
-                .put("kafka_partition", record.originalKafkaPartition().toString())
-                .put("kafka_offset", Long.toString(record.originalKafkaOffset()));
+                    .put("kafka_partition", record.originalKafkaPartition().toString())
+                    .put("kafka_offset", Long.toString(record.originalKafkaOffset()));
         }
         return event.toString();
     }
@@ -128,7 +128,7 @@ public final class SplunkSinkTask extends BatchingSinkTask {
     private void awaitAck(JsonNode id) {
         if (!id.isIntegralNumber()) {
             throw new ConnectException("Splunk returned no ackId. Enable indexer acknowledgment for the token, or set "
-                + "splunk.hec.ack.enabled=false.");
+                    + "splunk.hec.ack.enabled=false.");
         }
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.getInt("splunk.hec.event.timeout"));
         long maxDelayMs = 1000L * settings.getInt("splunk.hec.ack.poll.interval");
@@ -144,7 +144,7 @@ public final class SplunkSinkTask extends BatchingSinkTask {
             Thread.currentThread().interrupt();
         }
         throw new RetriableException("Splunk did not acknowledge a batch in time. Check its indexers, or raise "
-            + "splunk.hec.event.timeout.");
+                + "splunk.hec.event.timeout.");
     }
 
     private HttpSender.Response post(String endpoint, byte[] body) {

@@ -58,7 +58,8 @@ final class AvroCodec implements Codec {
     }
 
     @Override
-    public void write(org.apache.kafka.connect.data.Schema connectSchema, Object value, ByteArrayOutputStream out) throws IOException {
+    public void write(org.apache.kafka.connect.data.Schema connectSchema, Object value, ByteArrayOutputStream out)
+            throws IOException {
         GenericContainer container = (GenericContainer) mapping.fromConnectData(connectSchema, value);
         Object datum = container instanceof NonRecordContainer<?> wrapper ? wrapper.getValue() : container;
         datum = AvroProjection.project(datum, container.getSchema(), schema);
@@ -73,7 +74,8 @@ final class AvroCodec implements Codec {
     public SchemaAndValue read(ByteBuffer payload, Integer version) throws IOException {
         valuesLeft = FREE_VALUES + VALUES_PER_BYTE * payload.remaining();
         Object datum = schema.getType() == Schema.Type.BYTES ? ByteBuffer.wrap(Utils.toArray(payload))
-                : reader.read(null, DecoderFactory.get().binaryDecoder(payload.array(), payload.position(), payload.remaining(), null));
+                : reader.read(null,
+                        DecoderFactory.get().binaryDecoder(payload.array(), payload.position(), payload.remaining(), null));
         // AvroData rejects a version that differs from the one in the schema.
         boolean hasVersion = schema.getObjectProp(AvroData.CONNECT_VERSION_PROP) != null;
         return datum == null ? SchemaAndValue.NULL : mapping.toConnectData(schema, datum, hasVersion ? null : version);

@@ -21,8 +21,10 @@ public final class AvroConverter extends RegistryConverter {
     @Override
     public ConfigDef config() {
         ConfigDef definition = RegistryConfig.definition()
-                .define(SCRUB_NAMES, ConfigDef.Type.BOOLEAN, false, ConfigDef.Importance.LOW, "Replace characters that Avro forbids in names.")
-                .define(KEEP_NULLS, ConfigDef.Type.BOOLEAN, true, ConfigDef.Importance.LOW, "Write null instead of an optional field's default.");
+                .define(SCRUB_NAMES, ConfigDef.Type.BOOLEAN, false, ConfigDef.Importance.LOW,
+                        "Replace characters that Avro forbids in names.")
+                .define(KEEP_NULLS, ConfigDef.Type.BOOLEAN, true, ConfigDef.Importance.LOW,
+                        "Write null instead of an optional field's default.");
         AvroDataConfig.baseConfigDef().configKeys().values().forEach(definition::define);
         return definition;
     }

@@ -22,7 +22,8 @@ import org.apache.kafka.connect.errors.DataException;
  */
 final class AvroProjection {
     /** Each type can be promoted to those after it. */
-    private static final List<Schema.Type> NUMBERS = List.of(Schema.Type.INT, Schema.Type.LONG, Schema.Type.FLOAT, Schema.Type.DOUBLE);
+    private static final List<Schema.Type> NUMBERS =
+            List.of(Schema.Type.INT, Schema.Type.LONG, Schema.Type.FLOAT, Schema.Type.DOUBLE);
 
     private AvroProjection() {}
 
@@ -34,10 +35,12 @@ final class AvroProjection {
         Schema target = (to.isUnion() ? to.getTypes().stream() : Stream.of(to))
                 .filter(branch -> fits(source, branch))
                 .min(Comparator.comparing(branch -> !branch.getFullName().equals(source.getFullName())))
-                .orElseThrow(() -> new DataException("A value of type " + source + " does not fit the registered type " + to + "."));
+                .orElseThrow(
+                        () -> new DataException("A value of type " + source + " does not fit the registered type " + to + "."));
         return switch (target.getType()) {
             case RECORD -> record((GenericRecord) value, target);
-            case ARRAY -> ((Collection<?>) value).stream().map(item -> project(item, source.getElementType(), target.getElementType())).toList();
+            case ARRAY -> ((Collection<?>) value).stream()
+                    .map(item -> project(item, source.getElementType(), target.getElementType())).toList();
             case MAP -> {
                 Map<Object, Object> map = new LinkedHashMap<>((Map<?, ?>) value);
                 map.replaceAll((key, item) -> project(item, source.getValueType(), target.getValueType()));
@@ -54,7 +57,8 @@ final class AvroProjection {
     }
 
     private static boolean fits(Schema source, Schema target) {
-        if (source.getProp("logicalType") != null && target.getProp("logicalType") != null && !unit(source).equals(unit(target))) {
+        if (source.getProp("logicalType") != null && target.getProp("logicalType") != null
+                && !unit(source).equals(unit(target))) {
             return false;
         }
         Schema.Type from = source.getType(), to = target.getType();
@@ -82,8 +86,10 @@ final class AvroProjection {
     private static GenericRecord record(GenericRecord value, Schema target) {
         GenericRecordBuilder record = new GenericRecordBuilder(target);
         for (Schema.Field field : target.getFields()) {
-            Stream.concat(Stream.of(field.name()), field.aliases().stream()).map(value.getSchema()::getField).filter(Objects::nonNull)
-                    .findFirst().ifPresent(source -> record.set(field, project(value.get(source.pos()), source.schema(), field.schema())));
+            Stream.concat(Stream.of(field.name()), field.aliases().stream()).map(value.getSchema()::getField)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .ifPresent(source -> record.set(field, project(value.get(source.pos()), source.schema(), field.schema())));
         }
         return record.build();
     }

@@ -48,7 +48,8 @@ final class JsonCodec implements Codec {
                 .filter(name -> ("/" + uri).endsWith("/" + name.replaceFirst("^(\\.*/)+", "")))
                 .max(Comparator.comparingInt(String::length)).map(source.references()::get)
                 .orElseThrow(() -> new IOException(uri + " is not among the schema's registered references."))));
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7, factory -> factory.schemaLoaders(loaders -> loaders.add(loader)))
+        return JsonSchemaFactory
+                .getInstance(SpecVersion.VersionFlag.V7, factory -> factory.schemaLoaders(loaders -> loaders.add(loader)))
                 .getSchema(SchemaLocation.of("https://registry.invalid/schema"), document);
     }
 
@@ -79,7 +80,8 @@ final class JsonCodec implements Codec {
             validate(json);
         }
         Schema schema = schemaByVersion.computeIfAbsent(version, this::connectSchema);
-        return JsonSchemaReader.JSON_TEXT.equals(schema.name()) ? new SchemaAndValue(null, SCHEMALESS.readValue(text, Object.class))
+        return JsonSchemaReader.JSON_TEXT.equals(schema.name())
+                ? new SchemaAndValue(null, SCHEMALESS.readValue(text, Object.class))
                 : new SchemaAndValue(schema, JsonValueReader.read(schema, json));
     }
 

@@ -54,7 +54,8 @@ final class JsonSchemaReader {
     }
 
     private SchemaBuilder combination(JsonNode json, JsonNode document) {
-        List<JsonNode> branches = Stream.of("oneOf", "anyOf", "allOf").flatMap(keyword -> json.path(keyword).valueStream()).toList();
+        List<JsonNode> branches =
+                Stream.of("oneOf", "anyOf", "allOf").flatMap(keyword -> json.path(keyword).valueStream()).toList();
         if (branches.isEmpty()) {
             return annotated(json, document);
         }
@@ -69,7 +70,8 @@ final class JsonSchemaReader {
     private SchemaBuilder annotated(JsonNode json, JsonNode document) {
         Set<String> names = typeNames(json);
         boolean nullable = names.remove("null");
-        SchemaBuilder schema = names.size() == 1 ? typed(json.path("connect.type").asText(names.iterator().next()), json, document) : jsonText();
+        SchemaBuilder schema =
+                names.size() == 1 ? typed(json.path("connect.type").asText(names.iterator().next()), json, document) : jsonText();
         if (schema.name() == null) {
             schema.name(json.path("title").textValue());
         }
@@ -108,7 +110,8 @@ final class JsonSchemaReader {
                 SchemaBuilder.type(Schema.Type.valueOf(type.toUpperCase(Locale.ROOT)));
             case "integer" -> SchemaBuilder.int64();
             case "number" -> SchemaBuilder.float64();
-            case "array" -> json.has("prefixItems") ? jsonText() : SchemaBuilder.array(read(json.path("items"), document).build());
+            case "array" ->
+                json.has("prefixItems") ? jsonText() : SchemaBuilder.array(read(json.path("items"), document).build());
             case "object", "map" -> json.has("properties") ? struct(json, document) : map(json, document);
             default -> jsonText();
         };

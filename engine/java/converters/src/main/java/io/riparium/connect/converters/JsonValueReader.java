@@ -29,7 +29,8 @@ final class JsonValueReader {
         try {
             return switch (String.valueOf(schema.name())) {
                 case JsonSchemaReader.JSON_TEXT -> json.toString();
-                case Decimal.LOGICAL_NAME -> json.isNumber() ? decimal(schema, json) : Decimal.toLogical(schema, (byte[]) plain(schema, json));
+                case Decimal.LOGICAL_NAME ->
+                    json.isNumber() ? decimal(schema, json) : Decimal.toLogical(schema, (byte[]) plain(schema, json));
                 case Date.LOGICAL_NAME -> Date.toLogical(schema, number(schema, json).intValueExact());
                 case Time.LOGICAL_NAME -> Time.toLogical(schema, number(schema, json).intValueExact());
                 case Timestamp.LOGICAL_NAME -> Timestamp.toLogical(schema, number(schema, json).longValueExact());
@@ -51,7 +52,8 @@ final class JsonValueReader {
             case INT64 -> number(schema, json).longValueExact();
             case FLOAT32 -> (float) floatingPoint(schema, json);
             case FLOAT64 -> floatingPoint(schema, json);
-            case ARRAY -> require(json.isArray(), schema, json).valueStream().map(item -> read(schema.valueSchema(), item)).toList();
+            case ARRAY ->
+                require(json.isArray(), schema, json).valueStream().map(item -> read(schema.valueSchema(), item)).toList();
             case MAP -> map(schema, require(json.isContainerNode(), schema, json));
             case STRUCT -> struct(schema, require(json.isObject(), schema, json));
         };
@@ -62,7 +64,8 @@ final class JsonValueReader {
         if (json.isObject()) {
             json.forEachEntry((key, value) -> map.put(key, read(schema.valueSchema(), value)));
         } else {
-            json.forEach(entry -> map.put(read(schema.keySchema(), entry.path("key")), read(schema.valueSchema(), entry.path("value"))));
+            json.forEach(entry -> map.put(read(schema.keySchema(), entry.path("key")),
+                    read(schema.valueSchema(), entry.path("value"))));
         }
         return map;
     }
@@ -81,7 +84,8 @@ final class JsonValueReader {
 
     private static BigDecimal decimal(Schema schema, JsonNode json) {
         int scale = Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD));
-        return require(Math.abs((long) scale - json.decimalValue().scale()) <= MAX_RESCALE_DIGITS, schema, json).decimalValue().setScale(scale);
+        return require(Math.abs((long) scale - json.decimalValue().scale()) <= MAX_RESCALE_DIGITS, schema, json).decimalValue()
+                .setScale(scale);
     }
 
     /** JSON has no numbers for these three values, so they are written as strings. */
@@ -95,7 +99,8 @@ final class JsonValueReader {
 
     private static JsonNode require(boolean fits, Schema schema, JsonNode json) {
         if (!fits) {
-            throw new DataException("Expected " + schema.type().getName() + ", but the JSON value is " + json.getNodeType() + ".");
+            throw new DataException(
+                    "Expected " + schema.type().getName() + ", but the JSON value is " + json.getNodeType() + ".");
         }
         return json;
     }

@@ -27,7 +27,8 @@ record JsonWriter(boolean numericDecimals, boolean openObjects) {
         Optional.ofNullable(schema.name()).ifPresent(name -> json.put("title", name));
         Optional.ofNullable(schema.doc()).ifPresent(doc -> json.put("description", doc));
         Optional.ofNullable(schema.version()).ifPresent(version -> json.put("connect.version", version));
-        Optional.ofNullable(schema.parameters()).ifPresent(parameters -> json.putPOJO("connect.parameters", new TreeMap<>(parameters)));
+        Optional.ofNullable(schema.parameters())
+                .ifPresent(parameters -> json.putPOJO("connect.parameters", new TreeMap<>(parameters)));
         Optional.ofNullable(schema.defaultValue()).ifPresent(value -> json.set("default", value(schema, value)));
         String type = schema.type().getName();
         return switch (schema.type()) {
@@ -40,7 +41,8 @@ record JsonWriter(boolean numericDecimals, boolean openObjects) {
             case MAP -> map(schema, json.put("connect.type", type));
             case STRUCT -> {
                 ObjectNode properties = json.put("type", "object").putObject("properties");
-                schema.fields().forEach(field -> properties.set(field.name(), member(field.schema()).put("connect.index", field.index())));
+                schema.fields().forEach(
+                        field -> properties.set(field.name(), member(field.schema()).put("connect.index", field.index())));
                 yield openObjects ? json : json.put("additionalProperties", false);
             }
         };
@@ -56,7 +58,8 @@ record JsonWriter(boolean numericDecimals, boolean openObjects) {
 
     private ObjectNode member(Schema schema) {
         return !schema.isOptional() ? schema(schema)
-                : NODES.objectNode().set("oneOf", NODES.arrayNode().add(NODES.objectNode().put("type", "null")).add(schema(schema)));
+                : NODES.objectNode().set("oneOf",
+                        NODES.arrayNode().add(NODES.objectNode().put("type", "null")).add(schema(schema)));
     }
 
     private static boolean hasStringKeys(Schema map) {
@@ -66,17 +69,21 @@ record JsonWriter(boolean numericDecimals, boolean openObjects) {
     /** The schema is null for schemaless data. */
     JsonNode value(Schema schema, Object value) {
         if (value == null) {
-            return schema == null || schema.isOptional() || schema.defaultValue() == null ? NODES.nullNode() : value(schema, schema.defaultValue());
+            return schema == null || schema.isOptional() || schema.defaultValue() == null ? NODES.nullNode()
+                    : value(schema, schema.defaultValue());
         } else if (value instanceof Struct struct) {
             ObjectNode object = NODES.objectNode();
-            struct.schema().fields().forEach(field -> object.set(field.name(), value(field.schema(), struct.getWithoutDefault(field.name()))));
+            struct.schema().fields()
+                    .forEach(field -> object.set(field.name(), value(field.schema(), struct.getWithoutDefault(field.name()))));
             return object;
         } else if (value instanceof Map<?, ?> map) {
             return mapValue(schema, map);
         } else if (value instanceof Collection<?> items) {
-            return NODES.arrayNode().addAll(items.stream().map(item -> value(schema == null ? null : schema.valueSchema(), item)).toList());
+            return NODES.arrayNode()
+                    .addAll(items.stream().map(item -> value(schema == null ? null : schema.valueSchema(), item)).toList());
         } else if (value instanceof java.util.Date date) {
-            return NODES.numberNode(schema != null && Date.LOGICAL_NAME.equals(schema.name()) ? Date.fromLogical(schema, date) : date.getTime());
+            return NODES.numberNode(
+                    schema != null && Date.LOGICAL_NAME.equals(schema.name()) ? Date.fromLogical(schema, date) : date.getTime());
         } else if (value instanceof BigDecimal decimal && schema != null && !numericDecimals) {
             return NODES.binaryNode(Decimal.fromLogical(schema, decimal));
         }

@@ -17,14 +17,16 @@ public final class ProtobufConverter extends RegistryConverter {
 
     @Override
     public ConfigDef config() {
-        return RegistryConfig.definition().define(OPTIONAL_FOR_NULLABLES, ConfigDef.Type.BOOLEAN, true, ConfigDef.Importance.MEDIUM,
+        return RegistryConfig.definition().define(OPTIONAL_FOR_NULLABLES, ConfigDef.Type.BOOLEAN, true,
+                ConfigDef.Importance.MEDIUM,
                 "Declare nullable fields as optional. Otherwise null is read back as zero or as an empty string.");
     }
 
     @Override
     String derive(Schema schema, RegistryConfig settings) {
         if (schema == null) {
-            throw new DataException("Protobuf needs records with a schema. Use JsonConverter, or register a schema and set use.latest.version.");
+            throw new DataException(
+                    "Protobuf needs records with a schema. Use JsonConverter, or register a schema and set use.latest.version.");
         }
         FileDescriptorProto file = new ProtobufSchemaWriter(settings.getBoolean(OPTIONAL_FOR_NULLABLES)).write(schema);
         return Base64.getEncoder().encodeToString(file.toByteArray());

@@ -61,13 +61,16 @@ final class ProtobufFiles {
     }
 
     static FieldOptions options(Map<String, String> parameters) {
-        ByteString meta = ProtobufValueWriter.message(META.findMessageTypeByName("Meta"), Map.of("params", new TreeMap<>(parameters))).toByteString();
-        return FieldOptions.newBuilder().setUnknownFields(UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD_META, meta).build()).build();
+        ByteString meta = ProtobufValueWriter
+                .message(META.findMessageTypeByName("Meta"), Map.of("params", new TreeMap<>(parameters))).toByteString();
+        return FieldOptions.newBuilder()
+                .setUnknownFields(UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD_META, meta).build()).build();
     }
 
     static Map<String, String> parameters(FieldDescriptor field) {
         Map<String, String> parameters = new TreeMap<>();
-        ByteString bytes = ByteString.copyFrom(field.getOptions().getUnknownFields().getField(FIELD_META).getLengthDelimitedList());
+        ByteString bytes =
+                ByteString.copyFrom(field.getOptions().getUnknownFields().getField(FIELD_META).getLengthDelimitedList());
         try {
             Message meta = DynamicMessage.parseFrom(META.findMessageTypeByName("Meta"), bytes);
             for (Message entry : ProtobufFiles.<List<Message>>get(meta, "params")) {
@@ -88,7 +91,8 @@ final class ProtobufFiles {
         if (base64.contains("{")) {
             throw new DataException("The schema registry returned .proto text. Use a registry that supports ?format=serialized.");
         }
-        FileDescriptorProto file = FileDescriptorProto.parseFrom(Base64.getDecoder().decode(base64)).toBuilder().setName(name).build();
+        FileDescriptorProto file =
+                FileDescriptorProto.parseFrom(Base64.getDecoder().decode(base64)).toBuilder().setName(name).build();
         try {
             return FileDescriptor.buildFrom(file, file.getDependencyList().stream()
                     .map(path -> files.computeIfAbsent(path, ProtobufFiles::bundled)).toArray(FileDescriptor[]::new));
@@ -106,7 +110,8 @@ final class ProtobufFiles {
             case "google/type/dayofweek.proto" -> com.google.type.DayOfWeekProto.getDescriptor();
             case "google/type/latlng.proto" -> com.google.type.LatLngProto.getDescriptor();
             case "google/type/timeofday.proto" -> com.google.type.TimeOfDayProto.getDescriptor();
-            default -> generated(path).orElseThrow(() -> new DataException("The schema imports " + path + ". Register that file as a reference."));
+            default -> generated(path)
+                    .orElseThrow(() -> new DataException("The schema imports " + path + ". Register that file as a reference."));
         };
     }
 

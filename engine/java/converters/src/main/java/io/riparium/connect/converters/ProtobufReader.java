@@ -48,7 +48,8 @@ final class ProtobufReader {
 
     static boolean isWrapper(Descriptor type) {
         return type.getFields().size() == 1 && type.getFields().get(0).getName().equals("value")
-                && (type.getFile().getPackage().equals("google.protobuf") || type.getFullName().equals(ProtobufSchemaWriter.WRAPPER));
+                && (type.getFile().getPackage().equals("google.protobuf")
+                        || type.getFullName().equals(ProtobufSchemaWriter.WRAPPER));
     }
 
     static boolean isUnsigned32(FieldDescriptor field) {
@@ -71,18 +72,22 @@ final class ProtobufReader {
     private Schema fieldSchema(FieldDescriptor field) {
         if (field.isMapField()) {
             Descriptor entry = field.getMessageType();
-            return SchemaBuilder.map(itemSchema(entry.findFieldByNumber(1), false), itemSchema(entry.findFieldByNumber(2), false)).optional().build();
+            return SchemaBuilder.map(itemSchema(entry.findFieldByNumber(1), false), itemSchema(entry.findFieldByNumber(2), false))
+                    .optional().build();
         }
         // Any field can be added to a message, and a sink can add a column only for an optional one.
-        return field.isRepeated() ? SchemaBuilder.array(itemSchema(field, false)).optional().build() : itemSchema(field, !field.isRequired());
+        return field.isRepeated() ? SchemaBuilder.array(itemSchema(field, false)).optional().build()
+                : itemSchema(field, !field.isRequired());
     }
 
     private Schema itemSchema(FieldDescriptor field, boolean optional) {
         Map<String, String> parameters = ProtobufFiles.parameters(field);
         SchemaBuilder schema = builder(field, parameters);
-        StructKey key = schema.type() == Schema.Type.STRUCT ? new StructKey(field.getMessageType(), Map.copyOf(parameters)) : null;
+        StructKey key =
+                schema.type() == Schema.Type.STRUCT ? new StructKey(field.getMessageType(), Map.copyOf(parameters)) : null;
         if (schema.name() == null) {
-            schema.name(parameters.getOrDefault(ProtobufSchemaWriter.NAME_PARAMETER, key == null ? null : key.type().getFullName()));
+            schema.name(
+                    parameters.getOrDefault(ProtobufSchemaWriter.NAME_PARAMETER, key == null ? null : key.type().getFullName()));
         }
         parameters.keySet().removeAll(Set.of(ProtobufSchemaWriter.NAME_PARAMETER, ProtobufSchemaWriter.TYPE_PARAMETER));
         schema.parameters(parameters);
@@ -135,8 +140,8 @@ final class ProtobufReader {
             case ARRAY -> ((List<?>) value).stream().map(item -> value(schema.valueSchema(), item)).toList();
             case MAP -> {
                 Map<Object, Object> map = new LinkedHashMap<>();
-                ((List<?>) value).stream().map(Message.class::cast).forEach(entry ->
-                        map.put(value(schema.keySchema(), get(entry, "key")), value(schema.valueSchema(), get(entry, "value"))));
+                ((List<?>) value).stream().map(Message.class::cast).forEach(entry -> map
+                        .put(value(schema.keySchema(), get(entry, "key")), value(schema.valueSchema(), get(entry, "value"))));
                 yield map;
             }
             default -> value;
@@ -146,7 +151,8 @@ final class ProtobufReader {
     private static Struct struct(Schema schema, Message message) {
         Struct struct = new Struct(schema);
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (!field.hasPresence() || message.hasField(field) || field.hasDefaultValue() && field.getRealContainingOneof() == null) {
+            if (!field.hasPresence() || message.hasField(field)
+                    || field.hasDefaultValue() && field.getRealContainingOneof() == null) {
                 struct.put(field.getName(), value(schema.field(field.getName()).schema(), message.getField(field)));
             }
         }
@@ -157,7 +163,8 @@ final class ProtobufReader {
         return switch (message.getDescriptorForType().getFullName()) {
             case DECIMAL -> decimal(schema, get(message, "value"), get(message, "scale"));
             case DATE -> Date.toLogical(schema,
-                    Math.toIntExact(LocalDate.of(get(message, "year"), (int) get(message, "month"), (int) get(message, "day")).toEpochDay()));
+                    Math.toIntExact(LocalDate.of(get(message, "year"), (int) get(message, "month"), (int) get(message, "day"))
+                            .toEpochDay()));
             case TIME -> Time.toLogical(schema, Math.toIntExact(Duration.ofHours((int) get(message, "hours"))
                     .plusMinutes((int) get(message, "minutes")).plusSeconds((int) get(message, "seconds"))
                     .plusNanos((int) get(message, "nanos")).toMillis()));

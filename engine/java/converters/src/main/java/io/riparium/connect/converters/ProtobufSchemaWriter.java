@@ -51,7 +51,8 @@ final class ProtobufSchemaWriter {
     }
 
     FileDescriptorProto write(Schema schema) {
-        Schema struct = schema.type() == Schema.Type.STRUCT ? schema : SchemaBuilder.struct().name(WRAPPER).field("value", schema);
+        Schema struct =
+                schema.type() == Schema.Type.STRUCT ? schema : SchemaBuilder.struct().name(WRAPPER).field("value", schema);
         List<String> path = Stream.of(Objects.requireNonNullElse(struct.name(), "ConnectDefault1").split("\\.", -1))
                 .map(ProtobufSchemaWriter::identifier).toList();
         FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder().setName("default").setSyntax("proto3");
@@ -64,14 +65,16 @@ final class ProtobufSchemaWriter {
     private DescriptorProto message(Schema struct, String fullName) {
         messageNames.put(struct, fullName);
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(simpleName(fullName));
-        struct.fields().forEach(field -> message.addFieldBuilder().setName(identifier(field.name())).setNumber(field.index() + 1));
+        struct.fields()
+                .forEach(field -> message.addFieldBuilder().setName(identifier(field.name())).setNumber(field.index() + 1));
         for (Field source : struct.fields()) {
             FieldDescriptorProto.Builder field = message.getFieldBuilder(source.index());
             Schema schema = source.schema();
             if (schema.type() == Schema.Type.ARRAY) {
                 setType(field.setLabel(Label.LABEL_REPEATED), schema.valueSchema(), message, fullName);
             } else if (schema.type() == Schema.Type.MAP) {
-                DescriptorProto.Builder entry = message.addNestedTypeBuilder().setName(ProtobufFiles.camelCase(field.getName()) + "Entry");
+                DescriptorProto.Builder entry =
+                        message.addNestedTypeBuilder().setName(ProtobufFiles.camelCase(field.getName()) + "Entry");
                 entry.getOptionsBuilder().setMapEntry(true);
                 setType(entry.addFieldBuilder().setName("key").setNumber(1), schema.keySchema(), message, fullName);
                 setType(entry.addFieldBuilder().setName("value").setNumber(2), schema.valueSchema(), message, fullName);
@@ -124,7 +127,8 @@ final class ProtobufSchemaWriter {
             case STRING -> Type.TYPE_STRING;
             case BYTES -> Type.TYPE_BYTES;
             case STRUCT -> Type.TYPE_MESSAGE;
-            case ARRAY, MAP -> throw new DataException("Field " + field + " nests arrays or maps, which Protobuf cannot. Use Avro or JSON Schema.");
+            case ARRAY, MAP -> throw new DataException(
+                    "Field " + field + " nests arrays or maps, which Protobuf cannot. Use Avro or JSON Schema.");
         };
     }
 

@@ -33,10 +33,12 @@ final class ProtobufValueWriter {
                     .orElseGet(() -> type.findFieldByName(ProtobufSchemaWriter.identifier(name.toString())));
             try {
                 if (field != null && member != null) {
-                    message.setField(field, field.isRepeated() ? items(member).map(item -> single(field, item)).toList() : single(field, member));
+                    message.setField(field,
+                            field.isRepeated() ? items(member).map(item -> single(field, item)).toList() : single(field, member));
                 }
             } catch (ClassCastException | ArithmeticException | IllegalArgumentException e) {
-                throw new DataException("A value of type " + member.getClass().getSimpleName() + " does not fit the field " + field + ".");
+                throw new DataException(
+                        "A value of type " + member.getClass().getSimpleName() + " does not fit the field " + field + ".");
             }
         });
         return message.build();
@@ -48,7 +50,8 @@ final class ProtobufValueWriter {
         } else if (value instanceof Struct struct) {
             Map<String, Object> members = new HashMap<>();
             for (Field field : struct.schema().fields()) {
-                members.put(field.name(), field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field));
+                members.put(field.name(),
+                        field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field));
             }
             return members;
         } else if (value instanceof Map<?, ?> map) {
@@ -62,22 +65,24 @@ final class ProtobufValueWriter {
     private static Map<String, Object> logicalMembers(Descriptor type, Object value) {
         if (type.getFullName().equals(ProtobufReader.DECIMAL)) {
             BigDecimal decimal = new BigDecimal(value.toString());
-            return Map.of("value", decimal.unscaledValue().toByteArray(), "precision", decimal.precision(), "scale", decimal.scale());
+            return Map.of("value", decimal.unscaledValue().toByteArray(), "precision", decimal.precision(), "scale",
+                    decimal.scale());
         }
         if (value instanceof java.util.Date date) {
             OffsetDateTime time = Instant.ofEpochMilli(date.getTime()).atOffset(ZoneOffset.UTC);
             switch (type.getFullName()) {
-                case ProtobufReader.TIMESTAMP:
+                case ProtobufReader.TIMESTAMP :
                     return Map.of("seconds", time.toEpochSecond(), "nanos", time.getNano());
-                case ProtobufReader.DATE:
+                case ProtobufReader.DATE :
                     return Map.of("year", time.getYear(), "month", time.getMonthValue(), "day", time.getDayOfMonth());
-                case ProtobufReader.TIME:
+                case ProtobufReader.TIME :
                     return Map.of("hours", date.getTime() / TimeUnit.HOURS.toMillis(1), "minutes", time.getMinute(),
                             "seconds", time.getSecond(), "nanos", time.getNano());
-                default:
+                default :
             }
         }
-        throw new DataException("A value of type " + value.getClass().getSimpleName() + " does not fit the message " + type.getFullName() + ".");
+        throw new DataException(
+                "A value of type " + value.getClass().getSimpleName() + " does not fit the message " + type.getFullName() + ".");
     }
 
     private static Stream<?> items(Object value) {
@@ -87,7 +92,8 @@ final class ProtobufValueWriter {
     private static Object single(FieldDescriptor field, Object value) {
         nonNull(value, field);
         return switch (field.getJavaType()) {
-            case INT -> ProtobufReader.isUnsigned32(field) ? Integer.parseUnsignedInt(value.toString()) : Math.toIntExact(integer(value));
+            case INT ->
+                ProtobufReader.isUnsigned32(field) ? Integer.parseUnsignedInt(value.toString()) : Math.toIntExact(integer(value));
             case LONG -> integer(value);
             case FLOAT -> ((Number) value).floatValue();
             case DOUBLE -> ((Number) value).doubleValue();
@@ -101,12 +107,14 @@ final class ProtobufValueWriter {
     }
 
     private static long integer(Object value) {
-        return value instanceof Long || value instanceof Integer ? ((Number) value).longValue() : new BigDecimal(value.toString()).longValueExact();
+        return value instanceof Long || value instanceof Integer ? ((Number) value).longValue()
+                : new BigDecimal(value.toString()).longValueExact();
     }
 
     private static Object nonNull(Object value, GenericDescriptor place) {
         if (value == null) {
-            throw new DataException("Protobuf cannot store null in the array or map " + place.getFullName() + ". Use Avro or JSON Schema.");
+            throw new DataException(
+                    "Protobuf cannot store null in the array or map " + place.getFullName() + ". Use Avro or JSON Schema.");
         }
         return value;
     }

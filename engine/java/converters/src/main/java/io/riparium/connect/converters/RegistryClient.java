@@ -43,7 +43,8 @@ final class RegistryClient {
         JsonNode schema = http.request("/schemas/ids/" + id + readQuery, null);
         String actualType = schema.path("schemaType").asText("AVRO");
         if (!actualType.equals(type)) {
-            throw new DataException("Schema %d has the type %s, not %s. Use the converter for %2$s.".formatted(id, actualType, type));
+            throw new DataException(
+                    "Schema %d has the type %s, not %s. Use the converter for %2$s.".formatted(id, actualType, type));
         }
         Map<String, String> references = new LinkedHashMap<>();
         addReferences(schema, references, new HashSet<>());

@@ -38,7 +38,8 @@ final class RegistryConfig extends AbstractConfig {
     RegistryConfig(ConfigDef definition, Map<String, ?> settings, Map<String, String> environment) {
         super(new ConfigDef(definition).withClientSslSupport(), withDefaults(settings, environment), false);
         if (getList(URL).isEmpty()) {
-            throw new ConfigException(URL + " is missing. Enable the cluster's schema registry, or set it in the converter's settings.");
+            throw new ConfigException(
+                    URL + " is missing. Enable the cluster's schema registry, or set it in the converter's settings.");
         }
     }
 
@@ -46,12 +47,17 @@ final class RegistryConfig extends AbstractConfig {
         ConfigDef.Validator strategy = (key, name) -> SubjectStrategy.parse(key, (String) name);
         String strategies = "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without a package.";
         return new ConfigDef()
-                .define(URL, Type.LIST, "", Importance.HIGH, "URLs of the schema registry. The default is the cluster's own registry.")
+                .define(URL, Type.LIST, "", Importance.HIGH,
+                        "URLs of the schema registry. The default is the cluster's own registry.")
                 .define(AUTO_REGISTER, Type.BOOLEAN, true, Importance.MEDIUM, "Register the schema of each record.")
-                .define(USE_LATEST, Type.BOOLEAN, false, Importance.MEDIUM, "Without auto-registration, write with the subject's latest schema.")
-                .define(USE_ID, Type.INT, -1, Importance.LOW, "Without auto-registration, write with the schema that has this ID.")
-                .define(NORMALIZE, Type.BOOLEAN, false, Importance.LOW, "Normalize schemas when they are registered or looked up.")
-                .define(LATEST_TTL, Type.INT, -1, Importance.LOW, "Seconds until the latest schema is read again, or -1 for never.")
+                .define(USE_LATEST, Type.BOOLEAN, false, Importance.MEDIUM,
+                        "Without auto-registration, write with the subject's latest schema.")
+                .define(USE_ID, Type.INT, -1, Importance.LOW,
+                        "Without auto-registration, write with the schema that has this ID.")
+                .define(NORMALIZE, Type.BOOLEAN, false, Importance.LOW,
+                        "Normalize schemas when they are registered or looked up.")
+                .define(LATEST_TTL, Type.INT, -1, Importance.LOW,
+                        "Seconds until the latest schema is read again, or -1 for never.")
                 .define("key.subject.name.strategy", Type.STRING, "TopicNameStrategy", strategy, Importance.MEDIUM, strategies)
                 .define("value.subject.name.strategy", Type.STRING, "TopicNameStrategy", strategy, Importance.MEDIUM, strategies)
                 .define(AUTH_SOURCE, Type.STRING, "URL", ConfigDef.ValidString.in("URL", "USER_INFO"), Importance.MEDIUM,
@@ -60,8 +66,10 @@ final class RegistryConfig extends AbstractConfig {
                 .define(BEARER_TOKEN, Type.PASSWORD, "", Importance.LOW, "A static token for bearer authentication.")
                 .define(CONNECT_TIMEOUT, Type.INT, 10_000, ConfigDef.Range.atLeast(1), Importance.LOW, "Timeout for connecting.")
                 .define(READ_TIMEOUT, Type.INT, 60_000, ConfigDef.Range.atLeast(1), Importance.LOW, "Timeout for a response.")
-                .define(MAX_RETRIES, Type.INT, 4, ConfigDef.Range.atLeast(0), Importance.LOW, "Retries while the registry is unavailable.")
-                .define(RETRY_WAIT, Type.INT, 1_000, ConfigDef.Range.atLeast(0), Importance.LOW, "The first delay, which doubles with each retry.");
+                .define(MAX_RETRIES, Type.INT, 4, ConfigDef.Range.atLeast(0), Importance.LOW,
+                        "Retries while the registry is unavailable.")
+                .define(RETRY_WAIT, Type.INT, 1_000, ConfigDef.Range.atLeast(0), Importance.LOW,
+                        "The first delay, which doubles with each retry.");
     }
 
     /** The worker's environment describes the cluster's own registry. Its credentials are used for no other URL. */
@@ -101,7 +109,8 @@ final class RegistryConfig extends AbstractConfig {
         if (!getPassword(BEARER_TOKEN).value().isEmpty()) {
             return Optional.of("Bearer " + getPassword(BEARER_TOKEN).value());
         }
-        String user = url.getUserInfo() != null && getString(AUTH_SOURCE).equals("URL") ? url.getUserInfo() : getPassword(USER_INFO).value();
+        String user = url.getUserInfo() != null && getString(AUTH_SOURCE).equals("URL") ? url.getUserInfo()
+                : getPassword(USER_INFO).value();
         return user.isEmpty() ? Optional.empty() : Optional.of("Basic " + Base64.getEncoder().encodeToString(Utils.utf8(user)));
     }
 

@@ -41,14 +41,15 @@ final class RegistryHttp {
 
     JsonNode request(String method, String path, Object body) {
         long waitMs = config.getInt(RegistryConfig.RETRY_WAIT);
-        for (int retries = config.getInt(RegistryConfig.MAX_RETRIES); ; retries--) {
+        for (int retries = config.getInt(RegistryConfig.MAX_RETRIES);; retries--) {
             RetriableException failure = null;
             for (URI url : urls) {
                 try {
                     return send(url, method, path, body);
                 } catch (IOException e) {
                     failure = new RetriableException("The schema registry at " + withoutCredentials(url)
-                            + " is unavailable. Check that it runs, and check " + RegistryConfig.URL + " and the TLS settings.", e);
+                            + " is unavailable. Check that it runs, and check " + RegistryConfig.URL + " and the TLS settings.",
+                            e);
                 }
             }
             if (retries == 0 || Thread.currentThread().isInterrupted()) {
@@ -107,7 +108,8 @@ final class RegistryHttp {
     private static String errorMessage(InputStream body) throws IOException {
         try {
             JsonNode error = JSON.readTree(body == null ? new byte[0] : body.readNBytes(MAX_RESPONSE_BYTES));
-            return error.has("message") ? ": " + error.get("message").asText() + "; error code: " + error.path("error_code").asInt() : "";
+            return error.has("message")
+                    ? ": " + error.get("message").asText() + "; error code: " + error.path("error_code").asInt() : "";
         } catch (JsonProcessingException e) {
             return "";
         }

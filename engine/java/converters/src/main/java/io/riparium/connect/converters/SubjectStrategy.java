@@ -12,7 +12,8 @@ enum SubjectStrategy {
             case "TopicNameStrategy" -> TOPIC;
             case "RecordNameStrategy" -> RECORD;
             case "TopicRecordNameStrategy" -> TOPIC_RECORD;
-            default -> throw new ConfigException(key, className, "Use TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy.");
+            default -> throw new ConfigException(key, className,
+                    "Use TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy.");
         };
     }
 
@@ -21,7 +22,8 @@ enum SubjectStrategy {
             return topic + (isKey ? "-key" : "-value");
         }
         if (recordName == null) {
-            throw new DataException("The subject name strategy needs a struct with a name. Set one with the SetSchemaMetadata transform.");
+            throw new DataException(
+                    "The subject name strategy needs a struct with a name. Set one with the SetSchemaMetadata transform.");
         }
         return this == RECORD ? recordName : topic + "-" + recordName;
     }

@@ -21,7 +21,8 @@ public final class PluginPathFilter implements ContainerRequestFilter {
         Matcher path = PLUGIN_PATH.matcher(request.getUriInfo().getPath(false));
         if (path.matches()) {
             translator.replacement(path.group(1)).ifPresent(name -> request.setRequestUri(
-                    request.getUriInfo().getRequestUriBuilder().replacePath("/connector-plugins/" + name + path.group(2)).build()));
+                    request.getUriInfo().getRequestUriBuilder().replacePath("/connector-plugins/" + name + path.group(2))
+                            .build()));
         }
     }
 }

@@ -49,21 +49,26 @@ final class Preview<R extends ConnectRecord<R>> {
     private Preview(PreviewPlugins plugins, Function<SinkRecord, R> toTaskRecord) {
         this.plugins = plugins;
         this.toTaskRecord = toTaskRecord;
-        keyConverter = plugins.create("key.converter", "key.converter.", (converter, settings) -> converter.configure(settings, true));
-        valueConverter = plugins.create("value.converter", "value.converter.", (converter, settings) -> converter.configure(settings, false));
+        keyConverter =
+                plugins.create("key.converter", "key.converter.", (converter, settings) -> converter.configure(settings, true));
+        valueConverter = plugins.create("value.converter", "value.converter.",
+                (converter, settings) -> converter.configure(settings, false));
         headerConverter = plugins.create("header.converter", "header.converter.", (converter, settings) -> {
             settings.put("converter.type", "header");
             converter.configure(settings);
         });
-        Translation.split(plugins.setting("transforms")).forEach(alias -> transforms.put(alias, transform("transforms." + alias + ".")));
+        Translation.split(plugins.setting("transforms"))
+                .forEach(alias -> transforms.put(alias, transform("transforms." + alias + ".")));
     }
 
     static Preview<?> create(PreviewPlugins plugins) {
         if (!plugins.isSource()) {
             return new Preview<SinkRecord>(plugins, record -> record);
         }
-        return new Preview<SourceRecord>(plugins, record -> new SourceRecord(Map.of(), Map.of(), record.topic(), record.kafkaPartition(),
-                record.keySchema(), record.key(), record.valueSchema(), record.value(), record.timestamp(), record.headers()));
+        return new Preview<SourceRecord>(plugins,
+                record -> new SourceRecord(Map.of(), Map.of(), record.topic(), record.kafkaPartition(),
+                        record.keySchema(), record.key(), record.valueSchema(), record.value(), record.timestamp(),
+                        record.headers()));
     }
 
     static String describe(Throwable error) {
@@ -88,7 +93,8 @@ final class Preview<R extends ConnectRecord<R>> {
         try {
             R record = operation.get();
             stages.add(record == null ? new Stage(name, topic, null, null, true, null)
-                    : new Stage(name, record.topic(), json(record.key()).toString(), json(record.value()).toString(), false, null));
+                    : new Stage(name, record.topic(), json(record.key()).toString(), json(record.value()).toString(), false,
+                            null));
             return record;
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             stages.add(new Stage(name, topic, null, null, false, describe(e)));
@@ -101,10 +107,12 @@ final class Preview<R extends ConnectRecord<R>> {
         ConnectHeaders headers = new ConnectHeaders();
         for (Header header : Objects.requireNonNullElse(input.headers(), List.<Header>of())) {
             rawHeaders.add(header.key(), header.value());
-            headers.add(header.key(), plugins.call(headerConverter, () -> headerConverter.toConnectHeader(topic, header.key(), header.value())));
+            headers.add(header.key(),
+                    plugins.call(headerConverter, () -> headerConverter.toConnectHeader(topic, header.key(), header.value())));
         }
         SchemaAndValue key = deserialize("key", keyConverter, () -> keyConverter.toConnectData(topic, rawHeaders, input.key()));
-        SchemaAndValue value = deserialize("value", valueConverter, () -> valueConverter.toConnectData(topic, rawHeaders, input.value()));
+        SchemaAndValue value =
+                deserialize("value", valueConverter, () -> valueConverter.toConnectData(topic, rawHeaders, input.value()));
         Long timestamp = input.timestamp() == null || input.timestamp() < 0 ? null : input.timestamp();
         return new SinkRecord(topic, input.partition(), key.schema(), key.value(), value.schema(), value.value(), input.offset(),
                 timestamp, TimestampType.CREATE_TIME, headers);

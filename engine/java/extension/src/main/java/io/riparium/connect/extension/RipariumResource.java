@@ -39,8 +39,9 @@ public final class RipariumResource implements Feature {
     private final TaskMonitor tasks;
     private final Translator translator;
     /** Plugin code can hang, so it must not run on the threads of the REST server. */
-    private final ExecutorService previews = new ThreadPoolExecutor(0, MAX_PREVIEWS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(),
-            ThreadUtils.createThreadFactory("riparium-preview-%d", true));
+    private final ExecutorService previews =
+            new ThreadPoolExecutor(0, MAX_PREVIEWS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(),
+                    ThreadUtils.createThreadFactory("riparium-preview-%d", true));
 
     RipariumResource(Worker worker, TaskMonitor tasks, Translator translator) {
         this.worker = worker;
@@ -76,7 +77,8 @@ public final class RipariumResource implements Feature {
             throw new ConnectRestException(429, "Too many previews are running. Try again later, or restart the worker.");
         } catch (TimeoutException e) {
             result.cancel(true);
-            throw new BadRequestException("The preview timed out. Check the transforms and that the schema registry is reachable.");
+            throw new BadRequestException(
+                    "The preview timed out. Check the transforms and that the schema registry is reachable.");
         } catch (ExecutionException e) {
             throw new BadRequestException(Preview.describe(e.getCause()));
         }

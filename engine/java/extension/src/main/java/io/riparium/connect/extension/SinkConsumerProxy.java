@@ -37,8 +37,10 @@ final class SinkConsumerProxy implements InvocationHandler {
 
     /** Does nothing for a source task. The task must not have started. */
     static void install(Object task) {
-        WorkerInternals.wrapSinkConsumer(task, consumer -> Proxy.isProxyClass(consumer.getClass()) ? consumer : Proxy.newProxyInstance(
-                Consumer.class.getClassLoader(), new Class<?>[] {Consumer.class}, new SinkConsumerProxy(task, (Consumer<?, ?>) consumer)));
+        WorkerInternals.wrapSinkConsumer(task,
+                consumer -> Proxy.isProxyClass(consumer.getClass()) ? consumer : Proxy.newProxyInstance(
+                        Consumer.class.getClassLoader(), new Class<?>[]{Consumer.class},
+                        new SinkConsumerProxy(task, (Consumer<?, ?>) consumer)));
     }
 
     @Override
@@ -63,7 +65,8 @@ final class SinkConsumerProxy implements InvocationHandler {
     private void ignoreOutdatedCommit(TopicPartition partition) {
         OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
         if (committed != null && !topicIds.resumeFrom(partition.topic(), committed.metadata())) {
-            LoggerFactory.getLogger(getClass()).warn("The committed offset of {} is for a deleted topic. It is read from its beginning.", partition);
+            LoggerFactory.getLogger(getClass())
+                    .warn("The committed offset of {} is for a deleted topic. It is read from its beginning.", partition);
             consumer.seekToBeginning(Set.of(partition));
         }
     }
@@ -78,7 +81,8 @@ final class SinkConsumerProxy implements InvocationHandler {
     private Map<TopicPartition, OffsetAndMetadata> withTopicIds(Map<?, ?> offsets) {
         Map<TopicPartition, OffsetAndMetadata> valid = new HashMap<>();
         offsets.forEach((key, value) -> {
-            if (key instanceof TopicPartition partition && value instanceof OffsetAndMetadata offset && !topicIds.isDeleted(partition.topic())) {
+            if (key instanceof TopicPartition partition && value instanceof OffsetAndMetadata offset
+                    && !topicIds.isDeleted(partition.topic())) {
                 String metadata = offset.metadata().isEmpty() ? topicIds.commitMetadata(partition.topic()) : offset.metadata();
                 valid.put(partition, new OffsetAndMetadata(offset.offset(), offset.leaderEpoch(), metadata));
             }
@@ -92,7 +96,8 @@ final class SinkConsumerProxy implements InvocationHandler {
         if (recreated.isEmpty()) {
             return records;
         }
-        LoggerFactory.getLogger(getClass()).warn("The topics {} were deleted and created again, and are read from their beginning.", recreated);
+        LoggerFactory.getLogger(getClass())
+                .warn("The topics {} were deleted and created again, and are read from their beginning.", recreated);
         Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
         consumer.assignment().stream().filter(partition -> recreated.contains(partition.topic()))
                 .forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));

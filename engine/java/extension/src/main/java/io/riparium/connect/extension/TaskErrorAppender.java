@@ -17,7 +17,8 @@ import org.apache.logging.log4j.core.appender.AbstractAppender;
 final class TaskErrorAppender extends AbstractAppender {
     /** The logging context of a task (KIP-449). */
     private static final Pattern TASK_CONTEXT = Pattern.compile("\\[(.+)\\|task-(\\d{1,9})(?:\\|offsets)?] ");
-    private static final Pattern CLIENT_THREAD = Pattern.compile(".*? \\| connector-(?:dlq-)?(?:producer|adminclient)-(.+)-(\\d{1,9})");
+    private static final Pattern CLIENT_THREAD =
+            Pattern.compile(".*? \\| connector-(?:dlq-)?(?:producer|adminclient)-(.+)-(\\d{1,9})");
     /** The warnings of these loggers are errors even without an exception. */
     private static final Pattern RETRY_LOGGER = Pattern.compile("org\\.apache\\.kafka\\.clients\\..*(NetworkClient|Sender)");
     /** FetchCollector logs this at the level INFO. */
@@ -60,10 +61,12 @@ final class TaskErrorAppender extends AbstractAppender {
     }
 
     private void reportError(LogEvent event) {
-        boolean isError = event.getThrown() != null || event.getLevel() != Level.WARN || RETRY_LOGGER.matcher(event.getLoggerName()).matches();
+        boolean isError = event.getThrown() != null || event.getLevel() != Level.WARN
+                || RETRY_LOGGER.matcher(event.getLoggerName()).matches();
         // LogReporter logs skipped records, which are not retried.
         if (isError && !event.getLoggerName().endsWith(".LogReporter")) {
-            task(event).ifPresent(task -> onError.accept(task, describe(event.getMessage().getFormattedMessage(), event.getThrown())));
+            task(event).ifPresent(
+                    task -> onError.accept(task, describe(event.getMessage().getFormattedMessage(), event.getThrown())));
         }
     }
 
@@ -78,7 +81,8 @@ final class TaskErrorAppender extends AbstractAppender {
 
     /** Formats an error like a stack trace without frames. The cause may be null. */
     static String describe(String message, Throwable cause) {
-        Stream<String> causes = Stream.iterate(cause, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).map(Throwable::toString);
+        Stream<String> causes =
+                Stream.iterate(cause, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).map(Throwable::toString);
         return Stream.concat(Stream.of(message), causes)
                 .map(text -> text.substring(0, Math.min(text.length(), MAX_MESSAGE_CHARS)))
                 .collect(Collectors.joining("\nCaused by: "));

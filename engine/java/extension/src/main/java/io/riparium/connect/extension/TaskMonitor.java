@@ -53,8 +53,10 @@ final class TaskMonitor {
         new TreeMap<>(tasks).forEach((id, task) -> {
             TaskProgress state = progressOf(task);
             long active = metric(id, SOURCE, "source-record-active-count") + metric(id, SINK, "sink-record-active-count");
-            reports.add(new TaskReport(id.connector(), id.task(), state.records(), metric(id, "task-error-metrics", "total-records-skipped"),
-                    active, state.lastRecordMs(), state.failedRecord(), notice(id), state.repeatingError(System.currentTimeMillis()),
+            reports.add(new TaskReport(id.connector(), id.task(), state.records(),
+                    metric(id, "task-error-metrics", "total-records-skipped"),
+                    active, state.lastRecordMs(), state.failedRecord(), notice(id),
+                    state.repeatingError(System.currentTimeMillis()),
                     state.offsetReset()));
         });
         return reports;
@@ -84,7 +86,8 @@ final class TaskMonitor {
     private void sample() {
         progress.keySet().retainAll(tasks.values());
         tasks.forEach((id, task) -> progressOf(task).onSample(
-                metric(id, SOURCE, "source-record-write-total") + metric(id, SINK, "sink-record-send-total"), System.currentTimeMillis()));
+                metric(id, SOURCE, "source-record-write-total") + metric(id, SINK, "sink-record-send-total"),
+                System.currentTimeMillis()));
     }
 
     private long metric(ConnectorTaskId id, String group, String name) {
@@ -96,8 +99,10 @@ final class TaskMonitor {
     /** Returns what a task of Riparium's own connectors publishes, and null for any other. */
     private static String notice(ConnectorTaskId id) {
         try {
-            ObjectName name = new ObjectName("io.riparium.connect:type=task,connector=" + ObjectName.quote(id.connector()) + ",task=" + id.task());
-            return ManagementFactory.getPlatformMBeanServer().getAttribute(name, "Notice") instanceof String text && !text.isEmpty() ? text : null;
+            ObjectName name = new ObjectName(
+                    "io.riparium.connect:type=task,connector=" + ObjectName.quote(id.connector()) + ",task=" + id.task());
+            return ManagementFactory.getPlatformMBeanServer().getAttribute(name, "Notice") instanceof String text
+                    && !text.isEmpty() ? text : null;
         } catch (JMException | JMRuntimeException e) {
             return null;
         }

@@ -52,7 +52,8 @@ final class Translation {
 
     /** Returns the keys that start with the prefix, without it. */
     List<String> keysUnder(String prefix) {
-        return current.keySet().stream().filter(key -> key.startsWith(prefix)).map(key -> key.substring(prefix.length())).toList();
+        return current.keySet().stream().filter(key -> key.startsWith(prefix)).map(key -> key.substring(prefix.length()))
+                .toList();
     }
 
     void set(String key, String value, String notice) {

@@ -55,7 +55,8 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
     @Override
     public void filter(ContainerRequestContext request) throws IOException {
         String line = request.getMethod() + " " + request.getUriInfo().getPath(false);
-        Operation operation = Stream.of(Operation.values()).filter(each -> each.requestLine.matcher(line).matches()).findAny().orElse(null);
+        Operation operation =
+                Stream.of(Operation.values()).filter(each -> each.requestLine.matcher(line).matches()).findAny().orElse(null);
         if (operation == null) {
             return;
         }
@@ -87,11 +88,14 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         }
         boolean isPatch = operation == Operation.PATCH;
         // The stored configuration, or that of the connector which this one was copied from, shows what the user has edited.
-        String name = Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("connector")).orElse(body.get("name"));
+        String name =
+                Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("connector")).orElse(body.get("name"));
         Map<String, String> stored = isPatch || body.containsKey(Translation.NOTICES) ? storedConfig(name) : Map.of();
-        Translation translation = translator.translate(Translation.undo(isPatch ? ConnectUtils.patchConfig(stored, body) : body, stored));
+        Translation translation =
+                translator.translate(Translation.undo(isPatch ? ConnectUtils.patchConfig(stored, body) : body, stored));
         if (operation != Operation.VALIDATE && !translation.errors().isEmpty()) {
-            throw new BadRequestException("Connector configuration is invalid: " + String.join(" ", translation.errors().values()));
+            throw new BadRequestException(
+                    "Connector configuration is invalid: " + String.join(" ", translation.errors().values()));
         }
         request.setProperty(TRANSLATION_PROPERTY, translation);
         Map<String, String> config = translation.config();

@@ -35,7 +35,8 @@ final class Translator {
         resolveClass(config, "value.converter");
         for (String alias : Translation.split(config.get("transforms"))) {
             String prefix = "transforms." + alias + ".";
-            resolveClass(config, prefix + "type").ifPresent(plugin -> rulesFor(plugin).forEach(rule -> apply(config, prefix, rule)));
+            resolveClass(config, prefix + "type")
+                    .ifPresent(plugin -> rulesFor(plugin).forEach(rule -> apply(config, prefix, rule)));
         }
         if (connector.filter(PluginInfo::isSource).isPresent() && connectorRules.stream().noneMatch(Rule::createsTopics)) {
             enableTopicCreation(config);
@@ -53,7 +54,8 @@ final class Translator {
 
     private List<Rule> rulesFor(PluginInfo plugin) {
         return rules.rules().stream()
-                .filter(rule -> plugin.className().matches(rule.classPattern()) && plugin.majorVersion() >= rule.minMajorVersion())
+                .filter(rule -> plugin.className().matches(rule.classPattern())
+                        && plugin.majorVersion() >= rule.minMajorVersion())
                 .toList();
     }
 
@@ -71,23 +73,29 @@ final class Translator {
             String old = config.get(prefix + key);
             if (replacements.containsKey(old)) {
                 config.set(prefix + key, replacements.get(old),
-                        "%s=%s is from %s, and was translated to %s.".formatted(prefix + key, old, rule.origin(), replacements.get(old)));
+                        "%s=%s is from %s, and was translated to %s.".formatted(prefix + key, old, rule.origin(),
+                                replacements.get(old)));
             }
         });
         for (TranslationRules.Default setting : rule.defaults()) {
             if (matches(config, prefix, setting.when())) {
-                String value = PLACEHOLDER.matcher(setting.value()).replaceAll(key -> Matcher.quoteReplacement(config.get(key.group(1))));
-                config.setIfMissing(prefix + setting.key(), value, "Added %s=%s: %s.".formatted(prefix + setting.key(), value, setting.reason()));
+                String value = PLACEHOLDER.matcher(setting.value())
+                        .replaceAll(key -> Matcher.quoteReplacement(config.get(key.group(1))));
+                config.setIfMissing(prefix + setting.key(), value,
+                        "Added %s=%s: %s.".formatted(prefix + setting.key(), value, setting.reason()));
             }
         }
-        rule.clients().stream().filter(client -> matches(config, prefix, client.when())).forEach(client -> connect(config, client));
+        rule.clients().stream().filter(client -> matches(config, prefix, client.when()))
+                .forEach(client -> connect(config, client));
         if (rule.singleTask() && config.get("tasks.max").matches("\\+?0*([2-9]|[1-9]\\d+)")) {
-            config.reject("tasks.max", "This Debezium connector reads one database log and supports only a single task. Set tasks.max to 1.");
+            config.reject("tasks.max",
+                    "This Debezium connector reads one database log and supports only a single task. Set tasks.max to 1.");
         }
     }
 
     private static boolean matches(Translation config, String prefix, Map<String, String> patterns) {
-        return patterns.entrySet().stream().allMatch(pattern -> config.get(prefix + pattern.getKey()).matches(pattern.getValue()));
+        return patterns.entrySet().stream()
+                .allMatch(pattern -> config.get(prefix + pattern.getKey()).matches(pattern.getValue()));
     }
 
     private static void rename(Translation config, String prefix, String key, Rule rule) {
@@ -102,7 +110,8 @@ final class Translator {
     private void connect(Translation config, TranslationRules.Client client) {
         WorkerEnvironment.Connection own = worker.connection();
         List<String> servers = Translation.split(config.get(client.bootstrapKey()));
-        List<String> unsecured = client.prefixes().stream().filter(prefix -> config.get(prefix + "security.protocol").isEmpty()).toList();
+        List<String> unsecured =
+                client.prefixes().stream().filter(prefix -> config.get(prefix + "security.protocol").isEmpty()).toList();
         boolean sameListener = !servers.isEmpty() && own.bootstrapServers().containsAll(servers);
         boolean sameBrokers = servers.stream().anyMatch(server -> isOnBrokerAddress(server, own));
         if (own.isSecured() && (servers.isEmpty() || sameListener || sameBrokers)) {

@@ -65,7 +65,8 @@ final class WorkerInternals {
             }
             return CompletableFuture.completedFuture(null);
         };
-        Supplier<List<ErrorReporter<Object>>> extended = () -> Stream.concat(Stream.of(reporter), original.get().stream()).toList();
+        Supplier<List<ErrorReporter<Object>>> extended =
+                () -> Stream.concat(Stream.of(reporter), original.get().stream()).toList();
         set(task, "errorReportersSupplier", extended);
     }
 
@@ -92,7 +93,8 @@ final class WorkerInternals {
     }
 
     /** Calls BaseSinkTask.trackTopics() of Riparium's own connectors, which have another class loader. The task must not have started. */
-    static void trackTopics(Object task, UnaryOperator<String> ids, BiPredicate<String, String> isDeleted, BooleanSupplier refresh) {
+    static void trackTopics(Object task, UnaryOperator<String> ids, BiPredicate<String, String> isDeleted,
+            BooleanSupplier refresh) {
         Object sinkTask = get(task, "task");
         if (sinkTask.getClass().getName().startsWith("io.riparium.connect.")) {
             try {

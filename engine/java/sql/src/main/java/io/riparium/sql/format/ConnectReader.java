@@ -35,8 +35,8 @@ final class ConnectReader {
             return elements.stream().map(element -> read(array.element(), schema.valueSchema(), element)).toList();
         } else if (type instanceof SqlType.MapOf map && value instanceof Map<?, ?> data) {
             Map<Object, Object> entries = new LinkedHashMap<>();
-            data.forEach((key, item) ->
-                    entries.put(read(map.key(), schema.keySchema(), key), read(map.value(), schema.valueSchema(), item)));
+            data.forEach((key, item) -> entries.put(read(map.key(), schema.keySchema(), key),
+                    read(map.value(), schema.valueSchema(), item)));
             return entries;
         }
         return schema.type().isPrimitive() ? scalar(type, schema, value) : readAsJson(type, schema, value);

@@ -36,8 +36,8 @@ final class ConnectWriter {
             return ((List<?>) value).stream().map(element -> write(array.element(), schema.valueSchema(), element)).toList();
         } else if (type instanceof SqlType.MapOf map && schema.type() == Schema.Type.MAP) {
             Map<Object, Object> entries = new LinkedHashMap<>();
-            ((Map<?, ?>) value).forEach((key, item) ->
-                    entries.put(write(map.key(), schema.keySchema(), key), write(map.value(), schema.valueSchema(), item)));
+            ((Map<?, ?>) value).forEach((key, item) -> entries.put(write(map.key(), schema.keySchema(), key),
+                    write(map.value(), schema.valueSchema(), item)));
             return entries;
         } else if (Scalars.isScalar(type) && schema.type().isPrimitive()) {
             SqlType stored = ConnectSchemas.scalarType(schema);

@@ -54,7 +54,7 @@ final class DelimitedCodec implements RowCodec {
     String[] split(byte[] bytes) {
         try (CSVParser parser = CSVParser.parse(Utils.utf8(bytes), csv)) {
             Iterator<CSVRecord> lines = parser.iterator();
-            String[] fields = lines.hasNext() ? lines.next().values() : new String[] {""};
+            String[] fields = lines.hasNext() ? lines.next().values() : new String[]{""};
             if (lines.hasNext()) {
                 throw new FormatException("A delimited record has more than one line.");
             }

@@ -63,7 +63,7 @@ final class CollectionAggregates {
 
     static AggregateFunction histogram(Binding binding) {
         return MergingAggregate.of(binding.resultType(), Map.of(), (row, sequence) -> row[0] == null ? null : Map.of(row[0], 1L),
-                        (first, second) -> addCounts(first, second, 1))
+                (first, second) -> addCounts(first, second, 1))
                 .withRetraction((state, row) -> addCounts(state, row, -1));
     }
 

@@ -19,8 +19,8 @@ final class DistinctCount {
 
     static AggregateFunction aggregate(Binding binding) {
         return MergingAggregate.of(Primitive.BYTES, ByteBuffer.allocate(0),
-                        (row, sequence) -> row[0] == null ? null : ByteBuffer.allocate(Long.BYTES).putLong(0, hash(row[0])),
-                        (first, second) -> merge(((ByteBuffer) first).slice(), ((ByteBuffer) second).slice()))
+                (row, sequence) -> row[0] == null ? null : ByteBuffer.allocate(Long.BYTES).putLong(0, hash(row[0])),
+                (first, second) -> merge(((ByteBuffer) first).slice(), ((ByteBuffer) second).slice()))
                 .withResult(binding.resultType(), state -> count(((ByteBuffer) state).slice()));
     }
 

@@ -18,7 +18,7 @@ record Moments(double count, double meanX, double meanY, double xx, double yy, d
         MergingAggregate.RowState rowState = (row, sequence) -> row[0] instanceof Number x && row[last] instanceof Number y
                 ? new Moments(1, x.doubleValue(), y.doubleValue(), 0, 0, 0).toState() : null;
         return MergingAggregate.of(new ArrayOf(Primitive.DOUBLE), EMPTY.toState(), rowState,
-                        (first, second) -> of(first).plus(of(second), 1).toState())
+                (first, second) -> of(first).plus(of(second), 1).toState())
                 .withRetraction((state, row) -> of(state).plus(of(row), -1).toState())
                 .withResult(Primitive.DOUBLE, state -> result.apply(of(state)));
     }

@@ -20,7 +20,7 @@ final class NumericAggregates {
     static AggregateFunction count(Binding binding) {
         boolean rows = binding.count() == 0;
         return MergingAggregate.of(Primitive.BIGINT, 0L, (row, sequence) -> rows || row[0] != null ? 1L : 0L,
-                        (first, second) -> (Long) first + (Long) second)
+                (first, second) -> (Long) first + (Long) second)
                 .withRetraction((state, row) -> (Long) state - (Long) row);
     }
 
@@ -33,8 +33,8 @@ final class NumericAggregates {
         Decimal input = Decimals.widen(type);
         Decimal stateType = new Decimal(input.precision() + BIGINT_DIGITS, input.scale());
         return MergingAggregate.of(stateType, BigDecimal.valueOf(0, input.scale()),
-                        (row, sequence) -> row[0] == null ? null : Decimals.valueOf(row[0]),
-                        (first, second) -> ((BigDecimal) first).add((BigDecimal) second))
+                (row, sequence) -> row[0] == null ? null : Decimals.valueOf(row[0]),
+                (first, second) -> ((BigDecimal) first).add((BigDecimal) second))
                 .withRetraction((state, row) -> ((BigDecimal) state).subtract((BigDecimal) row))
                 .withResult(type, Casts.converter(stateType, type));
     }
@@ -50,8 +50,8 @@ final class NumericAggregates {
     /** The state is the count and the sum. A group that becomes empty loses its rounding errors. */
     private static MergingAggregate total(Binding binding) {
         return MergingAggregate.of(new ArrayOf(Primitive.DOUBLE), NO_TOTAL,
-                        (row, sequence) -> row[0] == null ? null : List.of(1.0, binding.convert(0, row[0])),
-                        (first, second) -> List.of(countOf(first) + countOf(second), sumOf(first) + sumOf(second)))
+                (row, sequence) -> row[0] == null ? null : List.of(1.0, binding.convert(0, row[0])),
+                (first, second) -> List.of(countOf(first) + countOf(second), sumOf(first) + sumOf(second)))
                 .withRetraction((state, row) -> countOf(state) == 1
                         ? NO_TOTAL : List.of(countOf(state) - 1, sumOf(state) - sumOf(row)));
     }

@@ -12,7 +12,8 @@ import java.util.List;
 
 /** EARLIEST_BY_OFFSET and LATEST_BY_OFFSET. The state is a list of sequences and values, oldest first. */
 record OffsetAggregate(SqlType valueType, boolean latest, boolean array, int count, boolean ignoreNulls)
-        implements AggregateFunction {
+        implements
+            AggregateFunction {
     @Override
     public SqlType type() {
         return array ? new ArrayOf(valueType) : valueType;

@@ -44,7 +44,7 @@ public final class RowTime {
     /** Returns milliseconds since 1970. Throws a RuntimeException if the time is NULL, earlier or cannot be parsed. */
     public long of(Row key, Row value) {
         Object time = index >= keyCount ? value.get(index - keyCount) : key == null ? null : key.get(index);
-        if (time != null && toMillis.evaluate(new Object[] {time}) instanceof Long millis && millis >= 0) {
+        if (time != null && toMillis.evaluate(new Object[]{time}) instanceof Long millis && millis >= 0) {
             return millis;
         }
         throw new IllegalArgumentException("The TIMESTAMP column " + name + (time == null ? " is NULL." : " is before 1970."));

@@ -87,8 +87,8 @@ record Descriptions(SqlEngine engine) {
             return outline(parsed.text(), pull.columns(), List.of(pull.source()), pull.explain());
         }
         ClusterFacts facts = engine.context().facts();
-        QueryPlan plan = engine.plan(parsed, properties, planner ->
-                parsed.statement() instanceof Query query ? planner.push(query, facts) : planner.change(facts, 0).query());
+        QueryPlan plan = engine.plan(parsed, properties, planner -> parsed.statement() instanceof Query query
+                ? planner.push(query, facts) : planner.change(facts, 0).query());
         if (plan == null) {
             throw new SqlException(parsed.position(), "The statement would start no query, because the name exists.");
         }

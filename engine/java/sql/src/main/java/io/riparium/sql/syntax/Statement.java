@@ -14,7 +14,9 @@ public sealed interface Statement permits Query, Statement.CreateSource, Stateme
     record SourceKind(Position position, boolean table) {}
 
     /** HEADERS holds all headers, and HEADER the last one with a given key. */
-    enum ColumnRole { VALUE, KEY, PRIMARY_KEY, HEADERS, HEADER }
+    enum ColumnRole {
+        VALUE, KEY, PRIMARY_KEY, HEADERS, HEADER
+    }
 
     /** A declared column. The role's position is null for VALUE, and only HEADER has a header key. */
     record ColumnDefinition(Position position, Name name, SqlType type, ColumnRole role, Position rolePosition,

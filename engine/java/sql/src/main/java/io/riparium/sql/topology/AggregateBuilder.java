@@ -191,8 +191,8 @@ final class AggregateBuilder {
 
     /** Stores the group and the arguments of each row, so that exactly what was added is retracted. */
     private KTable<Row, Row> aggregateTable(KStream<Row, Row> changes) {
-        KStream<Row, Row> contributions = context.process(changes, "group-key", (record, task) ->
-                task.forward(record, contribution(record, task.rows())));
+        KStream<Row, Row> contributions =
+                context.process(changes, "group-key", (record, task) -> task.forward(record, contribution(record, task.rows())));
         return context.table(contributions, "group-input", null)
                 .groupBy((key, row) -> KeyValue.pair((Row) row.get(0), (Row) row.get(1)),
                         Grouped.with(GROUP, context.keys(null), context.values))

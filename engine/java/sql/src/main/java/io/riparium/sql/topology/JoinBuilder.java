@@ -76,8 +76,8 @@ final class JoinBuilder {
     }
 
     private KStream<Row, Row> stream(KStream<Row, Row> input, Step.JoinInput side) {
-        KStream<Row, Row> keyed = !side.rekey() ? input : context.map(input, name(side) + "-key", (record, rows) ->
-                record.withKey(Rows.keyOrNull(rows.project(List.of(side.key()), record.value()))));
+        KStream<Row, Row> keyed = !side.rekey() ? input : context.map(input, name(side) + "-key",
+                (record, rows) -> record.withKey(Rows.keyOrNull(rows.project(List.of(side.key()), record.value()))));
         boolean outer = join.type() == JoinType.FULL || join.type() == (side == join.left() ? JoinType.LEFT : JoinType.RIGHT);
         return copartition(context.process(keyed, name(side) + "-nulls", (record, task) -> {
             if (record.value() == null) {

@@ -22,8 +22,10 @@ public class PlaintextChannelBuilder implements ChannelBuilder {
     public void configure(Map<String, ?> configs) {}
 
     @Override
-    public KafkaChannel buildChannel(String id, SelectionKey key, int maxReceiveSize, MemoryPool pool, ChannelMetadataRegistry registry) {
-        return new KafkaChannel(id, new CheckedTransport(key), Anonymous::new, maxReceiveSize, pool == null ? MemoryPool.NONE : pool, registry);
+    public KafkaChannel buildChannel(String id, SelectionKey key, int maxReceiveSize, MemoryPool pool,
+            ChannelMetadataRegistry registry) {
+        return new KafkaChannel(id, new CheckedTransport(key), Anonymous::new, maxReceiveSize,
+                pool == null ? MemoryPool.NONE : pool, registry);
     }
 
     @Override

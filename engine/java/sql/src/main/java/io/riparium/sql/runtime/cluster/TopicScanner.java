@@ -27,7 +27,8 @@ public final class TopicScanner implements AutoCloseable {
         this(cluster, cluster.topics().partitions(topic), clientName, properties);
     }
 
-    public TopicScanner(KafkaCluster cluster, List<TopicPartition> partitions, String clientName, Map<String, String> properties) {
+    public TopicScanner(KafkaCluster cluster, List<TopicPartition> partitions, String clientName,
+            Map<String, String> properties) {
         this.partitions = partitions;
         consumer = cluster.consumer(clientName, properties);
         topicIds = new TopicIdTracker(consumer, Map.of());

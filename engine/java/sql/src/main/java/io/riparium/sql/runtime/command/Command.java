@@ -41,8 +41,8 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         json.set("properties", Json.tree(properties));
         json.set("facts", Json.tree(facts));
         ObjectNode offsets = json.putObject("startOffsets");
-        startOffsets.forEach((partition, offset) ->
-                offsets.withObjectProperty(partition.topic()).put(String.valueOf(partition.partition()), offset));
+        startOffsets.forEach((partition, offset) -> offsets.withObjectProperty(partition.topic())
+                .put(String.valueOf(partition.partition()), offset));
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

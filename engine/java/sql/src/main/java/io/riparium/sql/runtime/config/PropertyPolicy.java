@@ -29,13 +29,14 @@ public final class PropertyPolicy {
     private static final Pattern CLIENT_PREFIX = Pattern.compile("^((main|restore|global|consumer|producer|admin)\\.)+");
     private static final Pattern RESERVED = Pattern.compile(
             "^(_|internal\\.|riparium\\.|application\\.|client\\.|group\\.|upgrade\\.|errors\\.|allow\\.)"
-            + "|(^|\\.)(ssl|sasl|security|auth|providers|bootstrap|listeners?|registry|class|classes|serde|dir|url|id)(\\.|$)");
+                    + "|(^|\\.)(ssl|sasl|security|auth|providers|bootstrap|listeners?|registry|class|classes|serde|dir|url|id)(\\.|$)");
     /** Kafka's lists hold class names and addresses. */
     private static final Set<ConfigDef.Type> RESERVED_TYPES =
             Set.of(ConfigDef.Type.CLASS, ConfigDef.Type.LIST, ConfigDef.Type.PASSWORD);
     /** The properties that a statement reads, besides those of Kafka. */
     private static final Set<String> STATEMENT_PROPERTIES = Set.of("ksql.output.topic.name.prefix", ServerConfig.TABLE_SCANS,
-            "ksql.persistence.default.format.key", "ksql.persistence.default.format.value", "ksql.persistence.wrap.single.values");
+            "ksql.persistence.default.format.key", "ksql.persistence.default.format.value",
+            "ksql.persistence.wrap.single.values");
     /** The properties of Kafka that the server or Kafka Streams overrides. */
     private static final Set<String> OVERRIDDEN = Set.of(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             ConsumerConfig.AUTO_COMMIT_INTERVAL_MS_CONFIG, StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG);
