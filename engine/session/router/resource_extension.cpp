@@ -29,18 +29,16 @@ void ResourceExtension::register_commands(CommandRouter& router) {
     using Next = const CommandRouter::Handler&;
     router_ = &router;
     router.decorate<api::DumpResources>({}, [this](api::RequestId id, api::DumpResources command, Next next) {
-        const auto respond = [this, id](api::ResponseBody body) { responder_.respond(id, std::move(body)); };
-        const auto extend = [this, respond](api::ResponseBody body) {
-            auto* dump = body.get_if<api::ResourcesResponse>();
-            dump ? add_to_dump(std::move(*dump), respond) : respond(std::move(body));
-        };
-        next(responder_.request_with_callback(extend), command);
+        next(responder_.request_with_callback(std::bind_front(&ResourceExtension::extend_dump, this, id)),
+             command);
     });
     router.decorate<api::PlanResources>({}, [this](api::RequestId id, api::PlanResources command, Next next) {
-        run(id, {std::move(command.resources), command.prune}, false, next);
+        start({id, {std::move(command.resources), command.prune}, false, next});
     });
-    router.decorate<api::ApplyResources>({}, [this](api::RequestId id, api::ApplyResources command,
-                                                    Next next) { run(id, std::move(command), true, next); });
+    router.decorate<api::ApplyResources>({},
+                                         [this](api::RequestId id, api::ApplyResources command, Next next) {
+                                             start({id, std::move(command), true, next});
+                                         });
     router.decorate<api::CancelScan>({}, [this](api::RequestId id, api::CancelScan command, Next next) {
         command.scan = runner_.cancel(command.scan).value_or(command.scan);
         next(id, command);
@@ -51,35 +49,51 @@ void ResourceExtension::send(api::Command command, Responder::Callback callback)
     router_->dispatch(responder_.request_with_callback(std::move(callback)), std::move(command));
 }
 
-void ResourceExtension::run(api::RequestId request_id, api::ApplyResources command, bool applies,
-                            const CommandRouter::Handler& next) {
-    const auto shared = std::make_shared<api::ApplyResources>(std::move(command));
-    const auto on_plan = [=, this](api::RequestId stage, const base::Result<Plan>& planned) {
-        if (!planned) return responder_.fail(stage, planned.error().code, planned.error().detail);
-        std::ranges::copy(planned->retained_topics, std::back_inserter(shared->resources.retained_topics));
-        std::ranges::sort(shared->resources.retained_topics);
-        if (planned->takes_pipelines)
-            shared->resources.functions = shared->resources.mappings = shared->resources.firehose =
-                std::nullopt;
-        api::PlanResponse own;
-        for (const Step& step : planned->steps) {
-            own.changes.push_back(step.change);
-            if (applies && step.change.action != api::ResourceChange::Action::keep)
-                runner_.append(request_id, std::bind_front(&ResourceExtension::carry_out, this, step));
-        }
-        if (!applies)
-            runner_.append(request_id, [this, own](api::RequestId last) { responder_.respond(last, own); });
-        else if (const auto applicable = check_applicable(own, *shared); !applicable)
-            return responder_.respond(stage, applicable);
-        responder_.respond(stage, api::PlanResponse());
-    };
-    const auto prepare = [=, this](api::RequestId stage) {
-        plan(shared->resources, shared->prune, std::bind_front(on_plan, stage));
-    };
-    const auto run_others = [=](api::RequestId stage) {
-        applies ? next(stage, *shared) : next(stage, api::PlanResources{shared->resources, shared->prune});
-    };
-    runner_.run(request_id, {prepare, run_others});
+void ResourceExtension::extend_dump(api::RequestId request_id, api::ResponseBody body) {
+    auto* dump = body.get_if<api::ResourcesResponse>();
+    if (!dump) return responder_.respond(request_id, std::move(body));
+    add_to_dump(std::move(*dump), [this, request_id](api::ResponseBody extended) {
+        responder_.respond(request_id, std::move(extended));
+    });
+}
+
+/// The own steps are planned first, so that an impossible one stops the run before anything has changed.
+/// They are carried out last, because they may need the topics and schemas of the earlier services.
+void ResourceExtension::start(Run run) {
+    const auto shared = std::make_shared<Run>(std::move(run));
+    runner_.run(shared->request_id, {std::bind_front(&ResourceExtension::plan_own_steps, this, shared),
+                                     std::bind_front(&ResourceExtension::run_earlier_services, shared)});
+}
+
+void ResourceExtension::plan_own_steps(const RunPtr& run, api::RequestId stage) {
+    plan(run->command.resources, run->command.prune,
+         std::bind_front(&ResourceExtension::schedule_own_steps, this, run, stage));
+}
+
+void ResourceExtension::schedule_own_steps(const RunPtr& run, api::RequestId stage,
+                                           const base::Result<Plan>& planned) {
+    if (!planned) return responder_.fail(stage, planned.error().code, planned.error().detail);
+    api::ClusterResources& resources = run->command.resources;
+    std::ranges::copy(planned->retained_topics, std::back_inserter(resources.retained_topics));
+    std::ranges::sort(resources.retained_topics);
+    if (planned->takes_pipelines)
+        resources.functions = resources.mappings = resources.firehose = std::nullopt;
+    api::PlanResponse own;
+    for (const Step& step : planned->steps) {
+        own.changes.push_back(step.change);
+        if (run->applies && step.change.action != api::ResourceChange::Action::keep)
+            runner_.append(run->request_id, std::bind_front(&ResourceExtension::carry_out, this, step));
+    }
+    if (!run->applies)
+        runner_.append(run->request_id, [this, own](api::RequestId last) { responder_.respond(last, own); });
+    else if (const auto applicable = check_applicable(own, run->command); !applicable)
+        return responder_.respond(stage, applicable);
+    responder_.respond(stage, api::PlanResponse());
+}
+
+void ResourceExtension::run_earlier_services(const RunPtr& run, api::RequestId stage) {
+    if (run->applies) return run->next(stage, run->command);
+    run->next(stage, api::PlanResources{run->command.resources, run->command.prune});
 }
 
 void ResourceExtension::carry_out(const Step& step, api::RequestId stage) {

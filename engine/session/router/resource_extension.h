@@ -39,8 +39,20 @@ protected:
     void send(api::Command command, Responder::Callback callback);
 
 private:
-    void run(api::RequestId request_id, api::ApplyResources command, bool applies,
-             const CommandRouter::Handler& next);
+    /// One PlanResources or ApplyResources, shared by its stages.
+    struct Run {
+        api::RequestId request_id;
+        api::ApplyResources command;
+        bool applies;
+        CommandRouter::Handler next;
+    };
+    using RunPtr = std::shared_ptr<Run>;
+
+    void extend_dump(api::RequestId request_id, api::ResponseBody body);
+    void start(Run run);
+    void plan_own_steps(const RunPtr& run, api::RequestId stage);
+    void schedule_own_steps(const RunPtr& run, api::RequestId stage, const base::Result<Plan>& planned);
+    static void run_earlier_services(const RunPtr& run, api::RequestId stage);
     void carry_out(const Step& step, api::RequestId stage);
 
     Responder& responder_;

@@ -1,37 +1,16 @@
 #include "features/schema_registry/client/schema_resource_service.h"
 
 #include "api/commands/record_commands.h"
-#include "features/schema_registry/client/schema_reconciler.h"
 
 namespace schema_registry {
 
 void SchemaResourceService::register_commands(router::CommandRouter& router) {
-    using Next = const router::CommandRouter::Handler&;
-    const auto stage = [this](const api::ApplyResources& command,
-                              ReconcileMode mode) -> router::PlanRunner::Stage {
-        return [this, command, mode](api::RequestId id) {
-            schemas_.run(id, [command, mode](RegistryClient& client, Stop stop) {
-                return router::response_of(reconcile_schemas(client, command, mode, stop));
-            });
-        };
-    };
     router.decorate<api::DumpResources>({}, [this](api::RequestId id, api::DumpResources command, Next next) {
         next(responder_.request_with_callback(std::bind_front(&SchemaResourceService::add_to_dump, this, id)),
              command);
     });
-    router.decorate<api::PlanResources>(
-        {}, [this, stage](api::RequestId id, api::PlanResources command, Next next) {
-            if (!involves_registry(command.resources)) return next(id, std::move(command));
-            runner_.run(id, {[=](api::RequestId inner) { next(inner, command); },
-                             stage({command.resources, command.prune, {}, false}, ReconcileMode::plan)});
-        });
-    router.decorate<api::ApplyResources>(
-        {}, [this, stage](api::RequestId id, api::ApplyResources command, Next next) {
-            if (!involves_registry(command.resources)) return next(id, std::move(command));
-            runner_.run(id, {stage(command, ReconcileMode::check),
-                             [=](api::RequestId inner) { next(inner, command); },
-                             stage(command, ReconcileMode::apply)});
-        });
+    router.decorate<api::PlanResources>({}, std::bind_front(&SchemaResourceService::plan, this));
+    router.decorate<api::ApplyResources>({}, std::bind_front(&SchemaResourceService::apply, this));
     router.decorate<api::CancelScan>({}, [this](api::RequestId id, api::CancelScan command, Next next) {
         if (const auto current = runner_.cancel(command.scan)) {
             command.scan = *current;
@@ -39,6 +18,28 @@ void SchemaResourceService::register_commands(router::CommandRouter& router) {
         }
         next(id, command);
     });
+}
+
+void SchemaResourceService::plan(api::RequestId id, api::PlanResources command, Next next) {
+    if (!involves_registry(command.resources)) return next(id, std::move(command));
+    const auto plan_others = [=](api::RequestId stage) { next(stage, command); };
+    runner_.run(id, {plan_others, own_stage({command.resources, command.prune}, ReconcileMode::plan)});
+}
+
+/// An incompatible schema stops the apply before anything has changed.
+void SchemaResourceService::apply(api::RequestId id, api::ApplyResources command, Next next) {
+    if (!involves_registry(command.resources)) return next(id, std::move(command));
+    const auto apply_others = [=](api::RequestId stage) { next(stage, command); };
+    runner_.run(id, {own_stage(command, ReconcileMode::check), apply_others,
+                     own_stage(command, ReconcileMode::apply)});
+}
+
+router::PlanRunner::Stage SchemaResourceService::own_stage(const api::ApplyResources& command,
+                                                           ReconcileMode mode) {
+    const auto reconcile = [command, mode](RegistryClient& client, Stop stop) {
+        return router::response_of(reconcile_schemas(client, command, mode, stop));
+    };
+    return [this, reconcile](api::RequestId stage) { schemas_.run(stage, reconcile); };
 }
 
 bool SchemaResourceService::involves_registry(const api::ClusterResources& resources) const {

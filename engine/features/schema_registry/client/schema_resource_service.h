@@ -2,6 +2,7 @@
 // SchemaResourceService extends DumpResources, PlanResources and ApplyResources with the schemas. Thread: the
 // SchemaService's loop.
 
+#include "features/schema_registry/client/schema_reconciler.h"
 #include "features/schema_registry/client/schema_service.h"
 #include "session/router/plan_runner.h"
 
@@ -16,6 +17,11 @@ public:
     void register_commands(router::CommandRouter& router) override;
 
 private:
+    using Next = const router::CommandRouter::Handler&;
+
+    void plan(api::RequestId id, api::PlanResources command, Next next);
+    void apply(api::RequestId id, api::ApplyResources command, Next next);
+    router::PlanRunner::Stage own_stage(const api::ApplyResources& command, ReconcileMode mode);
     bool involves_registry(const api::ClusterResources& resources) const;
     void add_to_dump(api::RequestId request_id, api::ResponseBody body);
 
