@@ -1,3 +1,17 @@
+// Invariant: a partition is in the `assigned` or `revoking` set of at most one member. It leaves those sets
+// only when the member no longer reports it as owned, or is removed from the group. So two consumers never
+// process the same partition, although the group never stops as a whole.
+//
+// A member that is not stable at the assignment epoch moves to the first of these states that applies:
+//
+// - unrevoked_partitions: it still owns a partition outside its target. It keeps its epoch, so that it can
+//   commit its last offsets for that partition, and it receives nothing new.
+// - unreleased_partitions: it has revoked everything, but another member holds a part of its target. It takes
+//   the assignment epoch and the free partitions, and each heartbeat looks for more.
+// - stable: it has its whole target.
+//
+// A revocation never waits for another member, so members that swap partitions cannot deadlock.
+
 #include "kafka/groups/consumer/reconcile.h"
 
 #include "base/planted.h"
@@ -10,6 +24,7 @@ namespace {
 
 using MemberState = ConsumerMember::State;
 
+/// A heartbeat without partitions means "unchanged", so it confirms no revocation.
 bool still_owns(const Owned& owned, const HeldPartitions& revoked) {
     if (revoked.empty()) return false;
     if (!owned) return true;
@@ -20,6 +35,7 @@ bool still_owns(const Owned& owned, const HeldPartitions& revoked) {
     return false;
 }
 
+/// The previous epoch stays acceptable, because the response with the new one may be lost.
 void move_to_epoch(ConsumerMember& member, std::int32_t epoch) {
     member.previous_epoch = std::exchange(member.epoch, epoch);
 }
@@ -105,6 +121,7 @@ ConsumerMember reconcile(const ConsumerGroup& group, const ConsumerMember& membe
     const bool settled = member.reconciled_to(group.assignment_epoch());
     const bool revokes =
         member.state == MemberState::unrevoked_partitions && still_owns(owned, member.revoking);
+    // A pending revocation is completed first, even if the target has changed again.
     if (settled || revokes) return resubscribed ? without_unsubscribed(member, owned, subscribed) : member;
     return next_assignment(group, member, owned, subscribed);
 }
