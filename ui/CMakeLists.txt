@@ -20,7 +20,8 @@ target_link_libraries(riparium_ui PUBLIC riparium_metrics riparium_capture ripar
                       PRIVATE Qt6::Charts Qt6::Svg)
 
 # The user guide keeps its paths from the repository, so that its relative links also work in the Help window.
-file(GLOB guide CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/guide/*.md" "${CMAKE_SOURCE_DIR}/resources/screenshots/*.png")
+file(GLOB guide CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/guide/*.md" "${CMAKE_SOURCE_DIR}/resources/screenshots/*.png"
+     "${CMAKE_SOURCE_DIR}/engine/docs/fidelity/*.md")
 qt_add_resources(riparium_ui "riparium_guide" PREFIX "/docs" BASE "${CMAKE_SOURCE_DIR}"
                  FILES ${guide} "${CMAKE_SOURCE_DIR}/engine/FIDELITY.md")
 
