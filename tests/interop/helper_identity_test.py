@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A helper is not the owner, and an address is not an identity (engine/docs/threat-model.md). It runs a real worker and SQL server."""
+"""A helper is not the owner, and an address is not an identity (.github/SECURITY.md). It runs a real worker and SQL server."""
 import contextlib
 import os
 import resource

@@ -141,7 +141,10 @@ def check_pages(root):
     for folder in library_folders(root):
         if any(folder.rglob('*.h')) and not (folder / 'README.md').exists():
             yield f'{folder.relative_to(root)}: a folder opens with a README.md'
-    for page in [*root.glob('engine/*/**/README.md'), *root.glob('engine/docs/decisions/*.md')]:
+    index = root / 'engine/docs/decisions/README.md'
+    for page in sorted({*root.glob('engine/*/**/README.md'), *index.parent.glob('*.md')} - {index}):
+        if page.parent == index.parent and index.exists() and f'({page.name})' not in index.read_text():
+            yield f'{page.relative_to(root)}: not in the index, README.md'
         lines = page.read_text().count('\n')
         if lines > PAGE_LIMIT:
             yield f'{page.relative_to(root)}: {lines} lines: at most {PAGE_LIMIT}'

@@ -1,4 +1,4 @@
-// Marks a process and all its descendants as a helper of Riparium (docs/threat-model.md). Any thread.
+// Marks a process and all its descendants as a helper of Riparium (.github/SECURITY.md). Any thread.
 //
 // The mark is the soft limit RLIMIT_LOCKS, which Linux has not enforced since 2.4.25. Unlike the environment,
 // the parent and the process group, it stays when a program becomes a daemon. Sources: getrlimit(2), proc(5).

@@ -12,7 +12,7 @@
 
 namespace http {
 
-/// For whom a request is made (docs/threat-model.md).
+/// For whom a request is made (.github/SECURITY.md).
 enum class Authority {
     proxy, ///< Somebody else may have chosen the URL or the body, so no server takes it for the owner's.
     owner, ///< The user's own request, to a server that the user has configured.

@@ -1,4 +1,4 @@
-// Identifies who is at the other end of a local TCP connection (docs/threat-model.md). Any thread.
+// Identifies who is at the other end of a local TCP connection (.github/SECURITY.md). Any thread.
 // io.riparium.access has the same rules for the Java helpers. Sources: sock_diag(7), proc(5).
 #pragma once
 

@@ -1,2 +1,2 @@
-/** Authenticates the clients and servers of Kafka Connect workers and SQL servers. See engine/docs/threat-model.md. */
+/** Authenticates the clients and servers of Kafka Connect workers and SQL servers. See .github/SECURITY.md. */
 package io.riparium.access;
