@@ -6,11 +6,13 @@
 #include "ui/core/widgets/choice.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/features/connectors/connector_detail.h"
+#include "ui/features/connectors/connector_flow.h"
 #include "ui/features/dataflow/commit_rates.h"
-#include "ui/features/dataflow/flow_builder.h"
 #include "ui/features/dataflow/flow_painter.h"
 #include "ui/features/dataflow/flow_view.h"
+#include "ui/features/pipelines/pipeline_flow.h"
 #include "ui/features/search/topic_picker.h"
+#include "ui/features/sql/sql_flow.h"
 
 #include <QLabel>
 #include <QLineEdit>

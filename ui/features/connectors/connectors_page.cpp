@@ -10,6 +10,7 @@
 #include "ui/core/widgets/copy_field.h"
 #include "ui/core/widgets/filter_bar.h"
 #include "ui/features/connectors/connector_editor.h"
+#include "ui/features/connectors/connector_flow.h"
 #include "ui/features/connectors/connector_requests.h"
 #include "ui/features/connectors/connectors_tab.h"
 #include "ui/features/connectors/plugin_install_dialog.h"
@@ -40,6 +41,7 @@ QString connectorCount(const ClusterContext& cluster) {
 } // namespace
 
 void addConnectorPanes(PaneRegistry& registry) {
+    flowContributors()[u"connectors"_s] = makeConnectorFlow;
     serviceText(api::ConnectRow::id) = {
         .shortName = u"Connect"_s,
         .unavailable = ConnectorsPage::tr("Kafka Connect is unavailable"),

@@ -8,7 +8,6 @@
 #include "ui/core/widgets/elided_label.h"
 #include "ui/core/widgets/empty_state.h"
 #include "ui/core/widgets/filter_bar.h"
-#include "ui/features/connectors/connector_detail.h"
 #include "ui/features/dataflow/flow_detail.h"
 #include "ui/features/dataflow/flow_painter.h"
 #include "ui/features/dataflow/flow_sources.h"
@@ -257,20 +256,19 @@ void DataFlowPage::showSelected() {
     enableUnless(trace_, consumeDisabledReason(cluster_),
                  DataFlow::tr("Search the topics upstream and downstream of the selected node"));
 
-    const api::ConnectorStatus* connector = node ? sources_->connector(node->id) : nullptr;
-    if (connector && !connectorDetail_) {
-        splitter_->addWidget(connectorDetail_ = new ConnectorDetail(cluster_, splitter_));
-        connectorDetail_->hide();
-        splitter_->setSizes({6000, 3500, 4500});
-        connect(connectorDetail_, &ConnectorDetail::changed, sources_, &FlowSources::pollConnectors);
+    QWidget* shown = node ? sources_->detailOf(node->id) : nullptr;
+    if (shown && splitter_->indexOf(shown) < 0) {
+        splitter_->addWidget(shown);
+        shown->hide();
+        splitter_->setSizes(QList{6000, 3500} + QList<int>(splitter_->count() - 2, 4500));
     }
-    if (connector)
-        connectorDetail_->setConnector(*connector);
-    else if (node)
+    if (node && !shown) {
         detail_->setNode(view_->graph(), *node);
+        shown = detail_;
+    }
     if (node && view_->awaitsDoubleClick()) return;
-    detail_->setVisible(node && !connector);
-    if (connectorDetail_) connectorDetail_->setVisible(connector != nullptr);
+    for (int i = 1; i < splitter_->count(); ++i)
+        splitter_->widget(i)->setVisible(splitter_->widget(i) == shown);
 }
 
 void DataFlowPage::toggleFocus() {

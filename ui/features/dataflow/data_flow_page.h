@@ -15,7 +15,6 @@ class QSplitter;
 
 namespace ui {
 
-class ConnectorDetail;
 class EmptyState;
 class FlowDetail;
 class FlowSources;
@@ -61,7 +60,6 @@ private:
     FlowView* view_ = nullptr;
     EmptyState* empty_ = nullptr;
     FlowDetail* detail_ = nullptr;
-    ConnectorDetail* connectorDetail_ = nullptr; ///< Created on first use.
     QPushButton *open_ = nullptr, *focus_ = nullptr, *trace_ = nullptr, *export_ = nullptr;
     QString focusId_;
     QTimer timer_;

@@ -4,13 +4,17 @@
 
 #include "ui/core/panes/poller.h"
 
-#include "api/commands/schema_commands.h"
-#include "features/kafka_connect/api/connector_commands.h"
-#include "features/sql/api/sql_commands.h"
+#include "api/commands/group_commands.h"
 #include "ui/features/dataflow/commit_rates.h"
 #include "ui/features/dataflow/flow_builder.h"
 
 namespace ui {
+
+inline std::optional<api::Command> queryIf(bool condition, api::Command query) {
+    return condition ? std::optional(std::move(query)) : std::nullopt;
+}
+
+class FlowContributor;
 
 class FlowSources : public QObject {
     Q_OBJECT
@@ -19,42 +23,68 @@ public:
     FlowSources(ClusterContext& cluster, QWidget& page);
 
     void setWindow(int seconds);
-    void pollConnectors() { connectorPoller_->poll(); }
 
     /// Returns a copy, which may be passed to another thread.
     FlowInputs inputs();
     /// Sentences that say what the graph lacks, and why.
     QStringList limitations() const;
-    /// Returns null if the node is not a connector.
-    const api::ConnectorStatus* connector(const QString& nodeId) const;
+    /// See FlowContributor::detailOf().
+    QWidget* detailOf(const QString& nodeId);
+
+    // For contributors:
+    ClusterContext& cluster() const { return cluster_; }
+    const Poller* trafficPoller() const { return trafficPoller_; }
+    /// Keeps `latest` at the last response. The query is skipped, and `latest` cleared, while it returns
+    /// nullopt.
+    template <class Response>
+    Poller* addPoller(Response& latest, const Poller::QueryFactory& query) {
+        return startPoller(query, [&latest](const api::ResponseBody* body) {
+            if (!body)
+                latest = {};
+            else if (body->is<Response>())
+                latest = body->get<Response>();
+        });
+    }
+    /// Adds the poller's failures to limitations().
+    void reportFailuresOf(const Poller* poller) { reportedPollers_.push_back(poller); }
 
 signals:
     void changed();
 
 private:
-    /// Keeps `latest` at the last response. The query is skipped, and `latest` cleared, while it returns
-    /// nullopt.
-    template <class Response>
-    Poller* addPoller(QWidget& page, Response& latest, Poller::QueryFactory query);
-    void pollReplicators();
-    void describeReplicator(const QString& arn, const QString& name);
+    using Store = std::function<void(const api::ResponseBody* responseOrNull)>;
+    Poller* startPoller(const Poller::QueryFactory& query, const Store& store);
     std::map<std::string, FlowGroup> groups();
-    std::vector<FlowStage> stages(const std::map<std::string, FlowGroup>& groupsById) const;
 
-    struct Replicator {
-        QJsonObject description;
-        std::optional<qint64> lag;
-    };
     ClusterContext& cluster_;
+    QWidget& page_;
     int windowSeconds_ = 60;
     api::TrafficResponse traffic_;
     api::GroupsResponse groups_;
-    api::ConnectorsResponse connectors_;
-    api::SubjectsResponse subjects_;
-    api::SqlCatalogResponse sqlCatalog_;
-    std::map<QString, Replicator> replicators_; ///< By ARN.
     CommitRates commitRates_;
-    Poller *trafficPoller_, *groupPoller_, *connectorPoller_, *subjectPoller_, *sqlPoller_;
+    Poller* trafficPoller_;
+    std::vector<const Poller*> reportedPollers_;
+    std::vector<FlowContributor*> contributors_;
 };
+
+/// A feature's part of the graph. Each Data flow page has its own, which its FlowSources owns.
+class FlowContributor : public QObject {
+public:
+    explicit FlowContributor(FlowSources& sources)
+        : QObject(&sources), sources_(sources), cluster_(sources.cluster()) {}
+
+    /// `inputs` already has the groups.
+    virtual void addTo(FlowInputs& inputs) const = 0;
+    /// Returns a widget that now shows the node, or null to use the generic one.
+    virtual QWidget* detailOf(const QString& /*nodeId*/, QWidget* /*parent*/) { return nullptr; }
+
+protected:
+    FlowSources& sources_;
+    ClusterContext& cluster_;
+};
+
+using FlowContributorFactory = FlowContributor* (*)(FlowSources&);
+/// By the feature's name. A feature assigns to it when it adds its panes.
+std::map<QString, FlowContributorFactory>& flowContributors();
 
 } // namespace ui

@@ -1,20 +1,10 @@
 #pragma once
 // Describes connectors, pipelines, replicators and SQL queries in the one form that the graph builder knows.
-// Another kind of processor needs a function here and a line in FlowSources::stages(). Pure; any thread.
+// A FlowContributor (flow_sources.h) supplies them. Pure; any thread.
 
 #include "ui/features/dataflow/flow_graph.h"
 
-#include <QJsonObject>
-
-namespace api {
-struct ConnectorStatus;
-struct SqlQuery;
-} // namespace api
-
 namespace ui {
-
-struct FlowGroup;
-struct Pipeline;
 
 /// Something that reads or writes topics. Its clients and consumer groups are drawn as part of its node.
 struct FlowStage {
@@ -29,15 +19,8 @@ struct FlowStage {
     std::optional<double> recordsRate;    ///< From the source or to the sink.
 };
 
-QString connectorNodeId(const api::ConnectorStatus& connector);
-FlowStage connectorStage(const api::ConnectorStatus& connector);
-FlowStage pipelineStage(const Pipeline& pipeline, qint64 nowMs);
-/// `description` is the response to DescribeReplicator, and `topics` are those of the cluster. Returns
-/// nullopt if the cluster is neither the source nor the target.
-std::optional<FlowStage> replicatorStage(const QJsonObject& description, std::optional<qint64> lag,
-                                         const QString& clusterArn, const QStringList& topics);
-/// `group` is the query's consumer group, which is empty if it does not exist yet.
-FlowStage sqlQueryStage(const api::SqlQuery& query, const FlowGroup& group);
+/// A system is one node as a source and another as a sink, so that unrelated tables do not form a cycle.
+FlowNode externalNode(bool isSource, const QString& caption, const QString& name, const QString& status = {});
 
 /// "lag 8 204", or an empty string if the lag is unknown.
 QString lagFact(std::optional<qint64> lag);

@@ -8,6 +8,7 @@
 #include "ui/features/components/install_dialog.h"
 #include "ui/features/pipelines/pipeline_detail.h"
 #include "ui/features/pipelines/pipeline_dialogs.h"
+#include "ui/features/pipelines/pipeline_flow.h"
 #include "ui/features/pipelines/pipeline_requests.h"
 #include "ui/features/pipelines/s3_page.h"
 
@@ -46,6 +47,7 @@ Line pipelineLine(const Pipeline& it) {
 } // namespace
 
 void addPipelinePanes(PaneRegistry& registry) {
+    flowContributors()[u"pipelines"_s] = makePipelineFlow;
     registry.add(PaneInfo{.id = u"pipelines"_s,
                           .title = PipelinesPage::tr("Pipelines"),
                           .order = 36,

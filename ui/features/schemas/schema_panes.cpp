@@ -5,6 +5,7 @@
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/schemas/infer_dialog.h"
 #include "ui/features/schemas/registry_access.h"
+#include "ui/features/schemas/schema_flow.h"
 #include "ui/features/schemas/schemas_page.h"
 
 #include <QString>
@@ -15,6 +16,7 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 void addSchemaPanes(PaneRegistry& registry) {
+    flowContributors()[u"schemas"_s] = makeSchemaFlow;
     registry.add(PaneInfo{.id = u"schemas"_s,
                           .title = SchemasPage::tr("Schemas"),
                           .area = PaneArea::page,

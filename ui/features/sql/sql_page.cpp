@@ -9,6 +9,7 @@
 #include "ui/core/style/theme.h"
 #include "ui/core/widgets/copy_field.h"
 #include "ui/core/widgets/empty_state.h"
+#include "ui/features/sql/sql_flow.h"
 #include "ui/features/sql/sql_servers_view.h"
 #include "ui/features/sql/sql_workspace.h"
 
@@ -32,6 +33,7 @@ QString sqlSidebarCount(const ClusterContext& cluster) {
 } // namespace
 
 void addSqlPanes(PaneRegistry& registry) {
+    flowContributors()[u"sql"_s] = makeSqlFlow;
     serviceText(api::SqlRow::id) = {
         .shortName = u"SQL"_s,
         .unavailable = SqlPage::tr("Streaming SQL is unavailable"),
