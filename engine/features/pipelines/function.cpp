@@ -55,10 +55,9 @@ void fail_with_large_response(Invocation& invocation) {
 AwsResult<Invocation> invoke_command(const FunctionTarget& target, const std::string& event,
                                      const std::stop_token& stop) {
     Invocation invocation{.request_id = new_request_id()};
-    components::CommandLine command{
-        base::as_helper(base::HelperKind::function, {"/bin/sh", "-c", target.command}),
-        components::current_environment(),
-        {}};
+    base::CommandLine command{base::as_helper(base::HelperKind::function, {"/bin/sh", "-c", target.command}),
+                              base::current_environment(),
+                              {}};
     // With the user's own AWS settings, the handler would call the real AWS.
     std::erase_if(command.environment,
                   [](const auto& variable) { return variable.first.starts_with("AWS_"); });

@@ -1,10 +1,10 @@
 #include "services/components/aws_emulator.h"
 
 #include "base/crc32c.h"
+#include "base/process/descriptor.h"
 #include "base/process/helper_mark.h"
 #include "kafka/storage/disk/private_files.h"
 #include "services/components/cache_layout.h"
-#include "services/components/descriptor.h"
 #include "services/components/embedded_files.h"
 #include "services/components/installer.h"
 
@@ -29,7 +29,8 @@ fs::path socket_path(const fs::path& folder, const std::string& name) {
     const int opened = ::open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC);
     if (opened < 0) return folder / name;
     const auto [entry, is_new] = descriptors.emplace(folder, opened);
-    if (!is_new) ::dup3(Descriptor(opened).get(), entry->second, O_CLOEXEC); // The folder may be a new one.
+    if (!is_new)
+        ::dup3(base::Descriptor(opened).get(), entry->second, O_CLOEXEC); // The folder may be a new one.
     return fmt::format("/proc/self/fd/{}/{}", entry->second, name);
 }
 
@@ -37,7 +38,7 @@ bool accepts_connections(const fs::path& path) {
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
     path.native().copy(address.sun_path, sizeof address.sun_path - 1);
-    const Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+    const base::Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
     return ::connect(probe.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
 }
 

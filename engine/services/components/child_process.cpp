@@ -4,17 +4,7 @@
 
 namespace components {
 
-std::map<std::string, std::string> current_environment() {
-    std::map<std::string, std::string> variables;
-    for (char** entry = environ; *entry; ++entry) {
-        const std::string_view text = *entry;
-        if (const auto equals = text.find('='); equals != text.npos)
-            variables.emplace(text.substr(0, equals), text.substr(equals + 1));
-    }
-    return variables;
-}
-
-base::Result<ProcessResult> run_process(const CommandLine& command, std::string_view input,
+base::Result<ProcessResult> run_process(const base::CommandLine& command, std::string_view input,
                                         base::Duration timeout, std::size_t max_output_bytes,
                                         const std::stop_token& stop) {
     constexpr std::size_t max_error_bytes = 64 << 10;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/process/spawn.h"
 #include "base/result.h"
 
 #include <filesystem>
@@ -12,15 +13,6 @@
 #include <vector>
 
 namespace components {
-
-struct CommandLine {
-    std::vector<std::string> arguments;             ///< The first is looked up in PATH.
-    std::map<std::string, std::string> environment; ///< Nothing is inherited.
-    std::filesystem::path folder;                   ///< Its working directory. Empty keeps the current one.
-};
-
-/// Returns this process's environment.
-std::map<std::string, std::string> current_environment();
 
 struct ProcessResult {
     int exit_code = 0; ///< 128 plus the signal's number if a signal ended it.
@@ -32,7 +24,7 @@ struct ProcessResult {
 
 /// Runs a program to its end, with `input` as its standard input. The program is killed after `timeout`.
 /// Its descendants are killed when it ends. Fails if it cannot be started or `stop` is requested.
-base::Result<ProcessResult> run_process(const CommandLine& command, std::string_view input,
+base::Result<ProcessResult> run_process(const base::CommandLine& command, std::string_view input,
                                         base::Duration timeout, std::size_t max_output_bytes,
                                         const std::stop_token& stop);
 

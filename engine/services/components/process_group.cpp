@@ -8,9 +8,6 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <poll.h>
-#include <spawn.h>
-#include <sys/ioctl.h>
-#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -71,81 +68,7 @@ std::string find_program(const std::string& name, std::string_view folders) {
     return {};
 }
 
-/// Returns the process id, or a negated errno. `descriptors` become the child's 0, 1, 2 and so on; -1 stands
-/// for /dev/null. A `group` of 0 creates a process group.
-int spawn(const CommandLine& command, std::initializer_list<int> descriptors, int group) {
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    int target = 0;
-    for (const int descriptor : descriptors) {
-        if (descriptor >= 0)
-            posix_spawn_file_actions_adddup2(&files, descriptor, target++);
-        else
-            posix_spawn_file_actions_addopen(&files, target++, "/dev/null", O_RDWR, 0);
-    }
-    posix_spawn_file_actions_addclosefrom_np(&files, target);
-    if (!command.folder.empty()) posix_spawn_file_actions_addchdir_np(&files, command.folder.c_str());
-
-    posix_spawnattr_t attributes;
-    posix_spawnattr_init(&attributes);
-    sigset_t all_signals;
-    sigfillset(&all_signals);
-    posix_spawnattr_setsigdefault(&attributes, &all_signals);
-    posix_spawnattr_setpgroup(&attributes, group);
-    posix_spawnattr_setflags(&attributes,
-                             POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
-
-    std::vector<std::string> variables;
-    for (const auto& [name, value] : command.environment) variables.push_back(name + '=' + value);
-    const auto pointers = [](const std::vector<std::string>& texts) {
-        std::vector<char*> list;
-        for (const std::string& text : texts) list.push_back(const_cast<char*>(text.c_str()));
-        list.push_back(nullptr);
-        return list;
-    };
-    pid_t child = 0;
-    const int error = posix_spawn(&child, command.arguments.front().c_str(), &files, &attributes,
-                                  pointers(command.arguments).data(), pointers(variables).data());
-    posix_spawnattr_destroy(&attributes);
-    posix_spawn_file_actions_destroy(&files);
-    return error == 0 ? child : -error;
-}
-
-/// Unlike a pipe, a file in memory needs no writer while the program runs, and cannot raise SIGPIPE.
-Descriptor memory_file(std::string_view content) {
-    Descriptor file(::memfd_create("input", MFD_CLOEXEC));
-    for (std::size_t done = 0; file && done < content.size();) {
-        const ssize_t count =
-            ::pwrite(file.get(), content.data() + done, content.size() - done, static_cast<off_t>(done));
-        if (count <= 0) return Descriptor();
-        done += static_cast<std::size_t>(count);
-    }
-    return file;
-}
-
-/// Returns the write end, which is empty after a failure.
-Descriptor open_pipe(Descriptor& read_end) {
-    int ends[2] = {-1, -1};
-    if (::pipe2(ends, O_CLOEXEC) != 0) return Descriptor();
-    read_end = Descriptor(ends[0]);
-    return Descriptor(ends[1]);
-}
-
-/// Appends what the pipe holds now, and closes it at its end.
-void read_pipe(Descriptor& pipe, short events, std::string& text) {
-    int available = 0;
-    if (!pipe || ::ioctl(pipe.get(), FIONREAD, &available) != 0) return;
-    if (available == 0) {
-        if (events & POLLHUP) pipe = Descriptor();
-        return;
-    }
-    const std::size_t size = text.size();
-    text.resize(size + static_cast<std::size_t>(available));
-    const ssize_t count = ::read(pipe.get(), text.data() + size, text.size() - size);
-    text.resize(size + static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
-}
-
-void send_line(const Descriptor& socket, std::string_view line) {
+void send_line(const base::Descriptor& socket, std::string_view line) {
     ::send(socket.get(), line.data(), line.size(), MSG_NOSIGNAL);
 }
 
@@ -156,7 +79,7 @@ void reap(int pid) {
 
 } // namespace
 
-base::Result<> ProcessGroup::start(const CommandLine& command, const Options& options) {
+base::Result<> ProcessGroup::start(const base::CommandLine& command, const Options& options) {
     if (command.arguments.empty()) return start_error("a program", "the command is empty");
     const std::string& name = command.arguments.front();
     const auto failure = [&](int error) { return start_error(name, std::generic_category().message(error)); };
@@ -177,32 +100,32 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
 
     int ends[2] = {-1, -1};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return failure(errno);
-    lifeline_ = Descriptor(ends[0]);
-    const Descriptor watchdog_input(ends[1]), input = memory_file(options.input);
-    const Descriptor output = open_pipe(output_), errors = open_pipe(error_output_);
+    lifeline_ = base::Descriptor(ends[0]);
+    const base::Descriptor watchdog_input(ends[1]), input = base::memory_file(options.input);
+    const base::Descriptor output = base::open_pipe(output_), errors = base::open_pipe(error_output_);
     if (!input || !output || !errors) return failure(errno);
 
     // The watchdog starts first, so that the program is never without one.
-    CommandLine watchdog;
+    base::CommandLine watchdog;
     watchdog.arguments = {"/bin/sh", "-c", watchdog_script, "watchdog", options.temporary_folder};
     watchdog.environment["PATH"] = system_path;
     watchdog.folder = "/";
-    const int group = spawn(watchdog, {watchdog_input.get(), -1, -1, output_.get()}, 0);
+    const int group = base::spawn(watchdog, {watchdog_input.get(), -1, -1, output_.get()}, 0);
     if (group < 0) return start_error("/bin/sh", std::generic_category().message(-group));
     watchdog_ = group;
 
-    CommandLine marked = command;
+    base::CommandLine marked = command;
     const rlim_t mark = new_mark();
     marked.arguments.front() = executable;
     marked.arguments.insert(marked.arguments.begin(), {prlimit, fmt::format("--rss={}:", mark), "--"});
-    const int program =
-        spawn(marked, {input.get(), output.get(), options.merge_output ? output.get() : errors.get()}, group);
+    const int program = base::spawn(
+        marked, {input.get(), output.get(), options.merge_output ? output.get() : errors.get()}, group);
     if (program < 0) return failure(-program);
     program_ = program;
     const auto tenths = options.stop_timeout / std::chrono::milliseconds(100);
     send_line(lifeline_, fmt::format("{} {} {}\n", program, tenths, mark));
     // Without pidfd_open (Linux 5.3), poll() notices the end only at its timeout.
-    exit_event_ = Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, program, 0)));
+    exit_event_ = base::Descriptor(static_cast<int>(::syscall(SYS_pidfd_open, program, 0)));
     return {};
 }
 
@@ -232,8 +155,8 @@ std::optional<int> ProcessGroup::poll(base::Duration timeout, std::string& outpu
     ::poll(events, 3, std::max(0, static_cast<int>(milliseconds)));
     if (int status = 0; !exit_code_ && ::waitpid(program_, &status, WNOHANG) != 0)
         exit_code_ = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-    read_pipe(output_, events[0].revents, output);
-    read_pipe(error_output_, events[1].revents, error_output);
+    base::read_pipe(output_, events[0].revents, output);
+    base::read_pipe(error_output_, events[1].revents, error_output);
     return exit_code_;
 }
 

@@ -1,8 +1,8 @@
 // A new private folder that lasts as long as this object. Any thread that may block.
 #pragma once
 
+#include "base/process/descriptor.h"
 #include "base/result.h"
-#include "services/components/descriptor.h"
 
 #include <filesystem>
 #include <memory>
@@ -23,7 +23,7 @@ private:
     explicit StateFolder(std::filesystem::path path);
 
     const std::filesystem::path path_;
-    const Descriptor lock_; ///< Tells other processes that the folder is in use.
+    const base::Descriptor lock_; ///< Tells other processes that the folder is in use.
 };
 
 } // namespace components

@@ -1,19 +1,14 @@
 #include "services/monitoring/actions.h"
 
 #include "base/process/shutdown.h"
+#include "base/process/spawn.h"
 #include "io/http/client.h"
 
 #include <algorithm>
 #include <condition_variable>
-#include <csignal>
-#include <cstring>
 #include <deque>
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <thread>
-#include <unistd.h>
 
 namespace monitoring {
 
@@ -22,44 +17,15 @@ namespace {
 constexpr auto action_timeout = std::chrono::seconds(5);
 
 base::Result<> run_command(const std::string& command, const std::string& message) {
-    const auto failure = [](const std::string& why) {
-        return base::Error(kafka::ErrorCode::unknown_server_error, "its command " + why);
-    };
-    std::string variable = "RIPARIUM_ALARM=" + message;
-    std::vector<char*> environment{variable.data()};
-    for (char** one = environ; *one; ++one) environment.push_back(*one);
-    environment.push_back(nullptr);
-    // The child inherits only standard error, and no blocked signals.
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO})
-        posix_spawn_file_actions_addopen(&files, descriptor, "/dev/null", O_RDWR, 0);
-    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-    posix_spawnattr_t attributes;
-    posix_spawnattr_init(&attributes);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP);
-    const char* const words[] = {"sh", "-c", command.c_str(), nullptr};
-    pid_t child = 0;
-    const int error = posix_spawn(&child, "/bin/sh", &files, &attributes, const_cast<char* const*>(words),
-                                  environment.data());
-    posix_spawnattr_destroy(&attributes);
-    posix_spawn_file_actions_destroy(&files);
-    if (error != 0) return failure("did not start: " + std::generic_category().message(error));
-
-    const auto deadline = std::chrono::steady_clock::now() + action_timeout;
-    int status = 0;
-    while (::waitpid(child, &status, WNOHANG) == 0) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
-        if (std::chrono::steady_clock::now() < deadline &&
-            !base::has_shutdown_reached(base::ShutdownStage::kill_helpers))
-            continue;
-        ::kill(-child, SIGKILL);
-        ::waitpid(child, &status, 0);
-        return failure("timed out after five seconds: append & to run it in the background");
-    }
-    if (status == 0) return {};
-    return failure(WIFEXITED(status) ? fmt::format("exited with code {}", WEXITSTATUS(status))
-                                     : fmt::format("was killed by signal {}", WTERMSIG(status)));
+    base::CommandLine shell{{"/bin/sh", "-c", command}, base::current_environment(), {}};
+    shell.environment["RIPARIUM_ALARM"] = message;
+    const auto is_quitting = [] { return base::has_shutdown_reached(base::ShutdownStage::kill_helpers); };
+    auto result = base::run_to_exit(
+        shell, {.timeout = action_timeout, .captures_output = false, .is_cancelled = is_quitting});
+    if (result.failure.empty()) return {};
+    if (result.timed_out)
+        result.failure = "timed out after five seconds: append & to run it in the background";
+    return base::Error(kafka::ErrorCode::unknown_server_error, "its command " + result.failure);
 }
 
 base::Result<> call_webhook(const std::string& url, const std::string& message) {

@@ -2,120 +2,36 @@
 
 #include "base/base64.h"
 #include "base/clock.h"
+#include "base/process/spawn.h"
 #include "base/text.h"
 #include "session/contexts/files.h"
 
-#include <algorithm>
-#include <array>
-#include <csignal>
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <poll.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace contexts {
 namespace {
 
-/// secret-tool truncates a secret at 8 KiB. One item also fits into a pipe, so writing it cannot block.
+/// secret-tool truncates a secret at 8 KiB.
 constexpr std::size_t max_item_bytes = 4000;
-constexpr std::size_t max_tool_output_bytes = 64 << 10;
 constexpr auto keyring_prompt_timeout = std::chrono::seconds(120),
                keyring_probe_timeout = std::chrono::seconds(5);
-
-class Pipe {
-public:
-    Pipe() {
-        if (::pipe2(ends_.data(), O_CLOEXEC) != 0) ends_ = {-1, -1};
-    }
-    ~Pipe() {
-        close_writer();
-        if (reader() >= 0) ::close(reader());
-    }
-    Pipe(const Pipe&) = delete;
-    Pipe& operator=(const Pipe&) = delete;
-
-    int reader() const { return ends_[0]; }
-    int writer() const { return ends_[1]; }
-    void close_writer() {
-        if (writer() >= 0) ::close(std::exchange(ends_[1], -1));
-    }
-
-private:
-    std::array<int, 2> ends_{-1, -1};
-};
 
 struct ToolResult {
     bool succeeded = false;
     std::string output, complaint;
 };
 
-/// Returns an errno value, or 0.
-int spawn_secret_tool(std::vector<std::string> words, const std::array<int, 3>& streams, pid_t& child) {
-    words.insert(words.begin(), "secret-tool");
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    for (std::size_t i = 0; i < streams.size(); ++i)
-        posix_spawn_file_actions_adddup2(&files, streams[i], static_cast<int>(i));
-    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-    const int error = ::posix_spawnp(&child, arguments[0], &files, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&files);
-    return error;
-}
-
-/// Reads both streams to their end. Returns false after `timeout` or too much output.
-bool collect_output(int output, int complaint, base::Duration timeout, ToolResult& result) {
-    const base::Instant deadline = std::chrono::steady_clock::now() + timeout;
-    std::array<pollfd, 2> streams{pollfd{output, POLLIN, 0}, pollfd{complaint, POLLIN, 0}};
-    while (streams[0].fd >= 0 || streams[1].fd >= 0) {
-        const auto left =
-            std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now());
-        if (left.count() <= 0 || result.output.size() + result.complaint.size() > max_tool_output_bytes)
-            return false;
-        if (::poll(streams.data(), streams.size(), static_cast<int>(left.count())) <= 0) continue;
-        for (pollfd& stream : streams) {
-            if (stream.fd < 0 || stream.revents == 0) continue;
-            std::array<char, 4096> chunk;
-            const ssize_t count = ::read(stream.fd, chunk.data(), chunk.size());
-            if (count > 0)
-                (stream.fd == output ? result.output : result.complaint)
-                    .append(chunk.data(), static_cast<std::size_t>(count));
-            else if (count == 0 || errno != EINTR)
-                stream.fd = -1;
-        }
-    }
-    return true;
-}
-
 ToolResult run_secret_tool(std::vector<std::string> words, std::string_view input, base::Duration timeout) {
-    Pipe in, out, errors;
-    ToolResult result;
-    if (in.reader() < 0 || out.reader() < 0 || errors.reader() < 0 ||
-        (!input.empty() &&
-         ::write(in.writer(), input.data(), input.size()) != static_cast<ssize_t>(input.size())))
-        return {false, "", "secret-tool cannot be started"};
-    in.close_writer();
-    pid_t child = 0;
-    if (const int error =
-            spawn_secret_tool(std::move(words), {in.reader(), out.writer(), errors.writer()}, child))
-        return {false, "",
-                error == ENOENT ? "secret-tool is not installed (package libsecret-tools)"
-                                : "secret-tool cannot be started"};
-    out.close_writer();
-    errors.close_writer();
-    const bool ended = collect_output(out.reader(), errors.reader(), timeout, result);
-    if (!ended) ::kill(child, SIGKILL);
-    int status = -1;
-    while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-    }
-    result.succeeded = ended && status == 0;
-    result.complaint =
-        ended ? std::string(base::trimmed(result.complaint).substr(0, 300)) : "it did not respond in time";
-    return result;
+    words.insert(words.begin(), "secret-tool");
+    const auto result = base::run_to_exit({std::move(words), base::current_environment(), {}},
+                                          {.timeout = timeout, .input = input, .has_own_group = false});
+    if (result.start_error == ENOENT)
+        return {false, "", "secret-tool is not installed (package libsecret-tools)"};
+    if (result.start_error != 0) return {false, "", "secret-tool cannot be started"};
+    if (result.timed_out) return {false, "", "it did not respond in time"};
+    return {result.failure.empty(), result.output,
+            std::string(base::trimmed(result.error_output).substr(0, 300))};
 }
 
 base::Error keyring_error(std::string_view action, const ToolResult& result, std::string_view fix) {

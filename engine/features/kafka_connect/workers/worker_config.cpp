@@ -158,9 +158,9 @@ std::map<std::string, std::string> worker_files(const WorkerConfig& config, cons
             {keystore_file, config.access.identity_pem}};
 }
 
-components::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
-                                       const std::string& sharing_option) {
-    components::CommandLine command = components::server_jvm(
+base::CommandLine worker_command(const WorkerConfig& config, const std::filesystem::path& folder,
+                                 const std::string& sharing_option) {
+    base::CommandLine command = components::server_jvm(
         config.java,
         {fmt::format("-Xmx{}g", 2 * config.mcus), sharing_option, "-Djava.io.tmpdir=" + folder.string(),
          "-Dlog4j2.configurationFile=" + (folder / "log4j2.properties").string(),

@@ -52,11 +52,12 @@ void ClassArchive::build_from(const std::filesystem::path& server_folder) {
 
 void ClassArchive::dump(const std::string& classes, const std::stop_token& stop) const {
     const std::string partial = installation_.scratch / "server.partial";
-    const CommandLine command{{installation_.java.executable, "-Xshare:dump", "-Xmx1g", "-XX:+UseSerialGC",
-                               "-XX:SharedClassListFile=/dev/stdin", "-XX:SharedArchiveFile=" + partial,
-                               "-cp", installation_.class_path_text()},
-                              {{"LANG", "C.UTF-8"}},
-                              installation_.scratch};
+    const base::CommandLine command{{installation_.java.executable, "-Xshare:dump", "-Xmx1g",
+                                     "-XX:+UseSerialGC", "-XX:SharedClassListFile=/dev/stdin",
+                                     "-XX:SharedArchiveFile=" + partial, "-cp",
+                                     installation_.class_path_text()},
+                                    {{"LANG", "C.UTF-8"}},
+                                    installation_.scratch};
     const auto result = run_process(command, classes, std::chrono::minutes(10), 0, stop);
     const int file = ::open(partial.c_str(), O_RDONLY | O_CLOEXEC);
     if (file < 0) return;

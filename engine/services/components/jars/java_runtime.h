@@ -13,7 +13,8 @@ struct JavaRuntime {
     bool has_compiler = false; ///< Whether it has the module jdk.compiler.
 
     /// Returns the command for a short-lived tool, with this process's environment.
-    CommandLine tool(const std::vector<std::string>& arguments, const std::filesystem::path& folder) const;
+    base::CommandLine tool(const std::vector<std::string>& arguments,
+                           const std::filesystem::path& folder) const;
 };
 
 /// Returns the first Java in JAVA_HOME or PATH that is new enough. It starts a JVM only if the installation

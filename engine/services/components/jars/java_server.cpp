@@ -38,12 +38,12 @@ std::string properties_text(const Settings& settings) {
     return text;
 }
 
-CommandLine server_jvm(const std::string& java, const std::vector<std::string>& options,
-                       const Settings& environment, const std::string& prefix) {
-    CommandLine command{{java, "-Xms32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                         "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", "-Djava.awt.headless=true"},
-                        environment,
-                        {}};
+base::CommandLine server_jvm(const std::string& java, const std::vector<std::string>& options,
+                             const Settings& environment, const std::string& prefix) {
+    base::CommandLine command{{java, "-Xms32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                               "-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData", "-Djava.awt.headless=true"},
+                              environment,
+                              {}};
     command.arguments.insert(command.arguments.end(), options.begin(), options.end());
     for (const char* variable : {"HEAP_OPTS", "OPTS"})
         if (const auto found = environment.find(prefix + variable); found != environment.end())

@@ -85,11 +85,11 @@ base::Result<std::vector<fs::path>> resolve_with_maven(const MavenRequest& reque
     // Maven takes JVM options from the nearest .mvn folder, which could be another user's /tmp/.mvn.
     fs::create_directory(work / ".mvn");
     // --update-snapshots also retries the files whose download failed earlier.
-    CommandLine command{{"mvn", "--batch-mode", "--strict-checksums", "--update-snapshots", "--log-file",
-                         "log", "dependency:build-classpath", "-DincludeScope=runtime",
-                         "-Dmdep.outputFile=classpath"},
-                        current_environment(),
-                        work};
+    base::CommandLine command{{"mvn", "--batch-mode", "--strict-checksums", "--update-snapshots",
+                               "--log-file", "log", "dependency:build-classpath", "-DincludeScope=runtime",
+                               "-Dmdep.outputFile=classpath"},
+                              base::current_environment(),
+                              work};
     command.environment["LC_ALL"] = "C.UTF-8";
     auto running = std::async(std::launch::async,
                               [&] { return run_process(command, {}, std::chrono::hours(2), 0, stop); });

@@ -41,7 +41,7 @@ struct ShellScript {
     }
 
     QTemporaryDir temporary;
-    components::CommandLine command;
+    base::CommandLine command;
 };
 
 /// Starts a child that ignores SIGTERM, and one that also leaves the process group.

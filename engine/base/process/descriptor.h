@@ -1,10 +1,10 @@
-// An owned file descriptor. Private to engine/services/components.
+// An owned file descriptor.
 #pragma once
 
 #include <unistd.h>
 #include <utility>
 
-namespace components {
+namespace base {
 
 class Descriptor {
 public:
@@ -25,4 +25,4 @@ private:
     int descriptor_;
 };
 
-} // namespace components
+} // namespace base
