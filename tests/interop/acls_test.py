@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Tests ACLs with real clients: a resource's first ACL denies other principals, a deny ACL wins, and clients get the right error."""
 import json
-import subprocess
 import unittest
 
 import clients
@@ -18,9 +17,7 @@ class Acls(unittest.TestCase):
         server.serve(cls)
 
     def ctl(self, *args, code=0):
-        done = subprocess.run([server.CTL, '--bootstrap', self.server.bootstrap, *args], capture_output=True, text=True, timeout=60, check=False)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done.stderr if code else done.stdout
+        return server.ripariumctl('--bootstrap', self.server.bootstrap, *args, code=code)
 
     def topic(self, name):
         clients.create_topic(self.server, name)

@@ -5,19 +5,18 @@ import json
 import os
 import pathlib
 import shutil
-import subprocess
 import threading
 import unittest
 
 from raw_client import ctl_output
-from server import CTL, Folder, Server
+from server import Folder, Server, run_cli
 from waiting import until
 
 ALWAYS_IN_ALARM = ('--metric', 'ActiveControllerCount', '--at-least', '0', '--period', '1s')
 
 
 def run_ctl(*args):
-    return subprocess.run([CTL, *map(str, args)], input='', capture_output=True, text=True, timeout=60, check=False)
+    return run_cli(*args, code=None)
 
 
 def blocked(path):

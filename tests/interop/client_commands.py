@@ -6,7 +6,7 @@ import signal
 import subprocess
 
 import clients
-from server import CTL
+from server import CTL, ripariumctl
 from waiting import until, until_equal
 
 
@@ -18,9 +18,7 @@ class ClientCommands:
         return {**os.environ, 'KAFKA_BOOTSTRAP_SERVERS': cls.server.bootstrap}
 
     def ctl(self, *args, stdin='', code=0):
-        done = subprocess.run([CTL, *args], input=stdin, env=self.environment(), capture_output=True, text=True, timeout=60, check=False)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done.stderr if code else done.stdout
+        return ripariumctl(*args, code=code, stdin=stdin, env=self.environment())
 
     def create_filled_topic(self, name):
         self.ctl('topic', 'create', name + ':1')

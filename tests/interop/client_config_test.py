@@ -51,11 +51,7 @@ class ClientConfig(unittest.TestCase):
 
     @classmethod
     def ctl(cls, *args, stdin=None):
-        done = subprocess.run([server.CTL, *map(str, args), '--data-dir', cls.data_dir], input=stdin, capture_output=True, text=True,
-                              timeout=60)
-        if done.returncode != 0:
-            raise AssertionError(f'{args}: exit {done.returncode}: {done.stderr}')
-        return done.stdout
+        return server.ripariumctl(*args, '--data-dir', cls.data_dir, stdin=stdin)
 
     def configs(self, language):
         """Yields a config file for each authentication method."""

@@ -4,12 +4,11 @@ import json
 import os
 import pathlib
 import signal
-import subprocess
 import unittest
 
 from database_servers import PostgreSql, download
 from kafka_connect import ConnectServer
-from server import CTL, Folder
+from server import Folder, run_cli
 from waiting import attempts
 
 PLAIN_JSON = {'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
@@ -29,7 +28,7 @@ class ConnectFailures(unittest.TestCase):
     def ctl(self, *arguments, target=None, fails=False):
         """Returns standard output, or standard error if the command must fail."""
         target = ['--data-dir', self.server.ready['data_dir']] if target is None else target
-        result = subprocess.run([CTL, *arguments, *target], capture_output=True, text=True, timeout=400, check=False)
+        result = run_cli(*arguments, *target, code=None)
         self.assertEqual(result.returncode != 0, fails, result.stderr)
         return result.stderr if fails else result.stdout
 

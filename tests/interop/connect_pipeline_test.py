@@ -5,12 +5,11 @@ import json
 import os
 import pathlib
 import signal
-import subprocess
 import unittest
 
 import kafka
 import kafka_connect
-from server import CTL, Folder, Server
+from server import Folder, Server, run_cli
 from waiting import until
 
 STRING = 'org.apache.kafka.connect.storage.StringConverter'
@@ -32,8 +31,7 @@ class PipelineTest(unittest.TestCase):
         self.document.write_text(json.dumps({'name': 'pipe', 'preset': 'ha', 'topics': [{'name': 'lines', 'partitions': 1}], 'connectors': [self.connector]}))
 
     def ctl(self, *words, code=0, text=''):
-        done = subprocess.run([CTL, *map(str, words)], env=self.environment, input=text, capture_output=True, text=True, timeout=180, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        done = run_cli(*words, code=code, stdin=text, env=self.environment)
         self.assertNotIn(PASSWORD, done.stdout + done.stderr)
         return done.stderr if code else done.stdout
 

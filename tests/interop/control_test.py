@@ -11,13 +11,13 @@ import unittest
 
 from clients import admin, create_topic
 from confluent_kafka.admin import NewTopic
-from server import CTL, Folder, Server
+from server import CTL, Folder, Server, run_cli
 
 
 def ctl(folder, *args):
     """Runs ripariumctl and returns (exit code, stdout, stderr)."""
-    done = subprocess.run([CTL, '--data-dir', folder, *args], capture_output=True, timeout=90, check=False)
-    return done.returncode, done.stdout.decode(), done.stderr.decode()
+    done = run_cli('--data-dir', folder, *args, code=None)
+    return done.returncode, done.stdout, done.stderr
 
 
 def status(folder):

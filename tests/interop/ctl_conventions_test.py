@@ -12,7 +12,7 @@ import subprocess
 import unittest
 from unittest import mock
 
-from server import CTL, Folder, Server, temporary_state_dir, serve
+from server import CTL, Folder, Server, temporary_state_dir, serve, run_cli
 from waiting import attempts
 
 TIMEOUT = 120
@@ -32,9 +32,7 @@ for variable in ('KAFKA_BOOTSTRAP_SERVERS', 'RIPARIUM_DATA_DIR'):
 
 class CtlTest(unittest.TestCase):
     def ctl(self, line, *args, code=0, stdin=''):
-        done = subprocess.run([CTL, *line.split(), *args], input=stdin, capture_output=True, text=True, timeout=TIMEOUT, check=False)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done
+        return run_cli(*line.split(), *args, code=code, stdin=stdin)
 
     def json(self, line, *args):
         return json.loads(self.ctl(line, *args, '-o', 'json').stdout)

@@ -9,7 +9,7 @@ import unittest
 
 import clients
 from client_commands import ClientCommands
-from server import CTL, serve
+from server import CTL, serve, ripariumctl
 
 TIMEOUT = 60
 
@@ -21,15 +21,10 @@ class Ctl(unittest.TestCase):
 
     def ctl(self, *args, stdin=b'', code=0, where=('--data-dir',)):
         """Runs ripariumctl and returns its stdout, or its stderr if `code` is not 0."""
-        command = [CTL, *args]
-        if where == ('--data-dir',):
-            command += ['--data-dir', self.data_dir]
-        elif where:
-            command += ['--bootstrap', self.server.bootstrap]
+        target = () if not where else ('--data-dir', self.data_dir) if where == ('--data-dir',) else ('--bootstrap', self.server.bootstrap)
         environment = {key: value for key, value in os.environ.items() if not key.startswith(('KAFKA_', 'RIPARIUM_D'))}
-        done = subprocess.run(command, input=stdin, capture_output=True, timeout=TIMEOUT, check=False, env=environment)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done.stderr.decode() if code else done.stdout
+        output = ripariumctl(*args, *target, code=code, stdin=stdin, env=environment)
+        return output.decode() if code else output
 
     def text(self, *args, **options):
         return self.ctl(*args, **options).decode()

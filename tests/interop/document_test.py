@@ -7,7 +7,7 @@ import pathlib
 import subprocess
 import unittest
 
-from server import CTL, ROOT, Folder, Server, temporary_state_dir
+from server import CTL, ROOT, Folder, Server, temporary_state_dir, run_cli
 
 os.environ.update(XDG_CONFIG_HOME=temporary_state_dir(), CHECKOUT_PASSWORD='hunter2-secret')
 for variable in ('KAFKA_BOOTSTRAP_SERVERS', 'RIPARIUM_DATA_DIR', 'RIPARIUM_CONTEXT'):
@@ -21,11 +21,7 @@ class DocumentTest(unittest.TestCase):
         self.folder = pathlib.Path(self.enterContext(Folder()))
 
     def ctl(self, *arguments, code=0, stdin=''):
-        done = subprocess.run([CTL, *map(str, arguments)], cwd=self.folder, input=stdin, capture_output=True, text=True,
-                              timeout=120, check=False)
-        if code is not None:
-            self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done
+        return run_cli(*arguments, code=code, stdin=stdin, cwd=self.folder)
 
     def write(self, name, content):
         (self.folder / name).write_text(content if isinstance(content, str) else json.dumps(content, indent=1))

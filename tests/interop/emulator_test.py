@@ -5,14 +5,13 @@ import json
 import os
 import pathlib
 import re
-import subprocess
 import unittest
 import zipfile
 
 import aws
 import aws_emulator
 from aws import expect_error
-from server import CTL
+from server import ripariumctl
 from waiting import until
 
 ALLOW_LIST = pathlib.Path(__file__).resolve().parents[2] / 'engine/aws/gateway/upstream/allow_list.cpp'
@@ -54,7 +53,7 @@ class Emulator(unittest.TestCase):
         return client
 
     def ctl(self, *arguments):
-        return subprocess.check_output([CTL, *arguments, '--account', self.account.folder], text=True)
+        return ripariumctl(*arguments, '--account', self.account.folder)
 
     def queue(self, name):
         return self.sqs.create_queue(QueueName=name, Attributes={'Policy': resource_policy('Allow')})['QueueUrl']

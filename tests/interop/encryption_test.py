@@ -27,9 +27,7 @@ class Encryption(unittest.TestCase):
         self.data, self.key = f'{folder.path}/data', f'{folder.path}/master.key'
 
     def ctl(self, *args, expect=0):
-        done = subprocess.run([server.CTL, *args, '--data-dir', self.data], capture_output=True, text=True, timeout=60)
-        self.assertEqual(done.returncode, expect, done.stderr)
-        return done.stdout if expect == 0 else done.stderr
+        return server.ripariumctl(*args, '--data-dir', self.data, code=expect)
 
     def serve(self, *args):
         return server.Server('--data-dir', self.data, *args)

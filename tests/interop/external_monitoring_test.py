@@ -8,8 +8,8 @@ import subprocess
 import tempfile
 import unittest
 
-from raw_client import TIMEOUT, ctl_output
-from server import CTL, die_with_parent, serve
+from raw_client import ctl_output
+from server import CTL, die_with_parent, serve, ripariumctl
 from waiting import until
 
 RATE = 200
@@ -35,9 +35,7 @@ class ExternalMonitoring(unittest.TestCase):
         return process
 
     def ctl(self, *args, code=0):
-        done = subprocess.run([CTL, *args], env=self.environment, capture_output=True, text=True, timeout=2 * TIMEOUT)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done.stderr if code else done.stdout
+        return ripariumctl(*args, code=code, env=self.environment)
 
     def json_lines(self, *args):
         return [json.loads(line) for line in self.ctl(*args, '-o', 'json').splitlines()]

@@ -16,19 +16,13 @@ import kafka_connect
 import streaming_sql
 from firehose_test import Upstream
 from lambda_test import Handler, values_of
-from server import CTL, Folder, Server
+from server import CTL, Folder, Server, ripariumctl
 from waiting import until, until_equal
 
 TIMEOUT = 240
 RECORDS_PER_PARTITION = 5
 STATEMENTS = """CREATE STREAM orders (id INT) WITH (KAFKA_TOPIC='orders', VALUE_FORMAT='JSON');
                 CREATE STREAM derived WITH (KAFKA_TOPIC='derived', VALUE_FORMAT='AVRO', PARTITIONS=1) AS SELECT id FROM orders;"""
-
-
-def ripariumctl(*words, stdin=''):
-    done = subprocess.run([CTL, *map(str, words)], input=stdin, capture_output=True, text=True, timeout=TIMEOUT, check=False)
-    assert done.returncode == 0, f'{words}: {done.stdout}{done.stderr}'
-    return done.stdout
 
 
 def ids_in(text):

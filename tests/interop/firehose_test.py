@@ -8,7 +8,6 @@ import json
 import os
 import pathlib
 import struct
-import subprocess
 import threading
 import unittest
 import urllib.parse
@@ -20,7 +19,7 @@ import kafka.record.util
 import snappy
 from aws import Account, expect_error, policy
 from raw_client import ctl_output
-from server import CTL, Folder
+from server import Folder, run_cli
 from waiting import until
 
 ROLE = 'arn:aws:iam::000000000000:role/only-on-aws'
@@ -283,8 +282,7 @@ class Firehose(unittest.TestCase):
 
     def test_the_command_line(self):
         def ctl(*words, code=0):
-            done = subprocess.run([CTL, 'firehose', *words, '--account', self.account.folder], capture_output=True, text=True)
-            self.assertEqual(done.returncode, code, done.stderr)
+            done = run_cli('firehose', *words, '--account', self.account.folder, code=code)
             return done.stdout + done.stderr
         ctl('create', 'cli', '--bucket', 'cli', '--prefix', 'p/', '--buffer-interval', '0s', '--newline')
         self.put('cli', b'a')

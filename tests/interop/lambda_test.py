@@ -17,7 +17,7 @@ import confluent_kafka
 import kafka
 from helper_identity_test import IMPOSTOR, OTHER_UID, run_python
 from raw_client import TIMEOUT, ctl_output
-from server import CTL, Folder, temporary_state_dir
+from server import CTL, Folder, temporary_state_dir, ripariumctl
 from waiting import until
 
 os.environ['XDG_CACHE_HOME'] = temporary_state_dir()
@@ -80,9 +80,7 @@ class MappingTest(unittest.TestCase):
         self.kafka.create_topic(ClusterArn=self.arn, TopicName=name, PartitionCount=partitions, ReplicationFactor=2)
 
     def ctl(self, *words, code=0):
-        done = subprocess.run([CTL, *words, '--account', self.account.folder], capture_output=True, text=True, timeout=TIMEOUT, check=False)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done.stdout if code == 0 else done.stderr
+        return ripariumctl(*words, '--account', self.account.folder, code=code)
 
     def handler(self, respond=lambda event: (200, ''), *options):
         handler = Handler(respond)

@@ -4,11 +4,10 @@ import pathlib
 import socket
 import ssl
 import struct
-import subprocess
 
 import schema
 from bad_input_test import request
-from server import CTL
+from server import ripariumctl
 from waiting import until
 
 TIMEOUT = 60
@@ -16,9 +15,7 @@ TIMEOUT = 60
 
 def ctl_output(folder, *args, stdin=None):
     """Runs a ripariumctl command that must succeed and returns its stdout."""
-    done = subprocess.run([CTL, '--data-dir', folder, *map(str, args)], input=stdin, capture_output=True, text=True, timeout=2 * TIMEOUT)
-    assert done.returncode == 0, f'{args}: {done.stderr}'
-    return done.stdout.strip()
+    return ripariumctl('--data-dir', folder, *args, stdin=stdin).strip()
 
 
 def first_address(bootstrap):

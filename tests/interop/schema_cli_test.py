@@ -12,7 +12,7 @@ import unittest
 import unittest.mock
 
 import aws
-from server import CTL, Folder, Server
+from server import CTL, Folder, Server, run_cli
 
 CURRENCY = json.dumps({'type': 'enum', 'name': 'Currency', 'symbols': ['EUR']})
 
@@ -27,8 +27,7 @@ class Case(unittest.TestCase):
         self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CONFIG_HOME=str(self.folder / 'config'), XDG_STATE_HOME=str(self.folder / 'state')))
 
     def ctl(self, line, stdin='', code=0):
-        done = subprocess.run([CTL, *line.split()], input=stdin, capture_output=True, text=True, timeout=60, cwd=self.folder)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        done = run_cli(*line.split(), code=code, stdin=stdin, cwd=self.folder)
         return json.loads(done.stdout) if '-o json' in line else done.stdout + done.stderr
 
     def cluster(self, name):

@@ -1,12 +1,11 @@
 #!/usr/bin/env python3
 """Filters, copies, samples and load generation with ripariumctl, on records of confluent-kafka's serializers."""
 import json
-import subprocess
 import unittest
 
 import serializers
 from serializers import ORDER, TYPES
-from server import CTL, serve
+from server import serve, run_cli
 
 
 def order_options(kind):
@@ -22,9 +21,7 @@ class SchemaRecords(unittest.TestCase):
         cls.records = [cls.python.write(kind, kind, ORDER) for kind in TYPES]
 
     def ctl(self, *arguments, stdin=b'', code=0):
-        done = subprocess.run([CTL, *arguments, '--data-dir', self.data_dir], input=stdin, capture_output=True, timeout=120)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done
+        return run_cli(*arguments, '--data-dir', self.data_dir, code=code, stdin=stdin)
 
     def create(self, topic, records=()):
         self.ctl('topic', 'create', topic, '--partitions', '1')

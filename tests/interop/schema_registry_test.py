@@ -13,7 +13,7 @@ import threading
 import unittest
 import urllib.parse
 
-from server import CTL, Folder, Server
+from server import CTL, Folder, Server, run_cli
 from waiting import until
 
 
@@ -48,9 +48,7 @@ class SchemaRegistry(unittest.TestCase):
         return server
 
     def ctl(self, line, stdin='', check=True):
-        done = subprocess.run([CTL, *line.split(), '--data-dir', self.folder], input=stdin, capture_output=True, text=True, timeout=90)
-        self.assertFalse(check and done.returncode, done.stderr)
-        return done.stdout.strip()
+        return run_cli(*line.split(), '--data-dir', self.folder, code=0 if check else None, stdin=stdin).stdout.strip()
 
     def leader(self):
         return json.loads(self.ctl('topic describe _schemas -o json'))[0]['partition_details'][0]['leader']

@@ -23,10 +23,7 @@ class Scram(unittest.TestCase):
 
     @classmethod
     def ctl(cls, *args, stdin=None, expect=0):
-        done = subprocess.run([server.CTL, '--data-dir', cls.data_dir, *args], input=stdin, capture_output=True, text=True, timeout=60)
-        if done.returncode != expect:
-            raise AssertionError(f'{args}: exit {done.returncode}: {done.stderr}')
-        return done.stdout if expect == 0 else done.stderr
+        return server.ripariumctl('--data-dir', cls.data_dir, *args, code=expect, stdin=stdin)
 
     def settings(self, listener='scram', mechanism='SCRAM-SHA-512', user='alice', password=None):
         return {'bootstrap.servers': self.server.ready['listeners'][listener], 'sasl.mechanism': mechanism,

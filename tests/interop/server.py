@@ -29,6 +29,20 @@ if os.isatty(0):
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
 
 
+def run_cli(*words, code=0, stdin='', **options):
+    """Runs ripariumctl, checks its exit code unless `code` is None, and returns the process. If `stdin` is bytes, so is the output."""
+    done = subprocess.run([CTL, *(word if isinstance(word, bytes) else str(word) for word in words)], input=stdin, capture_output=True,
+                          text=not isinstance(stdin, bytes), timeout=400, check=False, **options)
+    assert code in (None, done.returncode), f'{words}: exit code {done.returncode}: {done.stdout[-2000:]}{done.stderr}'
+    return done
+
+
+def ripariumctl(*words, **options):
+    """Like run_cli(), but returns standard output, or standard error if the command has failed."""
+    done = run_cli(*words, **options)
+    return done.stderr if done.returncode else done.stdout
+
+
 @contextlib.contextmanager
 def as_helper(kind):
     """Gives this process and its new children the mark of engine/base/process/helper_mark.h."""
@@ -149,10 +163,7 @@ class Server:
 
     def ctl(self, *arguments, stdin=''):
         """Returns the output of a ripariumctl command for this cluster, which must succeed."""
-        result = subprocess.run([CTL, *arguments, '--data-dir', self.ready['data_dir']], env=self.environment, input=stdin,
-                                capture_output=True, text=True, timeout=self.ready_seconds, check=False)
-        assert result.returncode == 0, result.stderr
-        return result.stdout
+        return ripariumctl(*arguments, '--data-dir', self.ready['data_dir'], stdin=stdin, env=self.environment)
 
     def stderr(self):
         if self.log.closed:

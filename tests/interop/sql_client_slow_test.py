@@ -10,7 +10,7 @@ import termios
 import unittest
 
 import streaming_sql
-from server import CTL, Folder, Server
+from server import CTL, Folder, Server, run_cli
 from streaming_sql import TIMEOUT_SECONDS
 
 SCRIPT = """DEFINE least = '100';
@@ -41,14 +41,8 @@ def write_document(folder, script=SCRIPT):
     return f'{folder}/shop.yaml'
 
 
-def ctl(*arguments, code=0, stdin=''):
-    result = subprocess.run([CTL, *arguments], input=stdin, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
-    assert result.returncode == code, result
-    return result
-
-
 def rows(statement):
-    return [json.loads(line) for line in ctl('sql', '-o', 'json', '-e', statement).stdout.splitlines()]
+    return [json.loads(line) for line in run_cli('sql', '-o', 'json', '-e', statement).stdout.splitlines()]
 
 
 class Shell:
@@ -87,22 +81,22 @@ class SqlCommand(unittest.TestCase):
         assert 'sql_problem' not in cls.server.ready, cls.server.ready
 
     def test_output_formats_keep_digits_and_quote_values(self):
-        self.assertEqual(ctl('sql', '-o', 'csv', stdin='SELECT * FROM orders;').stdout,
+        self.assertEqual(run_cli('sql', '-o', 'csv', stdin='SELECT * FROM orders;').stdout,
                          'ID,AMOUNT,NOTE\n1,12345678901234567890.10,"a,""b"""\n2,5.00,\n')
-        self.assertEqual(ctl('sql', '-o', 'json', '--from-beginning', '--define', 'c=amount', '-e',
+        self.assertEqual(run_cli('sql', '-o', 'json', '--from-beginning', '--define', 'c=amount', '-e',
                              'SELECT ${c} FROM orders EMIT CHANGES LIMIT 1').stdout, '{"AMOUNT":12345678901234567890.10}\n')
-        self.assertEqual(ctl('sql', '-e', "SELECT '\x1b[2J' AS x FROM orders LIMIT 1").stdout, 'X\n?[2J\n')
-        self.assertRegex(ctl('sql', '-e', 'DESCRIBE orders').stdout, r'(?s)Topic: orders.*AMOUNT +DECIMAL\(22, 2\)')
+        self.assertEqual(run_cli('sql', '-e', "SELECT '\x1b[2J' AS x FROM orders LIMIT 1").stdout, 'X\n?[2J\n')
+        self.assertRegex(run_cli('sql', '-e', 'DESCRIBE orders').stdout, r'(?s)Topic: orders.*AMOUNT +DECIMAL\(22, 2\)')
         self.assertEqual(len(rows("PRINT 'orders' FROM BEGINNING LIMIT 2")), 2)
 
     def test_a_script_stops_at_its_first_error_and_shows_the_place(self):
         file = pathlib.Path(self.folder, 'bad.sql')
         file.write_text("DEFINE c = 'amount';\n\n  SELECT ${c}, amont FROM orders;\nSHOW STREAMS;")
-        result = ctl('sql', '-e', f"RUN SCRIPT '{file}'", code=1)
+        result = run_cli('sql', '-e', f"RUN SCRIPT '{file}'", code=1)
         self.assertEqual(result.stdout, '')
         self.assertRegex(result.stderr, r'bad.sql:3:16: error: .*\n.*amont.*\n {17}\^\nCorrected statement:')
         file.write_text(f"RUN SCRIPT '{file}';")
-        self.assertIn('nested too deeply', ctl('sql', '-f', file, code=1).stderr)
+        self.assertIn('nested too deeply', run_cli('sql', '-f', file, code=1).stderr)
 
     def test_the_shell_completes_interrupts_and_remembers(self):
         shell = Shell(self)
@@ -125,35 +119,35 @@ class SqlCommand(unittest.TestCase):
         self.assertEqual(shell.leave('\x04'), 0)
 
     def test_a_query_is_diagnosed_and_a_stream_is_inferred(self):
-        ctl('sql', '--from-beginning', '-e', 'SELECT * FROM large EMIT CHANGES LIMIT 2')
+        run_cli('sql', '--from-beginning', '-e', 'SELECT * FROM large EMIT CHANGES LIMIT 2')
         query = next(it['ID'] for it in rows('SHOW QUERIES') if it['ID'].startswith('INSERT'))
-        self.assertIn('FILTERED: 1 row', ctl('sql', 'diagnose', query).stdout)
-        self.assertEqual(json.loads(ctl('sql', 'diagnose', query, '-o', 'json').stdout)['inputs'][0]['end_offset'], 2)
-        ctl('topic', 'create', 'clicks')
-        ctl('produce', 'clicks', stdin='{"page":"home"}\n')
-        ctl('sql', stdin=ctl('sql', 'infer', 'clicks').stdout)
+        self.assertIn('FILTERED: 1 row', run_cli('sql', 'diagnose', query).stdout)
+        self.assertEqual(json.loads(run_cli('sql', 'diagnose', query, '-o', 'json').stdout)['inputs'][0]['end_offset'], 2)
+        run_cli('topic', 'create', 'clicks')
+        run_cli('produce', 'clicks', stdin='{"page":"home"}\n')
+        run_cli('sql', stdin=run_cli('sql', 'infer', 'clicks').stdout)
         self.assertEqual(rows('SELECT page FROM clicks; DROP STREAM clicks DELETE TOPIC'), [{'PAGE': 'home'}])
 
     def test_an_idle_shell_stops_its_server_when_the_context_becomes_read_only(self):
-        ctl('context', 'add', 'own', '-b', self.server.bootstrap, '--sql-servers', '1', '--read-write')
-        self.addCleanup(ctl, 'context', 'remove', 'own', '--yes')
+        run_cli('context', 'add', 'own', '-b', self.server.bootstrap, '--sql-servers', '1', '--read-write')
+        self.addCleanup(run_cli, 'context', 'remove', 'own', '--yes')
         shell = Shell(self, '--context', 'own')
         children = subprocess.check_output(['pgrep', '--parent', str(shell.process.pid)], text=True).split()
-        ctl('context', 'set', 'own', '--read-only')
+        run_cli('context', 'set', 'own', '--read-only')
         streaming_sql.eventually(lambda: any(os.path.exists(f'/proc/{pid}/exe') for pid in children), False)
         self.assertIn('read-only', shell.type('SHOW STREAMS;\n'))
         self.assertEqual(shell.leave('exit\n'), 0)
 
     def test_contexts_protect_a_named_server(self):
-        ctl('context', 'add', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--production')
-        self.addCleanup(ctl, 'context', 'remove', 'live', '--yes')
+        run_cli('context', 'add', 'live', '-b', self.server.bootstrap, '--ksql-url', self.server.ready['sql'], '--production')
+        self.addCleanup(run_cli, 'context', 'remove', 'live', '--yes')
         sql = ('sql', '--context', 'live', '-e')
-        self.assertIn('5.00', ctl(*sql, 'SELECT * FROM orders').stdout)
-        self.assertIn('read-only', ctl(*sql, 'INSERT INTO orders (id) VALUES (3)', code=1).stderr)
-        self.assertIn('No changes', ctl('apply', '--context', 'live', '-f', self.document).stdout)
-        ctl('context', 'set', 'live', '--read-write')
-        self.assertIn('--confirm GONE', ctl(*sql, 'DROP STREAM IF EXISTS ${s}', '--define', 's=gone', code=1).stderr)
-        ctl(*sql, 'DROP STREAM IF EXISTS gone', '--confirm', 'GONE')
+        self.assertIn('5.00', run_cli(*sql, 'SELECT * FROM orders').stdout)
+        self.assertIn('read-only', run_cli(*sql, 'INSERT INTO orders (id) VALUES (3)', code=1).stderr)
+        self.assertIn('No changes', run_cli('apply', '--context', 'live', '-f', self.document).stdout)
+        run_cli('context', 'set', 'live', '--read-write')
+        self.assertIn('--confirm GONE', run_cli(*sql, 'DROP STREAM IF EXISTS ${s}', '--define', 's=gone', code=1).stderr)
+        run_cli(*sql, 'DROP STREAM IF EXISTS gone', '--confirm', 'GONE')
 
 
 class SqlDocuments(unittest.TestCase):
@@ -166,29 +160,29 @@ class SqlDocuments(unittest.TestCase):
         with Server(document) as server:
             self.assertNotIn('sql_problem', server.ready)
         with Server(document):
-            self.assertIn('No changes', ctl('apply', '-f', document, '--prune').stdout)
+            self.assertIn('No changes', run_cli('apply', '-f', document, '--prune').stdout)
             self.assertEqual(len(rows('SHOW QUERIES')), 2)
             self.assertEqual(rows('SELECT id FROM orders'), [{'ID': 1}, {'ID': 2}])
             changed = SCRIPT.replace("'100'", "'200'")
-            self.assertIn('shop.sql:6:1: LARGE exists', ctl('apply', '-f', write_document(folder, changed), code=1).stderr)
+            self.assertIn('shop.sql:6:1: LARGE exists', run_cli('apply', '-f', write_document(folder, changed), code=1).stderr)
             write_document(folder, changed.replace('STREAM large', 'OR REPLACE STREAM large'))
-            self.assertIn('~ sql LARGE', ctl('apply', '-f', document).stdout)
+            self.assertIn('~ sql LARGE', run_cli('apply', '-f', document).stdout)
             dump = pathlib.Path(folder, 'dump.yaml')
-            dump.write_text(ctl('dump').stdout)
-            self.assertIn('No changes', ctl('apply', '-f', dump).stdout)
+            dump.write_text(run_cli('dump').stdout)
+            self.assertIn('No changes', run_cli('apply', '-f', dump).stdout)
             empty = pathlib.Path(folder, 'empty.yaml')
             empty.write_text('topics: []\nsql: []\n')
-            ctl('apply', '-f', empty, '--prune')
+            run_cli('apply', '-f', empty, '--prune')
             self.assertEqual(rows('SHOW STREAMS'), [])
-            self.assertIn('LARGE', ctl('topic', 'list').stdout)
-        self.assertIn('amount > 200', ctl('run', '-f', dump, '--', CTL, 'sql', '-e', 'SHOW QUERIES').stdout)
+            self.assertIn('LARGE', run_cli('topic', 'list').stdout)
+        self.assertIn('amount > 200', run_cli('run', '-f', dump, '--', CTL, 'sql', '-e', 'SHOW QUERIES').stdout)
 
     def test_enabling_after_a_late_installation_waits_for_the_statements(self):
         folder, cache = self.enterContext(Folder()), self.enterContext(Folder())
         with Server(write_document(folder), environment={**os.environ, 'XDG_CACHE_HOME': cache}) as server:
             self.assertIn('not installed', server.ready['sql_problem'])
             os.symlink(f'{streaming_sql.install()}/riparium', f'{cache}/riparium')
-            ctl('sql', 'enable')
+            run_cli('sql', 'enable')
             self.assertEqual(len(rows('SHOW QUERIES')), 2)
 
     def test_a_sql_file_outside_the_folder_is_refused(self):
@@ -196,7 +190,7 @@ class SqlDocuments(unittest.TestCase):
         document = write_document(folder)
         os.rename(f'{folder}/shop.sql', f'{other}/shop.sql')
         os.symlink(f'{other}/shop.sql', f'{folder}/shop.sql')
-        self.assertIn('sql[0]: a SQL file must be in', ctl('document', 'validate', document, code=1).stderr)
+        self.assertIn('sql[0]: a SQL file must be in', run_cli('document', 'validate', document, code=1).stderr)
 
 
 if __name__ == '__main__':

@@ -4,7 +4,6 @@ import collections
 import itertools
 import json
 import struct
-import subprocess
 import threading
 import time
 import unittest
@@ -12,7 +11,7 @@ import unittest
 from confluent_kafka import OFFSET_BEGINNING, Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient
 
-from server import CTL, Server
+from server import Server, run_cli
 from streaming_sql import TIMEOUT_SECONDS, SqlServer, eventually
 
 PARTITIONS = 4
@@ -70,7 +69,7 @@ class ExactlyOnce(unittest.TestCase):
         self.newest_ms = {}
 
     def ctl(self, *arguments):
-        subprocess.run([CTL, *map(str, arguments), '--data-dir', self.cluster.ready['data_dir']], check=True, stdout=subprocess.DEVNULL)
+        run_cli(*arguments, '--data-dir', self.cluster.ready['data_dir'])
 
     def receive(self):
         """Stores the committed updates that have arrived, and returns the number of all so far."""

@@ -5,13 +5,12 @@ import os
 import pathlib
 import shutil
 import signal
-import subprocess
 import unittest
 
 from aws import Account, provisioned
 from msk_connect import eventually
-from server import CTL, Folder, Server
-from streaming_sql import TIMEOUT_SECONDS, SqlClient, SqlCluster, install
+from server import Folder, Server, run_cli
+from streaming_sql import SqlClient, SqlCluster, install
 
 TOTALS = """CREATE STREAM sales (shop STRING KEY, amount INT) WITH (KAFKA_TOPIC='sales', VALUE_FORMAT='{}', PARTITIONS=2);
             CREATE TABLE totals AS SELECT shop, SUM(amount) AS total FROM sales GROUP BY shop;"""
@@ -19,8 +18,7 @@ EXACTLY_ONCE = {'RIPARIUM_SQL_KSQL_STREAMS_PROCESSING_GUARANTEE': 'exactly_once_
 
 
 def run_ctl(*arguments, stdin='', **variables):
-    return subprocess.run([CTL, *arguments], env={**os.environ, 'XDG_CACHE_HOME': install(), **variables}, input=stdin,
-                          capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
+    return run_cli(*arguments, code=None, stdin=stdin, env={**os.environ, 'XDG_CACHE_HOME': install(), **variables})
 
 
 def sell(cluster, amount, total):
