@@ -1,0 +1,83 @@
+#!/usr/bin/env python3
+"""Scripts depend on the JSON of ripariumctl, so no key of data/cli_json.txt may disappear or change its type.
+
+RIPARIUM_REGENERATE=1 rewrites that file. Review the difference, and leave out keys that appear only for a moment.
+"""
+import json
+import os
+import re
+import unittest
+
+import confluent_kafka
+import kafka_connect
+import streaming_sql
+from feature_pairs_test import Deployment
+from server import ROOT, ripariumctl
+from waiting import until_equal
+
+GOLDEN = ROOT / 'tests/data/cli_json.txt'
+TYPES = {dict: 'object', list: 'array', str: 'string', bool: 'boolean', int: 'number', float: 'number'}
+
+
+def shape(value, path=''):
+    """Yields a line such as ".brokers[].id: number" for each value. A key that is not a word, such as a config's name, becomes *."""
+    if isinstance(value, dict) and value:
+        for key, member in value.items():
+            yield from shape(member, f'{path}.{key if key.isidentifier() else "*"}')
+    elif isinstance(value, list) and value:
+        for item in value:
+            yield from shape(item, path + '[]')
+    if value is not None and path:
+        yield f'{path}: {TYPES[type(value)]}'
+
+
+def printed_shape(command, arguments):
+    lines = ripariumctl(*command.split(), *arguments, '-o', 'json').splitlines()
+    return {f'{command} {entry}' for line in lines for entry in shape(json.loads(line))}
+
+
+class JsonOutput(unittest.TestCase):
+    def create_one_of_everything(self):
+        """Returns the arguments of each command."""
+        streaming_sql.install()
+        os.environ['XDG_CACHE_HOME'] = kafka_connect.install()
+        shop = Deployment(self)
+        os.environ['XDG_CONFIG_HOME'] = str(shop.folder / 'config')
+        shop.create_topic()
+        shop.produce()
+        shop.enable_services()
+        shop.create_pipelines()
+        shop.await_delivery()
+        for line in ('quota set --client-id idle producer_byte_rate=1MB/s', 'acl allow --principal bob --operation read --topic other',
+                     'user add bob', 'fault-rule add --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
+                     f'certificate issue --name CN=app --out {shop.folder}/app', 'alarm add lag --metric SumOffsetLag --above 1000'):
+            shop.ctl(*line.split())
+        bootstrap = json.loads(shop.ctl('status', '-o', 'json'))['cluster']['bootstrap']
+        confluent_kafka.Producer({'bootstrap.servers': bootstrap, 'transactional.id': 'idle'}).init_transactions(120)
+        ripariumctl('context', 'add', 'shop', '-b', bootstrap)
+        cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
+        listed = 'topic group quota transaction acl user schema connector fault-rule certificate metrics alarm'
+        return {**{f'{name} list': cluster for name in listed.split()},
+                **{f'{name} list': account for name in ('function', 'mapping', 'firehose')},
+                **{f'{name} list': [] for name in ('cluster', 'context', 'plugin', 'components')},
+                'key list': [*cluster, '--master-key', next((shop.folder / 'account/keys').iterdir())],
+                'approval list': [shop.data_dir], 'context show': ['shop'], 'status': ['--partitions', *cluster],
+                'topic describe': ['orders', *cluster], 'group describe': ['connect-sink', *cluster],
+                'config describe': ['topic', 'orders', *cluster], 'connector status': ['sink', *cluster], 'tiered-storage status': cluster,
+                'mapping describe': ['handler', *account], 'firehose describe': ['archive', *account]}
+
+    def test_every_list_and_describe_command_keeps_its_keys(self):
+        commands = self.create_one_of_everything()
+        self.assertCountEqual(commands, re.findall(r'(?m)^  ((?:[a-z-]+ )?(?:list|describe|status|show))\b', ripariumctl('help', 'all')))
+
+        def printed():
+            return set().union(*(printed_shape(*each) for each in commands.items()))
+        if os.environ.get('RIPARIUM_REGENERATE'):
+            GOLDEN.write_text(''.join(line + '\n' for line in sorted(printed())))
+        golden = set(GOLDEN.read_text().splitlines())
+        self.assertCountEqual(commands, {re.match(r'[a-z -]+(?= )', line)[0] for line in golden})
+        until_equal(lambda: golden - printed(), set())
+
+
+if __name__ == '__main__':
+    unittest.main()
