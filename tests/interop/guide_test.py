@@ -20,7 +20,7 @@ import unittest
 import apache_kafka
 import guide
 import registries
-from server import BIN, CTL, ROOT, Folder, die_with_parent
+from server import BIN, CTL, ROOT, Folder, die_with_parent, ripariumctl
 
 TIMEOUT = 120
 EXAMPLE_LINK = 'getting-started.md#start-the-example-cluster'
@@ -179,7 +179,7 @@ class Coverage(unittest.TestCase):
                         self.assertIn(word, text)
 
     def test_the_guide_shows_every_family_of_commands(self):
-        families = set(re.findall(r'^  ([a-z][a-z-]+)', help_of(), re.M)) - {'ripariumctl'}
+        families = set(re.findall(r'^  ([a-z][a-z-]+)', ripariumctl('help', 'all'), re.M)) - {'ripariumctl'}
         self.assertGreater(len(families), 30)
         shown = set(re.findall(r'ripariumctl ([a-z-]+)', ''.join(page.read_text() for page in guide.PAGES)))
         self.assertEqual(families - shown, set())
